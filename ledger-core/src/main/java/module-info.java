@@ -92,13 +92,9 @@ module org.tallystick.core {
             org.tallystick.cli,
             org.tallystick.testkit;
     exports org.tallystick.internal.files to
-            org.tallystick.anchor,
             org.tallystick.ballot,
             org.tallystick.cli,
-            org.tallystick.node,
-            org.tallystick.projection,
-            org.tallystick.signers,
-            org.tallystick.storage;
+            org.tallystick.node;
     exports org.tallystick.internal.http to
             org.tallystick.anchor,
             org.tallystick.application,

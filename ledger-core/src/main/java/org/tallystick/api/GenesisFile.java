@@ -10,9 +10,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.GenesisJson;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
+import org.tallystick.support.AtomicFiles;
 
 /** Reads and writes genesis files: JSON in the format of {@code ledger-core/docs/reference/formats.md}. */
 public final class GenesisFile {
@@ -25,7 +26,7 @@ public final class GenesisFile {
      *     content, the line, column, and actual and expected values
      */
     public static Genesis load(Path file) {
-        try (InputStream in = DurableFile.openFileOrPipe(file)) {
+        try (InputStream in = InputFiles.openFileOrPipe(file)) {
             return GenesisJson.parse(in.readNBytes(GenesisJson.MAX_BYTES + 1));
         } catch (NoSuchFileException e) {
             throw new LedgerException(
@@ -52,7 +53,7 @@ public final class GenesisFile {
                 throw exists(file, null);
             }
             Path draft = file.resolveSibling(file.getFileName() + ".draft");
-            DurableFile.create(file, draft, out -> out.write(text));
+            AtomicFiles.create(file, draft, out -> out.write(text));
         } catch (FileAlreadyExistsException e) {
             throw exists(file, e);
         } catch (IOException e) {

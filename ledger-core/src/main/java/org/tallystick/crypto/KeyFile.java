@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.KeyFileException.Kind;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Stores named private keys in a passphrase-encrypted PKCS #12 file with owner-only permissions. A file is written once,
@@ -68,7 +69,7 @@ public final class KeyFile {
         SecureRandom random = JdkProvider.random();
         byte[] content = Pkcs12.write(sorted, passphrase, random);
         try {
-            OwnerOnlyFile.create(file, content, random);
+            AtomicFiles.createOwnerOnly(file, content, random);
         } catch (FileAlreadyExistsException e) {
             throw new KeyFileException(Kind.EXISTS, "the key file " + file + " exists already; it was not changed", e);
         } catch (IOException e) {
@@ -167,7 +168,7 @@ public final class KeyFile {
                 throw new KeyFileException(
                         Kind.PERMISSIONS, "the key file " + file + " " + OwnerOnlyFile.OPEN_TO_EVERY_USER);
             }
-            Set<PosixFilePermission> others = OwnerOnlyFile.exposure(file);
+            Set<PosixFilePermission> others = AtomicFiles.exposure(file);
             if (!others.isEmpty()) {
                 LOG.warn("the key file {} is accessible to its group {}; keep others out of that group", file, others);
             }

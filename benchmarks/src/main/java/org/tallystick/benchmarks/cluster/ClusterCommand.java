@@ -17,8 +17,8 @@ import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.ClusterSetup;
 import org.tallystick.benchmarks.cluster.node.Placement;
 import org.tallystick.benchmarks.cluster.workload.WorkloadOptions;
-import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -196,7 +196,7 @@ public final class ClusterCommand implements Callable<Integer> {
         }
         if (options.data().isEmpty() && !options.keep()) {
             if (code == ExitStatus.PASSED) {
-                TemporaryDirectory.delete(directory);
+                AtomicFiles.deleteTree(directory);
             } else {
                 err.println("The nodes' data and logs stay in " + directory);
             }

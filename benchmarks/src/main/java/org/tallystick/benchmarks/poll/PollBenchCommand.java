@@ -17,7 +17,7 @@ import org.tallystick.benchmarks.Checkout;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.Median;
-import org.tallystick.benchmarks.fixture.TemporaryDirectory;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -87,7 +87,7 @@ public final class PollBenchCommand implements Callable<Integer> {
         try {
             return compare(Files.copy(record, directory.resolve(name)));
         } finally {
-            TemporaryDirectory.delete(directory);
+            AtomicFiles.deleteTree(directory);
         }
     }
 

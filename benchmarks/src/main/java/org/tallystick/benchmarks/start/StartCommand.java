@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.Median;
-import org.tallystick.benchmarks.fixture.TemporaryDirectory;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -66,7 +66,7 @@ public final class StartCommand implements Callable<Integer> {
                 Json.write(json, results);
             }
         } finally {
-            TemporaryDirectory.delete(directory);
+            AtomicFiles.deleteTree(directory);
         }
         return ExitStatus.PASSED;
     }

@@ -46,9 +46,9 @@ import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
 import org.tallystick.fixtures.Postgres;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cluster.ChildJvm;
+import org.tallystick.support.AtomicFiles;
 
 /** Runs the commands of {@code run-a-town.md}. Each node is a separate process; short CLI commands run in this JVM. */
 @Tag("on-demand")
@@ -242,7 +242,7 @@ class RunATownIT {
             command(words);
         }
         Files.copy(home(organisation).resolve("card.json"), directory.resolve(organisation + ".json"));
-        OwnerOnlyFile.restrict(Files.writeString(
+        AtomicFiles.restrictToOwner(Files.writeString(
                 home(organisation).resolve("database-password"),
                 database.source().getPassword()));
         if (organisation.equals(TOWN) || organisation.equals("auditor")) {
@@ -293,7 +293,7 @@ class RunATownIT {
         Files.writeString(
                 directory.resolve("softhsm2.conf"),
                 "directories.tokendir = " + Files.createDirectory(directory.resolve("tokens")));
-        OwnerOnlyFile.restrict(Files.writeString(directory.resolve("pin"), "2718"));
+        AtomicFiles.restrictToOwner(Files.writeString(directory.resolve("pin"), "2718"));
         outside("softhsm2-util --init-token --free --label town --so-pin 5678 --pin 2718");
         outside(
                 "pkcs11-tool --module /usr/lib/softhsm/libsofthsm2.so --login --pin 2718 --keypairgen --key-type EC:edwards25519 --label service");

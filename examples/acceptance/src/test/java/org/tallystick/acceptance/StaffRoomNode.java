@@ -26,13 +26,13 @@ import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentsContract;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.projection.SqlProjection;
+import org.tallystick.support.AtomicFiles;
 
 /** One node with a {@link StaffRoom}, whose gateway has a path prefix. */
 final class StaffRoomNode implements AutoCloseable {
@@ -52,7 +52,7 @@ final class StaffRoomNode implements AutoCloseable {
     StaffRoomNode(Path directory) throws IOException, GeneralSecurityException {
         this.directory = directory;
         this.clientKey = Files.writeString(directory.resolve("client.pem"), newRsaKey());
-        OwnerOnlyFile.restrict(clientKey);
+        AtomicFiles.restrictToOwner(clientKey);
         this.cluster = LocalCluster.in(directory.resolve("ledger"))
                 .validators(1)
                 .names(ORGANISATION)

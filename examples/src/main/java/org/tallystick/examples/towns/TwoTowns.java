@@ -1,10 +1,8 @@
 package org.tallystick.examples.towns;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -12,7 +10,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
@@ -32,6 +29,7 @@ import org.tallystick.model.Receipt;
 import org.tallystick.model.Validator;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Cross-chain example: Anna pays in Gouda with a city pass from Delft, and the towns settle on a shared ledger. Both hosts run
@@ -62,7 +60,7 @@ public final class TwoTowns {
             System.out.println("Delft and Gouda each have a ledger, and share a third.");
             new TwoTowns(towns, System.out::println).runScenario();
         } finally {
-            delete(directory);
+            AtomicFiles.deleteTree(directory);
         }
     }
 
@@ -207,13 +205,5 @@ public final class TwoTowns {
 
     private static PrivateKey newKey() {
         return PrivateKey.generate(new SecureRandom());
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

@@ -6,96 +6,23 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
-import java.util.EnumSet;
-import java.util.HexFormat;
 import java.util.Optional;
-import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.support.AtomicFiles;
 
-/** Files and directories that only their owner may read or write, on file systems with POSIX permissions. */
+/** Bounded reads of secrets and other files that other users must not access. {@link AtomicFiles} writes them. */
 public final class OwnerOnlyFile {
     /** The error text and remedy that follow the name of a file that {@link #isOpenToEveryUser}. */
     public static final String OPEN_TO_EVERY_USER =
             "is accessible to every user; restrict it with chmod 600, or mount it with mode 0440";
 
     private static final int MAX_SECRET_BYTES = 64 << 10;
-    private static final Logger LOG = LoggerFactory.getLogger(OwnerOnlyFile.class);
-    private static final Set<PosixFilePermission> OWNER =
-            EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
     private OwnerOnlyFile() {}
-
-    /**
-     * Creates a file atomically and durably.
-     *
-     * @throws FileAlreadyExistsException when there is one, which stays as it is
-     */
-    public static void create(Path file, byte[] content, SecureRandom random) throws IOException {
-        if (Files.exists(file)) {
-            throw new FileAlreadyExistsException(file.toString());
-        }
-        Path directory = file.toAbsolutePath().getParent();
-        byte[] suffix = new byte[8];
-        random.nextBytes(suffix);
-        Path tempFile = directory.resolve(
-                "." + file.getFileName() + "." + HexFormat.of().formatHex(suffix) + ".tmp");
-        create(file, tempFile, out -> out.write(content));
-    }
-
-    /**
-     * Creates a file with content of any size; see {@link DurableFile#create}. An existing file or link at the temporary path
-     * is removed, never written to.
-     */
-    public static void create(Path file, Path tempFile, DurableFile.Content content) throws IOException {
-        Files.deleteIfExists(tempFile);
-        if (isPosix(tempFile)) {
-            Files.createFile(tempFile, PosixFilePermissions.asFileAttribute(OWNER));
-        }
-        DurableFile.create(file, tempFile, content);
-    }
-
-    /**
-     * Creates a directory if it is missing, and restricts it to its owner. This protects all files in it, regardless of the
-     * umask. Missing parent directories get default permissions.
-     *
-     * @return the directory
-     */
-    public static Path directory(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) { // follows symbolic links
-            Files.createDirectories(directory);
-        }
-        restrict(directory);
-        return directory;
-    }
-
-    /**
-     * Removes all group and other permissions from a file or directory. Only logs a warning if that is not permitted, as on a
-     * volume owned by another user.
-     */
-    public static void restrict(Path path) throws IOException {
-        Set<PosixFilePermission> exposed = exposure(path);
-        if (exposed.isEmpty()) {
-            return;
-        }
-        Set<PosixFilePermission> kept = Files.getPosixFilePermissions(path);
-        kept.removeAll(exposed);
-        try {
-            Files.setPosixFilePermissions(path, kept);
-        } catch (FileSystemException e) {
-            LOG.warn("other users have access to {}; its owner should run chmod go= on it ({})", path, e.toString());
-        }
-    }
 
     /** Reads an entire file; empty if it is longer than {@code maxBytes}. */
     public static Optional<byte[]> read(Path file, int maxBytes) throws IOException {
@@ -159,20 +86,7 @@ public final class OwnerOnlyFile {
      * that way, and the ACL of a systemd credential appears as group access.
      */
     public static boolean isOpenToEveryUser(Path file) throws IOException {
-        return exposure(file).stream().anyMatch(permission -> permission.name().startsWith("OTHERS_"));
-    }
-
-    /** Returns the permissions that users other than the owner have on a file; empty without POSIX support. */
-    public static Set<PosixFilePermission> exposure(Path file) throws IOException {
-        Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
-        if (isPosix(file)) {
-            permissions.addAll(Files.getPosixFilePermissions(file));
-            permissions.removeIf(permission -> permission.name().startsWith("OWNER_"));
-        }
-        return permissions;
-    }
-
-    private static boolean isPosix(Path path) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+        return AtomicFiles.exposure(file).stream()
+                .anyMatch(permission -> permission.name().startsWith("OTHERS_"));
     }
 }

@@ -1,2 +1,2 @@
-/** Atomic, durable and interrupt-safe file writes. */
+/** Opening of files that a user names. */
 package org.tallystick.internal.files;

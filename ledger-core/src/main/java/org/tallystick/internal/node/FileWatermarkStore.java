@@ -17,6 +17,7 @@ import org.tallystick.spi.storage.SigningPosition;
 import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WatermarkStore;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Stores each chain's watermark in a file named by the chain id. A file is created atomically, and then overwritten in place
@@ -57,9 +58,10 @@ public record FileWatermarkStore(Path directory) implements WatermarkStore {
                 out.write(content);
             } catch (NoSuchFileException e) {
                 if (!Files.isDirectory(directory)) {
-                    OwnerOnlyFile.directory(directory);
+                    AtomicFiles.createOwnerOnlyDirectory(directory);
                 }
-                OwnerOnlyFile.create(file, directory.resolve(chainId.toHex() + ".tmp"), out -> out.write(content));
+                AtomicFiles.createOwnerOnly(
+                        file, directory.resolve(chainId.toHex() + ".tmp"), out -> out.write(content));
             }
         } catch (IOException e) {
             throw failure("write", e);

@@ -17,7 +17,6 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.chain.Backup;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.execution.CodeConsent;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
@@ -26,6 +25,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * The operator's consent to released code. Consent that cannot be derived from the state is persisted on first use, so a node
@@ -100,10 +100,10 @@ final class OperatorConsent {
     private synchronized void createMarker(Path file) {
         try {
             if (!Files.isDirectory(file.getParent())) {
-                OwnerOnlyFile.directory(file.getParent());
+                AtomicFiles.createOwnerOnlyDirectory(file.getParent());
             }
             if (!Files.exists(file)) {
-                OwnerOnlyFile.create(file, file.resolveSibling(file.getFileName() + ".tmp"), out -> {});
+                AtomicFiles.createOwnerOnly(file, file.resolveSibling(file.getFileName() + ".tmp"), out -> {});
             }
         } catch (IOException e) {
             LOG.warn("consent to code will not survive a restore, since {} cannot be written: {}", file, e.toString());

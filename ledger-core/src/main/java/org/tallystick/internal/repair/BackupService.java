@@ -19,8 +19,7 @@ import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.BackupVerifier;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -30,6 +29,7 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.support.AtomicFiles;
 
 /** Writes and restores backups, one at a time. */
 public final class BackupService {
@@ -99,7 +99,8 @@ public final class BackupService {
         Path draft = file.resolveSibling(file.getFileName() + ".draft");
         BooleanSupplier isClosed = () -> lifecycle.phase() instanceof NodeLifecycle.Phase.Closed;
         try (ChainView view = chain.view()) {
-            OwnerOnlyFile.create(file, draft, out -> Backup.write(view, FinalChain.SCHEMA_VERSION, out, isClosed));
+            AtomicFiles.createOwnerOnly(
+                    file, draft, out -> Backup.write(view, FinalChain.SCHEMA_VERSION, out, isClosed));
             return view.head().ref();
         }
     }
@@ -113,7 +114,7 @@ public final class BackupService {
             Checkpoint trusted,
             Set<Hash> recoveries) {
         BackupVerifier verifier = new BackupVerifier(genesis, engine, new Ed25519Verifier(), trusted, recoveries);
-        try (InputStream in = DurableFile.openFileOrPipe(file)) {
+        try (InputStream in = InputFiles.openFileOrPipe(file)) {
             Backup.restore(in, storage, verifier, FinalChain.SCHEMA_VERSION);
             return file;
         } catch (NoSuchFileException e) {

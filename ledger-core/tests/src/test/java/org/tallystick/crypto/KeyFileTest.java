@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.KeyFileException.Kind;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
+import org.tallystick.support.AtomicFiles;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
@@ -276,7 +276,7 @@ class KeyFileTest {
 
     private static void ownerOnly(Path file, byte[] content) throws Exception {
         Files.deleteIfExists(file);
-        OwnerOnlyFile.create(file, content, new java.security.SecureRandom());
+        AtomicFiles.createOwnerOnly(file, content, new java.security.SecureRandom());
     }
 
     private static List<Path> filesIn(Path directory) throws Exception {

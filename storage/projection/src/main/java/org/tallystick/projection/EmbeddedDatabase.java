@@ -19,11 +19,10 @@ import org.h2.api.ErrorCode;
 import org.h2.jdbcx.JdbcDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
-import org.tallystick.internal.files.DurableFile;
-import org.tallystick.internal.files.Interrupts;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.Interrupts;
 
 /**
  * The embedded H2 database in a node's directory, with crash recovery. A separate class, so that H2 remains optional.
@@ -78,7 +77,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
             throw new IllegalArgumentException("H2 cannot use a path with ';': " + parent);
         }
         try {
-            OwnerOnlyFile.directory(own); // H2's file permissions follow the umask
+            AtomicFiles.createOwnerOnlyDirectory(own); // H2's file permissions follow the umask
         } catch (IOException e) {
             throw new LedgerException("the directory " + own + " cannot be created: " + e, e);
         }
@@ -236,7 +235,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
         try {
             writeScript();
             runScript();
-            DurableFile.replaceBy(file(), directory.resolve(COPY + FILE_SUFFIX));
+            AtomicFiles.replaceBy(file(), directory.resolve(COPY + FILE_SUFFIX));
         } catch (SQLException e) {
             throw new IOException("the database cannot be copied", e);
         } finally {

@@ -1,11 +1,9 @@
 package org.tallystick.storage.attachments;
 
-import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -17,9 +15,8 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
-import org.tallystick.internal.files.Interrupts;
 import org.tallystick.spi.storage.AttachmentStore;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Stores attachments as files in one directory. Exclude it from backups and snapshots. Thread-safe.
@@ -98,7 +95,7 @@ public final class FileAttachmentStore implements AttachmentStore {
             return sizes;
         }
         // It may be a mount point with wide permissions, and the access log is not encrypted.
-        OwnerOnlyFile.restrict(directory);
+        AtomicFiles.restrictToOwner(directory);
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 if (file.toString().endsWith(DRAFT_SUFFIX)) {
@@ -133,7 +130,7 @@ public final class FileAttachmentStore implements AttachmentStore {
             Files.deleteIfExists(draft);
             throw e;
         }
-        sync(directory);
+        AtomicFiles.syncDirectory(directory);
     }
 
     /** Writes durably, and returns the file name supplied by the content. */
@@ -164,7 +161,7 @@ public final class FileAttachmentStore implements AttachmentStore {
             size.addAndGet(diskUsageOf(target) - before);
         }
         if (position == 0) { // the file may be new, so its directory entry must be durable too
-            sync(directory);
+            AtomicFiles.syncDirectory(directory);
         }
     }
 
@@ -188,7 +185,7 @@ public final class FileAttachmentStore implements AttachmentStore {
             }
         }
         if (!names.isEmpty()) {
-            sync(requireDirectory());
+            AtomicFiles.syncDirectory(requireDirectory());
         }
     }
 
@@ -198,23 +195,11 @@ public final class FileAttachmentStore implements AttachmentStore {
             if (hasExisted) {
                 throw new NoSuchFileException(directory.toString(), null, "the directory has disappeared");
             }
-            OwnerOnlyFile.directory(directory);
-            sync(directory.getParent());
+            AtomicFiles.createOwnerOnlyDirectory(directory);
+            AtomicFiles.syncDirectory(directory.getParent());
         }
         hasExisted = true;
         return directory;
-    }
-
-    /** Syncs a directory's entries to disk. Windows cannot open a directory for syncing. */
-    private static void sync(Path directory) throws IOException {
-        if (File.separatorChar == '/') {
-            Interrupts.shield(() -> {
-                try (FileChannel channel = FileChannel.open(directory)) {
-                    channel.force(true);
-                    return null;
-                }
-            });
-        }
     }
 
     /** A new file whose bytes are counted as soon as they are written. */

@@ -11,10 +11,10 @@ import java.util.function.Function;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.crypto.Pbkdf2;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.KeyVault;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Stores the root key in a passphrase-encrypted file (PBKDF2-HMAC-SHA-256, AES-256-GCM). The file is smaller than a sector and
@@ -97,7 +97,7 @@ public final class FileKeyVault implements KeyVault {
                 .put(sealed)
                 .array();
         Files.createDirectories(file.getParent());
-        OwnerOnlyFile.create(file, content, JdkProvider.random());
+        AtomicFiles.createOwnerOnly(file, content, JdkProvider.random());
     }
 
     /** Derives keys from a passphrase, and caches the key for the salt used in new files. */

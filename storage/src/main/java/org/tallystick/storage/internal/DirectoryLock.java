@@ -20,8 +20,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * An exclusive inter-process lock on a directory, released when its process exits.
@@ -76,7 +76,7 @@ public final class DirectoryLock implements AutoCloseable {
         FileChannel file =
                 FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
-            OwnerOnlyFile.restrict(directory.resolve("lock")); // a user who can read it can lock it
+            AtomicFiles.restrictToOwner(directory.resolve("lock")); // a user who can read it can lock it
             if (!tryLock(file) || isListening(address)) {
                 throw new StorageException(
                         StorageException.Kind.LOCKED,

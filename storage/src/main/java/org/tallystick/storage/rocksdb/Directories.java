@@ -1,6 +1,5 @@
 package org.tallystick.storage.rocksdb;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,29 +14,14 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.support.AtomicFiles;
 
 /** Operations on directories. */
 final class Directories {
-    private static final boolean CAN_SYNC = File.separatorChar == '/';
     /** Below this much free space, a failure is attributed to a full disk. */
     private static final long MIN_FREE = 32L << 20;
 
     private Directories() {}
-
-    /** Creates a directory and its parents durably. */
-    static void createDurably(Path directory) throws IOException {
-        if (Files.isDirectory(directory)) {
-            return;
-        }
-        Path parent = directory.getParent();
-        if (parent != null) {
-            createDurably(parent);
-        }
-        Files.createDirectory(directory);
-        if (parent != null) {
-            sync(parent);
-        }
-    }
 
     /**
      * Explains why a write to a directory failed, and how to fix it. Inspects the file system, because OS error messages are
@@ -69,15 +53,6 @@ final class Directories {
         return error;
     }
 
-    /** Makes added and removed directory entries durable. Windows neither supports nor needs this. */
-    static void sync(Path directory) throws IOException {
-        if (CAN_SYNC) {
-            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
-        }
-    }
-
     /** Writes the given number of bytes to a new file, syncs it, and deletes it. */
     static void probe(Path file, long bytes) throws IOException {
         ByteBuffer part = ByteBuffer.allocate(64 << 10);
@@ -92,7 +67,7 @@ final class Directories {
         } finally {
             Files.deleteIfExists(file);
         }
-        sync(file.getParent());
+        AtomicFiles.syncDirectory(file.getParent());
     }
 
     /**

@@ -3,19 +3,18 @@ package org.tallystick.storage.rocksdb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
-import org.tallystick.internal.files.Interrupts;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.internal.DirectoryLock;
+import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.Interrupts;
 
 /**
  * RocksDB storage backend. Stores the ledger under {@code db} and the vote journal under {@code votes} in one directory. It
@@ -153,12 +152,12 @@ public final class RocksDbStorage implements Storage {
     /** RocksDB creates files with the process umask, which a library cannot set, so directory permissions protect them. */
     private void createStoreDirectories() throws IOException {
         if (!Files.isDirectory(directory)) { // a directory created by the host may have other uses
-            Directories.createDurably(directory);
-            OwnerOnlyFile.restrict(directory);
+            AtomicFiles.createDirectories(directory);
+            AtomicFiles.restrictToOwner(directory);
         }
         for (String name : List.of("db", "votes")) {
-            Directories.createDurably(directory.resolve(name));
-            OwnerOnlyFile.restrict(directory.resolve(name));
+            AtomicFiles.createDirectories(directory.resolve(name));
+            AtomicFiles.restrictToOwner(directory.resolve(name));
         }
     }
 
@@ -231,8 +230,7 @@ public final class RocksDbStorage implements Storage {
                 return Optional.empty();
             }
             lock.requireHeld();
-            Files.move(database, aside, StandardCopyOption.ATOMIC_MOVE);
-            Directories.sync(directory);
+            AtomicFiles.rename(database, aside);
             return Optional.of(aside.toString());
         } catch (IOException e) {
             throw Failures.of("cannot quarantine the ledger in", directory, e);

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.support.AtomicFiles;
 
 /** Lists, creates and deletes the segment files of a journal, durably. */
 final class SegmentFiles {
@@ -107,15 +107,14 @@ final class SegmentFiles {
             }
             channel.force(true);
         }
-        Files.move(unfinished, path(sequence), StandardCopyOption.ATOMIC_MOVE);
-        Directories.sync(directory);
+        AtomicFiles.rename(unfinished, path(sequence));
         return new Segment(path(sequence), header);
     }
 
     /** Deletes a segment durably. */
     void delete(Segment segment) throws IOException {
         Files.deleteIfExists(segment.file());
-        Directories.sync(directory);
+        AtomicFiles.syncDirectory(directory);
     }
 
     private Path path(long sequence) {

@@ -7,10 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.internal.files.Interrupts;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
+import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.Interrupts;
 
 /**
  * The vote journal: a write-ahead log of append-only segment files in a dedicated directory. Each append is one {@link Frame},
@@ -194,7 +195,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
                 writer = new SegmentWriter(segment, sizes.chunk(), buffer);
                 Interrupts.shield(() -> {
                     writer.restore(bytes, scan);
-                    Directories.sync(files.directory());
+                    AtomicFiles.syncDirectory(files.directory());
                     return null;
                 });
             }

@@ -15,9 +15,9 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
-import org.tallystick.internal.files.Interrupts;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.Interrupts;
 
 /**
  * Marker file that detects a lost or stale database. It records that a store exists and how often it has been opened; the
@@ -133,7 +133,7 @@ record StoreMarker(Path file, Set<String> declaredLosses) {
             if (Files.notExists(file)) {
                 Mark first = Mark.random();
                 first.writeTo(ofDatabase);
-                OwnerOnlyFile.create(file, first.toBytes(), JdkProvider.random());
+                AtomicFiles.createOwnerOnly(file, first.toBytes(), JdkProvider.random());
             } else {
                 countOpening(ofDatabase);
             }

@@ -21,7 +21,6 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.Median;
-import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.model.ContractId;
@@ -29,6 +28,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.support.AtomicFiles;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.scenario.SimAgedLedger;
 import picocli.CommandLine;
@@ -94,7 +94,7 @@ final class AgeSoak implements Callable<Integer> {
             }
             return ExitStatus.of(passed);
         } finally {
-            TemporaryDirectory.delete(directory);
+            AtomicFiles.deleteTree(directory);
         }
     }
 
@@ -227,7 +227,7 @@ final class AgeSoak implements Callable<Integer> {
                 failure.addSuppressed(e);
             }
             if (Files.exists(to)) {
-                TemporaryDirectory.delete(to);
+                AtomicFiles.deleteTree(to);
             }
         }
         throw failure;

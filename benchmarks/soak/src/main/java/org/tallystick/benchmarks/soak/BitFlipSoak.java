@@ -3,12 +3,9 @@ package org.tallystick.benchmarks.soak;
 import static org.tallystick.benchmarks.Output.printLine;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +26,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.support.AtomicFiles;
 import org.tallystick.testkit.TokenCalls;
 import picocli.CommandLine;
 
@@ -244,7 +242,7 @@ final class BitFlipSoak implements Callable<Integer> {
 
     private Path copy(Path original, Path target, long offset, int bit) throws IOException {
         Path copy = directory.resolve("copy");
-        remove(copy);
+        AtomicFiles.deleteTree(copy);
         for (Path file : files(original)) {
             Path to = copy.resolve(original.relativize(file).toString());
             Files.createDirectories(to.getParent());
@@ -268,24 +266,5 @@ final class BitFlipSoak implements Callable<Integer> {
 
     private static long size(Path file) {
         return file.toFile().length();
-    }
-
-    private static void remove(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        Files.walkFileTree(directory, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.delete(file);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path visited, IOException e) throws IOException {
-                Files.delete(visited);
-                return FileVisitResult.CONTINUE;
-            }
-        });
     }
 }

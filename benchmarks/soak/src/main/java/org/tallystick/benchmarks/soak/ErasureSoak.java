@@ -14,11 +14,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Output;
-import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
@@ -28,6 +26,7 @@ import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.ErasureReceipts;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;
 
 /**
@@ -99,7 +98,7 @@ final class ErasureSoak implements Callable<Integer> {
             cluster.close();
         }
         if (passed) {
-            TemporaryDirectory.delete(directory);
+            AtomicFiles.deleteTree(directory);
         }
         return ExitStatus.of(passed);
     }
@@ -110,7 +109,7 @@ final class ErasureSoak implements Callable<Integer> {
         for (CustodianProcess node : initialNodes()) {
             search.noteSecrets(node);
         }
-        copy(nodes.get(RESTORED_WITH_OLD_FILES).home, oldFiles);
+        AtomicFiles.copyTree(nodes.get(RESTORED_WITH_OLD_FILES).home, oldFiles);
         erase();
         for (CustodianProcess node : survivors()) {
             node.request("settled " + orders);
@@ -236,7 +235,7 @@ final class ErasureSoak implements Callable<Integer> {
 
     private void replaceDestroyedNode() throws IOException, InterruptedException {
         nodes.get(DESTROYED).kill();
-        TemporaryDirectory.delete(nodes.get(DESTROYED).home);
+        AtomicFiles.deleteTree(nodes.get(DESTROYED).home);
         nodes.get(NEWCOMER).start();
         controller().request("holders 0 1 2 4");
         controller().request("replace");
@@ -246,24 +245,15 @@ final class ErasureSoak implements Callable<Integer> {
     /** Restores the store from the backup. If a copy is given, also restores the attachments and vault from that time. */
     private void restore(CustodianProcess node, Optional<Path> copy) throws IOException, InterruptedException {
         node.kill();
-        TemporaryDirectory.delete(node.home);
+        AtomicFiles.deleteTree(node.home);
         if (copy.isPresent()) {
             Files.move(copy.get(), node.home);
-            TemporaryDirectory.delete(node.home.resolve("store"));
+            AtomicFiles.deleteTree(node.home.resolve("store"));
         }
         LedgerStores.restore(backup, cluster.storage(node.number), cluster.genesis(), new BftEngine());
         node.declareLoss(controller().request("loss " + node.number));
         node.start();
         controller().request("epoch");
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> all = Files.walk(from)) {
-            for (Path source : all.filter(file -> Files.isDirectory(file) || Files.isRegularFile(file))
-                    .toList()) {
-                Files.copy(source, to.resolve(from.relativize(source)));
-            }
-        }
     }
 
     /** Verifies each order's receipt using only the genesis. */

@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.Output;
-import org.tallystick.benchmarks.fixture.TemporaryDirectory;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -107,7 +107,7 @@ public final class TenantsCommand implements Callable<Integer> {
                     new TenantsScenario(fleet, new TenantsScenario.Plan(ledgers, busy, phase, floodsUntil, idle), root);
             results = onlyNeighbours ? scenario.runNeighbours() : scenario.run();
         }
-        TemporaryDirectory.delete(root);
+        AtomicFiles.deleteTree(root);
 
         results.put("flags", flags);
         results.forEach((name, value) -> Output.printLine("  %-26s %s", name, value));

@@ -18,10 +18,10 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.SignatureProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Parameters;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * A benchmark's {@link LocalCluster} and its additional files: node key files, governor keys for import into a browser, and the
@@ -199,7 +199,7 @@ public final class ClusterSetup {
 
     private static void export(PrivateKey key, Path file) throws IOException {
         byte[] pem = key.toPem(SecretAccess.granted()).getBytes(StandardCharsets.UTF_8);
-        OwnerOnlyFile.create(file, pem, new SecureRandom());
+        AtomicFiles.createOwnerOnly(file, pem, new SecureRandom());
     }
 
     /** A node loads its keys from a file, because that is part of the real startup time. */

@@ -18,7 +18,6 @@ import org.tallystick.contract.staking.StakingRecords.Register;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -28,6 +27,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.StakingTerms;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * The genesis additions for a cluster with fees and staking. All nodes but the last are genesis validators; the last registers
@@ -74,7 +74,7 @@ public record OpenNetwork(Bytes secret) {
         SecureRandom random = new SecureRandom();
         byte[] secret = new byte[Hash.SIZE];
         random.nextBytes(secret);
-        OwnerOnlyFile.create(directory.resolve(FILE), secret, random);
+        AtomicFiles.createOwnerOnly(directory.resolve(FILE), secret, random);
         return new OpenNetwork(Bytes.wrap(secret));
     }
 

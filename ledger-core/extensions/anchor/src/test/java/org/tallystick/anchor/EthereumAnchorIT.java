@@ -16,10 +16,10 @@ import org.tallystick.anchor.internal.witness.Anvil;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.consensus.bft.BftEngine;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult.Verified;
+import org.tallystick.support.AtomicFiles;
 
 /** End to end: a node's checkpoint is anchored on a real Ethereum node, and a verifier accepts the receipt. */
 @Timeout(300)
@@ -30,7 +30,7 @@ class EthereumAnchorIT {
     @Test
     void aProofCarriesItsAnchorOnEthereum(@TempDir Path directory) throws Exception {
         Path keyFile = Files.writeString(directory.resolve("ethereum.key"), KEY);
-        OwnerOnlyFile.restrict(keyFile);
+        AtomicFiles.restrictToOwner(keyFile);
         try (Anvil anvil = new Anvil(directory)) {
             anvil.fund(ACCOUNT);
             Witness chain = Witnesses.ethereum(

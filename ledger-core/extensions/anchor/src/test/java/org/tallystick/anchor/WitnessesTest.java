@@ -13,7 +13,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.support.AtomicFiles;
 
 class WitnessesTest {
     private static final URI ADDRESS = URI.create("http://127.0.0.1:1/");
@@ -33,7 +33,7 @@ class WitnessesTest {
     void anEthereumWitnessIsValidatedEagerlyButDoesNotConnect() throws IOException {
         Path key = directory.resolve("key");
         assertThatIOException().isThrownBy(() -> Witnesses.ethereum("chain", List.of(ADDRESS), 1, key, 1, CLOCK));
-        OwnerOnlyFile.restrict(Files.writeString(key, "1".repeat(64)));
+        AtomicFiles.restrictToOwner(Files.writeString(key, "1".repeat(64)));
 
         assertThat(Witnesses.ethereum("chain", List.of(ADDRESS), 1, key, 1, CLOCK)
                         .kind())

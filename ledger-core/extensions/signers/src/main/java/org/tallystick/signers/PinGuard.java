@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Prevents token lockout by never retrying a rejected version of the PIN file.
@@ -107,7 +107,7 @@ final class PinGuard {
 
     private static void add(Path marker, String version) {
         try {
-            DurableFile.appendLine(marker, version);
+            AtomicFiles.appendLine(marker, version);
         } catch (IOException e) {
             LOG.warn("{} cannot be written, so the next start will try the rejected PIN again", marker);
         }

@@ -16,7 +16,7 @@ import org.tallystick.api.ProofResult;
 import org.tallystick.cli.Tallystick.Remote;
 import org.tallystick.cli.Tallystick.Reply;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.Proof;
 import picocli.CommandLine.Command;
@@ -132,7 +132,7 @@ final class AnchorCommands {
     }
 
     private static Bytes read(Path file) throws IOException {
-        try (InputStream in = DurableFile.openFileOrPipe(file)) {
+        try (InputStream in = InputFiles.openFileOrPipe(file)) {
             return Bytes.wrap(in.readNBytes(MAX_FILE_BYTES));
         }
     }

@@ -6,7 +6,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.support.AtomicFiles;
 
 /** Writes files atomically: a full disk, a signal or a power failure leaves either the old or the new content. */
 final class AtomicFileWriter {
@@ -24,10 +24,8 @@ final class AtomicFileWriter {
     }
 
     /** Streaming variant for content of any size. */
-    static void write(Path file, DurableFile.Content content) throws IOException {
-        Path target = targetOf(file);
-        Path draft = Files.createTempFile(target.getParent(), "." + target.getFileName(), ".tmp");
-        DurableFile.replace(target, draft, content);
+    static void write(Path file, AtomicFiles.Content content) throws IOException {
+        AtomicFiles.replaceOwnerOnly(targetOf(file), content);
     }
 
     /**

@@ -22,7 +22,7 @@ import org.tallystick.anchor.notary.NotaryVerdict;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -327,7 +327,7 @@ final class CheckProofCommand {
     }
 
     static Bytes read(Path file) throws IOException {
-        try (InputStream in = DurableFile.openFileOrPipe(file)) {
+        try (InputStream in = InputFiles.openFileOrPipe(file)) {
             return Bytes.wrap(in.readNBytes(MAX_FILE_BYTES + 1));
         }
     }

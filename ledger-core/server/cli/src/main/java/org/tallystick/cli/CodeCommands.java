@@ -19,11 +19,11 @@ import org.tallystick.cli.Tallystick.Reply;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -84,7 +84,7 @@ final class CodeCommands {
                     .join()
                     .orElseThrow(() -> Exit.USAGE.because(
                             "the ledger has no code " + hash + "; tallystick vote and tallystick status show hashes"));
-            OwnerOnlyFile.create(file, jarOf(code), JdkProvider.random());
+            AtomicFiles.createOwnerOnly(file, jarOf(code), JdkProvider.random());
             String text = file + " has the classes of " + line(code) + ".";
             text += LoadedCode.describeSettings(code)
                     .map(settings -> "\nThe hash also covers these settings: " + SafeText.line(settings))

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.InputFiles;
 
 /**
  * Expands the call arguments {@code @FILE} and {@code @-} to the lines of a file or of standard input. This keeps personal data
@@ -26,7 +26,7 @@ final class FieldFiles {
             } else if (word.equals("@-")) {
                 expanded.addAll(fieldsIn(standardInput, word));
             } else {
-                try (InputStream in = DurableFile.openFileOrPipe(files.resolve(word.substring(1)))) {
+                try (InputStream in = InputFiles.openFileOrPipe(files.resolve(word.substring(1)))) {
                     expanded.addAll(fieldsIn(in, word));
                 }
             }

@@ -14,11 +14,11 @@ import org.tallystick.cli.Tallystick.Remote;
 import org.tallystick.cli.Tallystick.Reply;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.ForkEvidence;
 import org.tallystick.proof.Proof;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -47,7 +47,7 @@ final class ForkCommand implements Remote {
             lines.add("  " + block + (own.equals(Optional.of(block)) ? " (this node's branch)" : ""));
             if (directory != null) {
                 Path file = Files.createDirectories(directory).resolve(block.toHex() + ".proof");
-                OwnerOnlyFile.create(
+                AtomicFiles.createOwnerOnly(
                         file, fromGenesis(ledger, fork, proof).toBytes().toArray(), JdkProvider.random());
             }
         }

@@ -15,7 +15,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.code.ContractJar;
 import org.tallystick.internal.code.InvalidCodeException;
 import org.tallystick.internal.codec.JsonText;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
@@ -87,7 +87,7 @@ final class JarOptions {
         if (Files.isDirectory(file)) {
             throw Exit.USAGE.because(file + " is a directory; name the jar that your build has made");
         }
-        try (InputStream content = DurableFile.openFileOrPipe(file)) {
+        try (InputStream content = InputFiles.openFileOrPipe(file)) {
             byte[] bytes = content.readNBytes(MAX_JAR_BYTES + 1);
             if (bytes.length > MAX_JAR_BYTES) {
                 throw Exit.CONTRACTS.because(file + " has more than 256 MiB; give the contracts a jar of their own");

@@ -27,8 +27,6 @@ import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
-import org.tallystick.internal.files.DurableFile;
 import org.tallystick.internal.text.PosixTimeZone;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -44,6 +42,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.signers.DeviceSigner;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -272,7 +271,7 @@ final class NetworkSetupCommands {
             GenesisFile.save(settings.path(Setting.GENESIS), genesis);
             if (!peers.isEmpty()) {
                 String inOneLine = peers.strip().replaceAll("[,\\s]+", ",");
-                DurableFile.appendLine(settings.file(Tallystick.FILE), "\npeers=" + inOneLine);
+                AtomicFiles.appendLine(settings.file(Tallystick.FILE), "\npeers=" + inOneLine);
             }
             String advice =
                     shared.map(Join::sharedAccountWarning).orElseGet(() -> advice(genesis, isValidator && isGovernor));
@@ -368,7 +367,7 @@ final class NetworkSetupCommands {
             if (!(signer instanceof PrivateKey key)) {
                 throw Exit.USAGE.because("the account's key is in an HSM or Vault and cannot be exported");
             }
-            OwnerOnlyFile.create(
+            AtomicFiles.createOwnerOnly(
                     exported, Bytes.utf8(key.toPem(SecretAccess.granted())).toArray(), JdkProvider.random());
         }
     }

@@ -15,11 +15,11 @@ import org.tallystick.cli.Tallystick.Local;
 import org.tallystick.cli.Tallystick.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -44,7 +44,7 @@ final class NotaryCommands {
     }
 
     private static NotaryProof read(Path file) throws IOException {
-        try (InputStream in = DurableFile.openFileOrPipe(file)) {
+        try (InputStream in = InputFiles.openFileOrPipe(file)) {
             return NotaryProof.read(Bytes.wrap(in.readNBytes(NotaryProof.MAX_BYTES + 1)));
         } catch (MalformedException e) {
             throw Exit.USAGE.because(file + " cannot be used: " + e.getMessage());
@@ -52,7 +52,7 @@ final class NotaryCommands {
     }
 
     private static void create(Path file, NotaryProof proof) throws IOException {
-        OwnerOnlyFile.create(file, proof.toBytes().toArray(), JdkProvider.random());
+        AtomicFiles.createOwnerOnly(file, proof.toBytes().toArray(), JdkProvider.random());
     }
 
     private static String count(NotaryProof proof) {

@@ -28,8 +28,8 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.ContractId;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -153,7 +153,7 @@ final class PollCommands {
 
         private static void create(Path file, List<String> lines) throws IOException {
             byte[] content = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
-            OwnerOnlyFile.create(file, content, JdkProvider.random());
+            AtomicFiles.createOwnerOnly(file, content, JdkProvider.random());
         }
     }
 

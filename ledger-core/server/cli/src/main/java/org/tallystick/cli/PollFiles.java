@@ -24,7 +24,7 @@ import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 
@@ -62,7 +62,7 @@ final class PollFiles {
     }
 
     private static byte[] read(Path file) throws IOException {
-        try (InputStream in = DurableFile.openFileOrPipe(file)) {
+        try (InputStream in = InputFiles.openFileOrPipe(file)) {
             byte[] content = in.readNBytes(MAX_BYTES + 1);
             if (content.length > MAX_BYTES) {
                 throw Exit.USAGE.because(file + " has more than " + MAX_BYTES + " bytes");

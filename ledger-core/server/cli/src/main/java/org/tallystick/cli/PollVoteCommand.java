@@ -15,7 +15,7 @@ import org.tallystick.ballot.contract.PollRecords.Vote;
 import org.tallystick.ballot.contract.PollRecords.Voter;
 import org.tallystick.cli.Tallystick.Local;
 import org.tallystick.cli.Tallystick.Reply;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -100,7 +100,7 @@ final class PollVoteCommand implements Local {
 
     /** Returns at least one line. */
     private List<String> readBallot() throws IOException {
-        try (InputStream in = DurableFile.openFileOrPipe(ballotFile)) {
+        try (InputStream in = InputFiles.openFileOrPipe(ballotFile)) {
             byte[] content = in.readNBytes(MAX_BALLOT_BYTES + 1);
             if (content.length > MAX_BALLOT_BYTES) {
                 throw Exit.USAGE.because(ballotFile + " is too long for one code and its answers");

@@ -14,12 +14,12 @@ import org.tallystick.cli.Tallystick.Remote;
 import org.tallystick.cli.Tallystick.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Proof;
 import org.tallystick.schema.ContractSchema;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -80,7 +80,7 @@ final class ProveCommand implements Remote {
     }
 
     private static void write(Path to, Bytes proof) throws IOException {
-        OwnerOnlyFile.create(to, proof.toArray(), JdkProvider.random());
+        AtomicFiles.createOwnerOnly(to, proof.toArray(), JdkProvider.random());
     }
 
     /** Returns a proof of any schemas that a verifier cannot obtain from the genesis. */

@@ -15,9 +15,9 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -52,7 +52,7 @@ final class ReadCommand implements Remote {
         for (Part part : attachment.parts()) {
             Path file = saved.get(part.name());
             if (file != null) {
-                OwnerOnlyFile.create(file, part.bytes(), JdkProvider.random());
+                AtomicFiles.createOwnerOnly(file, part.bytes(), JdkProvider.random());
                 lines.add(part.name() + ": written to " + file + ", which erasure orders do not cover");
             } else if (part.isBlob()) {
                 lines.add(part.name() + ": a file; add --save " + part.name() + "=FILE");

@@ -7,10 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.tallystick.api.RepairReport;
 import org.tallystick.api.StoreReport;
 import org.tallystick.api.bootstrap.LedgerStores;
@@ -18,13 +16,12 @@ import org.tallystick.cli.Tallystick.Local;
 import org.tallystick.cli.Tallystick.Remote;
 import org.tallystick.cli.Tallystick.Reply;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
-import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -61,7 +58,7 @@ final class StoreCommands {
         @Override
         public Reply run(RunningNode node) throws IOException {
             Checkpoint checkpoint = node.ledger().governance().checkpoint();
-            OwnerOnlyFile.create(file, checkpoint.toBytes().toArray(), JdkProvider.random());
+            AtomicFiles.createOwnerOnly(file, checkpoint.toBytes().toArray(), JdkProvider.random());
             String text = file + " has block " + checkpoint.height() + " " + checkpoint.block() + " and epoch "
                     + checkpoint.config().epoch() + ".\nConfirm its id with its users over a separate channel: "
                     + checkpoint.id();
@@ -112,32 +109,24 @@ final class StoreCommands {
         /** Restores into a staging directory, so that a bad backup or a signal leaves no partial store. */
         private void restoreAtomically(NodeSettings settings, Path staging, Path store, Genesis genesis)
                 throws IOException {
-            deleteTree(staging); // left over from a killed restore
-            OwnerOnlyFile.directory(staging);
+            AtomicFiles.deleteTree(staging); // left over from a killed restore
+            AtomicFiles.createOwnerOnlyDirectory(staging);
             try {
                 settings.restore(file, RocksDbStorage.at(staging.resolve("store")), genesis);
                 moveInto(staging.resolve("store"), store);
             } finally {
-                deleteTree(staging);
+                AtomicFiles.deleteTree(staging);
             }
         }
 
         /** A mount point cannot be replaced, so the contents are moved into it. */
         private static void moveInto(Path restored, Path store) throws IOException {
             if (!Files.exists(store)) {
-                FileTrees.rename(restored, store);
+                AtomicFiles.rename(restored, store);
                 return;
             }
             for (String part : PARTS) {
-                FileTrees.rename(restored.resolve(part), store.resolve(part));
-            }
-        }
-
-        private static void deleteTree(Path directory) throws IOException {
-            try (Stream<Path> tree = Files.exists(directory) ? Files.walk(directory) : Stream.empty()) {
-                for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
+                AtomicFiles.rename(restored.resolve(part), store.resolve(part));
             }
         }
     }

@@ -20,8 +20,8 @@ import org.tallystick.node.Notebook;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.node.internal.BuiltInEngines;
-import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.support.AtomicFiles;
 
 /** A sole validator loses its store and its signing watermark, and signs a second history. An observer has the first. */
 @Timeout(300)
@@ -69,7 +69,7 @@ class ForkCommandIT {
             cluster.awaitSameHead(0, 1);
             run(cluster.node(1), "checkpoint first.checkpoint", 0);
             cluster.stopAll();
-            FileTrees.delete(cluster.directory(0).resolve("watermarks"));
+            AtomicFiles.deleteTree(cluster.directory(0).resolve("watermarks"));
             Ledger validator = startEmpty(cluster, 0);
             write(cluster, "second", secondHeight);
 
@@ -83,7 +83,7 @@ class ForkCommandIT {
             }
             assertThat(observer.health().describe()).contains("has forked");
             assertThat(run(observer, "fork --save evidence", 0)).contains("height 2", "this node's branch");
-            assertThat(FileTrees.namesIn(directory.resolve("evidence")))
+            assertThat(AtomicFiles.namesIn(directory.resolve("evidence")))
                     .hasSize(2)
                     .allSatisfy(name -> run(null, "check-proof evidence/" + name + " --genesis genesis.json", 0));
 

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.support.AtomicFiles;
 
 /** What cron and a job that rotates secrets do to a running host. */
 @Tag("slow")
@@ -41,7 +41,7 @@ class HostEnvironmentErrorsTest extends Terminal {
     @BeforeEach
     void open() throws IOException {
         tokenFile = Files.writeString(directory.resolve("token"), FIRST_TOKEN);
-        OwnerOnlyFile.restrict(tokenFile);
+        AtomicFiles.restrictToOwner(tokenFile);
         settings = new NodeSettings(
                 "",
                 Map.of(

@@ -40,7 +40,6 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
@@ -53,6 +52,7 @@ import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.support.AtomicFiles;
 
 /** The commands of the guide to polls, on a closed network whose one node has the trustees of three governors. */
 @Timeout(300)
@@ -218,7 +218,7 @@ class PollCommandsIT {
         assertThat(here("poll-codes 20 more.txt list.txt", Exit.USAGE)).contains("exists already");
         Path codes = directory.resolve("codes.txt");
         String code = Files.readAllLines(codes).get(0);
-        assertThat(OwnerOnlyFile.exposure(codes)).isEmpty();
+        assertThat(AtomicFiles.exposure(codes)).isEmpty();
         assertThat(printed + Files.readString(directory.resolve("list.txt"))).doesNotContain(code);
         Ledger ledger = node.ledger();
         Files.writeString(

@@ -22,7 +22,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.node.Notebook;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.node.internal.BuiltInEngines;
-import org.tallystick.node.internal.tenant.FileTrees;
+import org.tallystick.support.AtomicFiles;
 
 /** The command {@code restore} with the certificates of each engine. */
 @Timeout(300)
@@ -65,7 +65,7 @@ class RestoreCommandIT {
         Files.writeString(directory.resolve(Tallystick.FILE), "");
 
         assertThat(restore(Files.write(directory.resolve("edited"), edited))).contains("was modified");
-        assertThat(FileTrees.namesIn(directory)).doesNotContain("store", "restoring");
+        assertThat(AtomicFiles.namesIn(directory)).doesNotContain("store", "restoring");
         assertThat(restore(backup)).contains("Restored");
     }
 }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.support.AtomicFiles;
 
 /** A real PKCS #11 token in a directory. This process uses the one that was made last. */
 final class SoftHsm {
@@ -26,7 +26,7 @@ final class SoftHsm {
                 .toString();
         environment = Map.of("SOFTHSM2_CONF", configuration);
         Function.getFunction("c", "setenv").invokeInt(new Object[] {"SOFTHSM2_CONF", configuration, 1});
-        OwnerOnlyFile.restrict(Files.writeString(pinFile(), PIN + "\n"));
+        AtomicFiles.restrictToOwner(Files.writeString(pinFile(), PIN + "\n"));
         run("softhsm2-util --init-token --free --label ledger --so-pin 5678 --pin " + PIN);
         for (String key : keys) {
             run("pkcs11-tool --module " + MODULE + " --login --pin " + PIN

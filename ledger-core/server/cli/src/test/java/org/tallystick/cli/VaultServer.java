@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.support.AtomicFiles;
 
 /** A real Vault with TLS, a transit engine, and the policy of the guide. */
 final class VaultServer {
@@ -70,7 +70,7 @@ final class VaultServer {
     String newToken(String file, String period) throws IOException, InterruptedException {
         String response = post("auth/token/create", "{'policies':['signer'],'period':'" + period + "'}");
         String token = find("\"client_token\":\"([^\"]+)", response);
-        OwnerOnlyFile.restrict(Files.writeString(home.resolve(file), token + "\n"));
+        AtomicFiles.restrictToOwner(Files.writeString(home.resolve(file), token + "\n"));
         return token;
     }
 

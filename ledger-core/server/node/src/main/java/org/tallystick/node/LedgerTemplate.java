@@ -16,7 +16,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.internal.codec.GenesisJson;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Genesis;
@@ -26,8 +26,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
-import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.node.internal.tenant.TenantNames;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Genesis template that a consortium agrees on once, so that each member can derive the genesis of a new ledger independently.
@@ -113,7 +113,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
      * @throws LedgerException if the file cannot be read or is not a template
      */
     public static LedgerTemplate load(Path file) {
-        try (InputStream in = DurableFile.openFileOrPipe(file)) {
+        try (InputStream in = InputFiles.openFileOrPipe(file)) {
             return TemplateJson.parse(in.readNBytes(GenesisJson.MAX_BYTES + 1));
         } catch (NoSuchFileException e) {
             throw new LedgerException("there is no template " + file + "; get it from the member that made it", e);
@@ -131,7 +131,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
      */
     public void save(Path file) {
         try {
-            FileTrees.write(file, TemplateJson.print(this));
+            AtomicFiles.replaceText(file, TemplateJson.print(this));
         } catch (IOException e) {
             throw new LedgerException("the template " + file + " cannot be written: " + e, e);
         }

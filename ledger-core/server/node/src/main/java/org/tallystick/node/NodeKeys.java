@@ -24,6 +24,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.signers.DeviceException;
 import org.tallystick.signers.DeviceSigner;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Opens the configured keys from files, HSMs or Vault, and maintains one connection per device key. Methods throw
@@ -144,7 +145,7 @@ final class NodeKeys {
     private void createDirectory() {
         try {
             if (!Files.isDirectory(settings.path(Setting.DIRECTORY))) {
-                OwnerOnlyFile.directory(settings.path(Setting.DIRECTORY));
+                AtomicFiles.createOwnerOnlyDirectory(settings.path(Setting.DIRECTORY));
             }
         } catch (IOException e) {
             throw unwritableDirectory(e);
@@ -166,7 +167,7 @@ final class NodeKeys {
             byte[] random = new byte[PASSPHRASE_BYTES];
             JdkProvider.random().nextBytes(random);
             try {
-                OwnerOnlyFile.create(file, Base64.getUrlEncoder().encode(random), JdkProvider.random());
+                AtomicFiles.createOwnerOnly(file, Base64.getUrlEncoder().encode(random), JdkProvider.random());
             } catch (IOException e) {
                 throw unwritableDirectory(e);
             }

@@ -35,7 +35,6 @@ import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
-import org.tallystick.internal.files.DurableFile;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -49,7 +48,6 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.node.internal.SettingsFile;
-import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
@@ -63,6 +61,7 @@ import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.Transport;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Builds the components of a node from its settings.
@@ -538,9 +537,9 @@ public final class NodeSettings implements AutoCloseable {
         }
         Path target = watermarkFile(GenesisCodec.chainId(genesis));
         try {
-            OwnerOnlyFile.directory(path(Setting.WATERMARKS));
-            DurableFile.replace(target, Path.of(target + ".tmp"), out -> Files.copy(moved, out));
-            FileTrees.delete(moved);
+            AtomicFiles.createOwnerOnlyDirectory(path(Setting.WATERMARKS));
+            AtomicFiles.replace(target, Path.of(target + ".tmp"), out -> Files.copy(moved, out));
+            AtomicFiles.deleteTree(moved);
         } catch (IOException e) {
             throw wrong(Setting.WATERMARKS, target + " cannot be written: " + e);
         }

@@ -9,7 +9,6 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.LedgerException;
-import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.node.internal.tenant.HostConnection;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
@@ -23,6 +22,7 @@ import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Sending side of tenant migration; {@link TenantMigrationReceiver} handles the requests. Callers hold the tenant's lock.
@@ -97,8 +97,8 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
 
     /** The watermark does not bound the receiver's votes, so it must not let the tenant vote without its journal. */
     private void deleteWatermark(TenantRecord leaving) throws IOException {
-        FileTrees.delete(watermarkFile(leaving));
-        FileTrees.delete(tenants.files().of(leaving.name()).resolve(TenantFiles.MOVED_WATERMARK));
+        AtomicFiles.deleteTree(watermarkFile(leaving));
+        AtomicFiles.deleteTree(tenants.files().of(leaving.name()).resolve(TenantFiles.MOVED_WATERMARK));
     }
 
     private Path watermarkFile(TenantRecord tenant) {

@@ -33,9 +33,9 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.NodeHost.State;
-import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
+import org.tallystick.support.AtomicFiles;
 import org.tallystick.testkit.MockSigner;
 
 /** One host, whose tenants each have one validator. */
@@ -260,7 +260,7 @@ class NodeHostTest {
 
             assertThat(volume.resolve("db/CURRENT")).exists();
         } finally {
-            FileTrees.delete(volume);
+            AtomicFiles.deleteTree(volume);
             Files.deleteIfExists(store);
             Files.move(aside, store);
         }
@@ -320,7 +320,7 @@ class NodeHostTest {
         Hash id = us.createAlone("lisse", template);
         long height = us.write("lisse");
         us.host.close();
-        FileTrees.delete(us.settings.file("register").resolve(id.toHex() + ".json"));
+        AtomicFiles.deleteTree(us.settings.file("register").resolve(id.toHex() + ".json"));
 
         us.start();
 

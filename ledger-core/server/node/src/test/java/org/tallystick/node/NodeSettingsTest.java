@@ -30,9 +30,9 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.model.PublicKey;
+import org.tallystick.support.AtomicFiles;
 
 class NodeSettingsTest {
     @TempDir
@@ -152,7 +152,7 @@ class NodeSettingsTest {
         NodeSettings settings = with(Map.of());
         assertNames(Setting.PASSPHRASE_FILE, "cannot be read", () -> settings.secret(Setting.PASSPHRASE_FILE));
 
-        OwnerOnlyFile.restrict(
+        AtomicFiles.restrictToOwner(
                 Files.writeString(settings.path(Setting.PASSPHRASE_FILE), " with spaces \r\nsecond line"));
 
         assertThat(new String(settings.secret(Setting.PASSPHRASE_FILE))).isEqualTo(" with spaces ");

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
-import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.node.internal.tenant.HostConnection;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
@@ -29,6 +28,7 @@ import org.tallystick.node.internal.tenant.HostTls;
 import org.tallystick.node.internal.tenant.TenantArchive;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
+import org.tallystick.support.AtomicFiles;
 
 /** A host, and a sender with its keys that keeps to no rule. The tenants are suspended, so no ledger opens. */
 @Timeout(300)
@@ -83,7 +83,7 @@ class TenantMigrationReceiverTest {
 
     private static void assertNothingOf(String name) throws IOException {
         assertThat(us.names()).doesNotContain(name);
-        assertThat(FileTrees.namesIn(us.settings.file("drafts"))).noneMatch(draft -> draft.startsWith(name));
+        assertThat(AtomicFiles.namesIn(us.settings.file("drafts"))).noneMatch(draft -> draft.startsWith(name));
     }
 
     @Test
@@ -154,7 +154,7 @@ class TenantMigrationReceiverTest {
         assertThat(deliver(hoorn)).isEqualTo(Verdict.LATER);
 
         assertNothingOf("hoorn");
-        FileTrees.delete(obstacle);
+        AtomicFiles.deleteTree(obstacle);
         assertThat(deliver(hoorn)).isEqualTo(Verdict.ACCEPTED);
     }
 }

@@ -30,13 +30,13 @@ import org.tallystick.api.LedgerService;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.model.Genesis;
-import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.node.internal.tenant.HostExecutors;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostTls;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
+import org.tallystick.support.AtomicFiles;
 
 /** The rounds of a host, which the test starts and dates itself. */
 @Tag("slow")
@@ -86,8 +86,8 @@ class TenantReconcilerTest {
         threads.close();
         resources.close();
         register.close();
-        FileTrees.delete(us.settings.file("register"));
-        FileTrees.delete(us.settings.file("tenants"));
+        AtomicFiles.deleteTree(us.settings.file("register"));
+        AtomicFiles.deleteTree(us.settings.file("tenants"));
     }
 
     private TenantRecord record(String name, Stage stage) throws IOException {
@@ -200,7 +200,7 @@ class TenantReconcilerTest {
     @Test
     void aRecordThatCouldNotBeWrittenIsNoWarningOnceItCanBeRead() throws IOException {
         TenantRecord away = record("away", Stage.AWAY);
-        FileTrees.delete(us.directoryOf("away"));
+        AtomicFiles.deleteTree(us.directoryOf("away"));
         Path obstacle = us.settings.file("register").resolve(away.chain().toHex() + ".json.draft");
         Files.createDirectories(obstacle.resolve("in the way"));
         assertThatIOException().isThrownBy(() -> register.put(away.in(Stage.HERE)));

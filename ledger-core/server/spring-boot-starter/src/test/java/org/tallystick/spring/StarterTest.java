@@ -44,7 +44,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.gateway.HttpGateway;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.support.AtomicFiles;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
@@ -157,7 +157,7 @@ class StarterTest {
     @Tag("slow")
     void aHostThatNamesAWitnessGetsTheAnchorServiceWithItsContractAndMeters() throws IOException {
         MeterRegistry registry = new SimpleMeterRegistry();
-        OwnerOnlyFile.restrict(Files.writeString(directory.resolve("ethereum.key"), "11".repeat(32)));
+        AtomicFiles.restrictToOwner(Files.writeString(directory.resolve("ethereum.key"), "11".repeat(32)));
         host().withBean(MeterRegistry.class, () -> registry)
                 .withPropertyValues(
                         "tallystick.anchor.ethereum[0]=http://127.0.0.1:1", "tallystick.anchor.ethereum-chain=5")

@@ -36,9 +36,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.examples.municipality.TownDisk;
 import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.AtomicFiles;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -118,21 +118,21 @@ final class FolderFinanceLink implements FinanceLink {
                 grantGroupAccess(hidden.resolve(file.getKey()));
             }
             grantGroupAccess(hidden);
-            TownDisk.syncDirectory(hidden);
-            TownDisk.syncDirectory(hidden.getParent());
+            AtomicFiles.syncDirectory(hidden);
+            AtomicFiles.syncDirectory(hidden.getParent());
             observer.accept(DeliveryStage.WRITTEN);
             write(mark, new byte[0]);
             observer.accept(DeliveryStage.MARKED);
         }
         if (exists(hidden)) {
-            TownDisk.syncDirectory(mark.getParent());
+            AtomicFiles.syncDirectory(mark.getParent());
             Files.move(hidden, outgoing.resolve(parcel.key()), ATOMIC_MOVE);
             observer.accept(DeliveryStage.PUBLISHED);
         }
         // Also fails if the folder has since been unmounted, which would otherwise look as if the parcel had been
         // removed.
-        TownDisk.syncDirectory(hidden.getParent());
-        TownDisk.syncDirectory(outgoing);
+        AtomicFiles.syncDirectory(hidden.getParent());
+        AtomicFiles.syncDirectory(outgoing);
     }
 
     @Override
@@ -189,7 +189,7 @@ final class FolderFinanceLink implements FinanceLink {
                 grantGroupAccess(hidden);
                 Files.move(hidden, ensureDirectory(answered).resolve(fileNameOf(answer)), ATOMIC_MOVE);
             }
-            TownDisk.syncDirectory(ensureDirectory(answered));
+            AtomicFiles.syncDirectory(ensureDirectory(answered));
             for (Answer answer : answers) {
                 Files.deleteIfExists(incoming.resolve(fileNameOf(answer)));
             }
@@ -244,7 +244,7 @@ final class FolderFinanceLink implements FinanceLink {
     private static Path ensureDirectory(Path directory) throws IOException {
         if (!Files.isDirectory(directory, NOFOLLOW_LINKS)) {
             Files.createDirectory(directory);
-            TownDisk.syncDirectory(directory.getParent());
+            AtomicFiles.syncDirectory(directory.getParent());
         }
         return directory;
     }

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.application.Secrets;
 import org.tallystick.certificates.P256Key;
-import org.tallystick.examples.municipality.TownDisk;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Stores the issuer's private keys, one per file, readable only by the node's user. Each key is random, so a stolen key reveals
@@ -39,7 +39,9 @@ final class KeyFolder {
                 .putInt(reportedThefts)
                 .array();
         try {
-            TownDisk.writeSecret(fileOf(key.publicKey()), Bytes.wrap(content));
+            Path file = fileOf(key.publicKey());
+            AtomicFiles.createDirectories(file.getParent());
+            AtomicFiles.replaceOwnerOnly(file, out -> out.write(content));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot store a key in " + folder, e);
         }
@@ -77,7 +79,7 @@ final class KeyFolder {
     void destroy(Bytes publicKey) {
         try {
             if (Files.deleteIfExists(fileOf(publicKey))) {
-                TownDisk.syncDirectory(folder);
+                AtomicFiles.syncDirectory(folder);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot delete a key in " + folder, e);

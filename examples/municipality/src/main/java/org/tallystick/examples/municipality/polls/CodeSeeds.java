@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.application.Secrets;
-import org.tallystick.examples.municipality.TownDisk;
 import org.tallystick.model.Hash;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Stores the random seed of each poll's codes in a file readable only by the node's user. It is not a dossier, because the
@@ -29,7 +29,10 @@ final class CodeSeeds {
     synchronized void generate(String poll) {
         if (find(poll).isEmpty()) {
             try {
-                TownDisk.writeSecret(fileOf(poll), Secrets.random().toBytes());
+                AtomicFiles.createDirectories(fileOf(poll).getParent());
+                AtomicFiles.replaceOwnerOnly(
+                        fileOf(poll),
+                        out -> out.write(Secrets.random().toBytes().toArray()));
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot store a seed in " + folder, e);
             }

@@ -23,10 +23,10 @@ import org.tallystick.anchor.FakeTimeStampAuthority;
 import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
+import org.tallystick.support.AtomicFiles;
 
 @Tag("slow")
 class AnchorExtensionTest {
@@ -39,8 +39,8 @@ class AnchorExtensionTest {
                 new FakeTimeStampAuthority("Stamps", "seed", InstantSource.fixed(Instant.EPOCH), Duration.ofDays(1))) {
             Files.writeString(directory.resolve("authorities.pem"), authority.rootPem());
         }
-        OwnerOnlyFile.restrict(Files.writeString(directory.resolve("ethereum.key"), "11".repeat(32)));
-        OwnerOnlyFile.restrict(Files.writeString(directory.resolve("letter.txt"), "dear"));
+        AtomicFiles.restrictToOwner(Files.writeString(directory.resolve("ethereum.key"), "11".repeat(32)));
+        AtomicFiles.restrictToOwner(Files.writeString(directory.resolve("letter.txt"), "dear"));
     }
 
     private static NodeSettings settings(Map<Setting, String> changes) {

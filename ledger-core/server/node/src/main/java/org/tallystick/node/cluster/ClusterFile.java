@@ -7,12 +7,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.IntStream;
-import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Cluster configuration shared by all its processes, in addition to the genesis. The file is readable only by its owner.
@@ -62,10 +60,8 @@ record ClusterFile(ClusterKeys keys, List<String> names, List<String> governors,
         StringWriter text = new StringWriter();
         values.store(text, "A cluster on one machine. All of its keys follow from the secret.");
 
-        Path draft = directory.resolve(NAME + ".draft");
-        Files.deleteIfExists(draft);
-        OwnerOnlyFile.create(draft, text.toString().getBytes(StandardCharsets.UTF_8), JdkProvider.random());
-        Files.move(draft, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.replaceOwnerOnly(
+                directory.resolve(NAME), out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
     }
 
     private static void putList(Properties values, String prefix, List<?> items) {

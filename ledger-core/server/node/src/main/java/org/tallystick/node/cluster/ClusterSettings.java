@@ -18,11 +18,11 @@ import org.tallystick.contract.Contract;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.node.ExtensionRegistry;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.SettingsFile;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * The settings of extensions and of the gateway that all nodes of a cluster share. They are stored in the cluster's directory,
@@ -93,7 +93,7 @@ record ClusterSettings(Map<Setting, String> values) {
         try {
             Files.createDirectories(settings.path(Setting.DIRECTORY));
             if (Files.notExists(settings.path(Setting.PASSPHRASE_FILE))) {
-                OwnerOnlyFile.create(
+                AtomicFiles.createOwnerOnly(
                         settings.path(Setting.PASSPHRASE_FILE),
                         PASSPHRASE.getBytes(StandardCharsets.UTF_8),
                         JdkProvider.random());

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.tallystick.node.ExtensionRegistry;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
-import org.tallystick.node.internal.tenant.FileTrees;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * The values in a node's or tenant's settings file.
@@ -98,7 +98,7 @@ public record SettingsFile(Map<Setting, String> own, Map<String, String> ofAppli
         properties.putAll(values);
         StringWriter text = new StringWriter();
         properties.store(text, null);
-        FileTrees.write(
+        AtomicFiles.replaceText(
                 directory.resolve(NAME),
                 text.toString()
                         .lines()

@@ -31,7 +31,6 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.TownDisk;
 import org.tallystick.examples.municipality.TownSubject;
 import org.tallystick.examples.municipality.app.TownApplication;
 import org.tallystick.examples.municipality.care.CarePart;
@@ -42,6 +41,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Parameters;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Bootstraps the demo network, following {@code docs/run-a-town.md}. Every step is idempotent.
@@ -104,7 +104,9 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
         DemoTownNode.set(home, settings);
         GenesisFile.save(home.resolve("genesis.json"), cluster.genesis());
         if (!Files.exists(home.resolve("node.p12"))) {
-            TownDisk.writeSecret(home.resolve("passphrase"), Bytes.utf8(PASSPHRASE));
+            AtomicFiles.replaceOwnerOnly(
+                    AtomicFiles.createDirectories(home).resolve("passphrase"),
+                    out -> out.write(Bytes.utf8(PASSPHRASE).toArray()));
             cluster.exportIdentity(index, home.resolve("node.p12"), PASSPHRASE.toCharArray());
         }
         boolean hasAccount = servesPolls || member.id().equals(DemoTown.TOWN);

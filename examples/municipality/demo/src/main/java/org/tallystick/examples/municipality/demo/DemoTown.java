@@ -40,6 +40,7 @@ import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * A local demo network: one node and standalone node directory for each organisation in a {@link DemoTopology}. Has all
@@ -154,7 +155,7 @@ public final class DemoTown implements AutoCloseable {
     private void closeAndDelete() {
         close();
         try {
-            Takeover.deleteTree(directory);
+            AtomicFiles.deleteTree(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

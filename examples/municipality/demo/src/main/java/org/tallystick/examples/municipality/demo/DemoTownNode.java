@@ -6,7 +6,6 @@ import java.io.StringWriter;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.projection.SqlProjection;
+import org.tallystick.support.AtomicFiles;
 
 /** Opens a node from the settings in its directory like {@code tallystick run}, but with the demo's adjustable clock. */
 final class DemoTownNode {
@@ -79,7 +79,6 @@ final class DemoTownNode {
         file.putAll(values);
         StringWriter text = new StringWriter();
         file.store(text, "Settings of a demo organisation.");
-        Path draft = Files.writeString(Files.createDirectories(home).resolve(SETTINGS + ".draft"), text.toString());
-        Files.move(draft, home.resolve(SETTINGS), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.replaceText(Files.createDirectories(home).resolve(SETTINGS), text.toString());
     }
 }

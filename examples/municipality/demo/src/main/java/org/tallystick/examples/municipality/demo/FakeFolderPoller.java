@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.examples.municipality.demo.FakeBookkeeper.Booking;
 import org.tallystick.examples.municipality.demo.FakeBookkeeper.FailureMode;
+import org.tallystick.support.AtomicFiles;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Polls a folder for the fake financial system, moving processed entries to {@code booked} or {@code refused}. Not thread-safe. */
@@ -85,9 +85,11 @@ final class FakeFolderPoller {
         for (Map<String, Object> report : books.unanswered()) {
             String name = report.get("id") + ".json";
             if (!written.contains(name)) {
-                Path hidden = Files.write(
-                        folder.resolve("incoming/.next"), JsonMapper.shared().writeValueAsBytes(report));
-                Files.move(hidden, hidden.resolveSibling(name), StandardCopyOption.ATOMIC_MOVE);
+                Path hidden = folder.resolve("incoming/.next");
+                AtomicFiles.replace(
+                        hidden.resolveSibling(name),
+                        hidden,
+                        out -> out.write(JsonMapper.shared().writeValueAsBytes(report)));
                 written.add(name);
             }
         }

@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.Phase;
@@ -19,6 +17,7 @@ import org.tallystick.ballot.contract.PollRecords.Voter;
 import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Seeds a new town with a tallied poll, and an open poll with unused letters. Safe to rerun after a crash. The demo residents'
@@ -136,11 +135,8 @@ public final class PollDemoData {
             throws IOException {
         OpenPoll poll =
                 desk.open(desk.outline(name, description, length, PollRecords.DEFAULT_MIN_TURNOUT, asked), RESIDENTS);
-        Path partial = town.directory().resolve(file + ".part");
-        Files.write(
-                partial,
-                Stream.concat(Stream.of(poll.id()), poll.codes().stream()).toList());
-        Files.move(partial, town.directory().resolve(file), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.replaceText(
+                town.directory().resolve(file), poll.id() + "\n" + String.join("\n", poll.codes()) + "\n");
         return poll;
     }
 

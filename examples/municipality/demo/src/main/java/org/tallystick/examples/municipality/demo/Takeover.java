@@ -5,11 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.AccountCodec;
@@ -18,6 +16,7 @@ import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.model.NodeId;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Manages the files for a takeover. The neighbour stores the town's encrypted keys and settings; blocks and dossiers are
@@ -63,7 +62,7 @@ record Takeover(Path directory) {
     /** Atomically creates the successor's directory from the deposited files and a backup of another member's node. */
     void prepareSuccessor(Ledger member, NodeId town) throws IOException {
         Path draft = directory.resolve("successor.draft");
-        deleteTree(draft);
+        AtomicFiles.deleteTree(draft);
         copyFiles(deposit(), draft);
         Path backup = draft.resolve("ledger.backup");
         Checkpoint trusted = member.governance().checkpoint(); // covers the recoveries that the member has accepted
@@ -80,7 +79,7 @@ record Takeover(Path directory) {
                 .join();
         DemoTownNode.set(draft, Map.of("declare-loss", duties.store().lossCode()));
         Files.createFile(draft.resolve(AWAITS_EPOCH));
-        Files.move(draft, successor(), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.rename(draft, successor());
     }
 
     /** A restored validator votes only from a new epoch, so this starts one if needed. */
@@ -104,15 +103,6 @@ record Takeover(Path directory) {
                     to.resolve(name),
                     StandardCopyOption.COPY_ATTRIBUTES,
                     StandardCopyOption.REPLACE_EXISTING);
-        }
-    }
-
-    /** Recursively deletes a directory, if it exists. */
-    static void deleteTree(Path root) throws IOException {
-        try (Stream<Path> tree = Files.exists(root) ? Files.walk(root) : Stream.empty()) {
-            for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
         }
     }
 }

@@ -3,12 +3,11 @@ package org.tallystick.anchor.internal.service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
-import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.AtomicFiles;
 
 /** Persists the pending attempt of one witness. Not thread-safe. */
 final class AttemptFile {
@@ -41,8 +40,8 @@ final class AttemptFile {
     /** Replaces the stored attempt. The write is durable on return. */
     void write(StampAttempt attempt) throws IOException {
         try {
-            OwnerOnlyFile.directory(file.getParent());
-            DurableFile.replace(
+            AtomicFiles.createOwnerOnlyDirectory(file.getParent());
+            AtomicFiles.replace(
                     file, tempFile, out -> out.write(attempt.toBytes().toArray()));
         } catch (IOException e) {
             throw new IOException(file + " cannot be written (" + e + ")", e);
@@ -59,7 +58,7 @@ final class AttemptFile {
     /** Discards the attempt but retains its file for the operator, replacing any earlier quarantined file. */
     void quarantine() throws IOException {
         if (Files.exists(file)) {
-            Files.move(file, quarantined, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(file, quarantined);
         }
         cached = Optional.empty();
     }

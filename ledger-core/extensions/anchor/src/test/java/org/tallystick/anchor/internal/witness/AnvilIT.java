@@ -24,9 +24,9 @@ import org.tallystick.anchor.internal.witness.EthereumKey.Fees;
 import org.tallystick.anchor.internal.witness.EthereumNode.Tag;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.AtomicFiles;
 
 /** Tests the Ethereum witness against a real node. Each step uses a new witness to simulate a restart. */
 class AnvilIT {
@@ -45,7 +45,7 @@ class AnvilIT {
     @BeforeEach
     void start() throws IOException {
         Path keyFile = Files.writeString(directory.resolve("key"), "0".repeat(63) + "1\n");
-        OwnerOnlyFile.restrict(keyFile);
+        AtomicFiles.restrictToOwner(keyFile);
         anvil = new Anvil(directory);
         address = anvil.address;
         anvil.fund(KEY.address());

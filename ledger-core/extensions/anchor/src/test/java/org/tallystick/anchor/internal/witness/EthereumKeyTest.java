@@ -14,8 +14,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.AtomicFiles;
 
 class EthereumKeyTest {
     @TempDir
@@ -31,7 +31,7 @@ class EthereumKeyTest {
     @ValueSource(strings = {"", "0x"})
     void readsAKeyAndKnowsItsAddress(String prefix) throws IOException {
         Path file = Files.writeString(directory.resolve("key"), prefix + "0".repeat(63) + "1\r\n");
-        OwnerOnlyFile.restrict(file);
+        AtomicFiles.restrictToOwner(file);
 
         assertThat(EthereumKey.read(file).address().toHex()).isEqualTo("7e5f4552091a69125d5dfcb7b8c2659029395bdf");
     }
@@ -40,7 +40,7 @@ class EthereumKeyTest {
     @ValueSource(strings = {"00", "ff", "zz", "abc", "a", "abcdef"})
     void rejectsWhatIsNoKeyWithoutRepeatingIt(String part) throws IOException {
         Path file = Files.writeString(directory.resolve("key"), part.repeat(32));
-        OwnerOnlyFile.restrict(file);
+        AtomicFiles.restrictToOwner(file);
 
         assertThatIOException()
                 .isThrownBy(() -> EthereumKey.read(file))

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.ballot.contract.PollFault;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -31,7 +31,7 @@ public final class ArchiveReader implements AutoCloseable {
     /** Opens a file, which may be a pipe as long as nothing is {@linkplain #readAgain read again}. */
     public ArchiveReader(Path file) throws IOException {
         this.file = file;
-        this.in = DurableFile.openFileOrPipe(file);
+        this.in = InputFiles.openFileOrPipe(file);
     }
 
     /** The next file after the archive's header; empty at the end. */

@@ -16,9 +16,9 @@ import org.tallystick.ballot.internal.secret.TrusteeSeed;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
-import org.tallystick.internal.files.DurableFile;
-import org.tallystick.internal.files.Interrupts;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.Interrupts;
 
 /**
  * Stores one poll's seed and its usage metadata (notes) in owner-only files. A seed without notes counts as lost, since it may
@@ -84,10 +84,10 @@ final class SeedFiles {
         AuditFailure.require(
                 pollsIn(directory).stream().noneMatch(poll::equalsIgnoreCase),
                 "the id differs only in case from that of a poll whose seed it stores");
-        OwnerOnlyFile.directory(directory);
+        AtomicFiles.createOwnerOnlyDirectory(directory);
         write(use);
         TrusteeSeed made = TrusteeSeed.random();
-        OwnerOnlyFile.create(
+        AtomicFiles.createOwnerOnly(
                 seed,
                 tempFile,
                 out -> out.write(Bytes.utf8(made.text(SecretAccess.granted())).toArray()));
@@ -96,7 +96,7 @@ final class SeedFiles {
 
     void write(SeedNotes use) throws IOException {
         Files.deleteIfExists(tempFile); // after a crash it may be a hard link to the seed
-        DurableFile.replace(notes, tempFile, out -> out.write(use.toBytes().toArray()));
+        AtomicFiles.replace(notes, tempFile, out -> out.write(use.toBytes().toArray()));
     }
 
     /** Overwrites the seed and deletes all files. The seed is deleted first, so it is never paired with a later seed's notes. */

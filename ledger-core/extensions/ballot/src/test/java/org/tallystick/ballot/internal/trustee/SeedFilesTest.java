@@ -16,9 +16,9 @@ import org.tallystick.ballot.contract.internal.EventChain;
 import org.tallystick.ballot.internal.secret.TrusteeSeed;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.AtomicFiles;
 
 class SeedFilesTest {
     private static final SeedNotes NOTES = new SeedNotes(Sha256.hash(Bytes.utf8("terms")), 2, Optional.empty());
@@ -51,8 +51,8 @@ class SeedFilesTest {
         SeedFiles.StoredSeed kept = new SeedFiles(seeds, "Poll").read().orElseThrow();
         assertThat(kept.notes()).isEqualTo(later);
         assertThat(kept.seed().text(SecretAccess.granted())).isEqualTo(seed);
-        assertThat(OwnerOnlyFile.exposure(seeds)).isEmpty();
-        assertThat(OwnerOnlyFile.exposure(seeds.resolve("Poll.seed"))).isEmpty();
+        assertThat(AtomicFiles.exposure(seeds)).isEmpty();
+        assertThat(AtomicFiles.exposure(seeds.resolve("Poll.seed"))).isEmpty();
         assertThat(SeedFiles.pollsIn(seeds)).containsExactly("Poll");
     }
 

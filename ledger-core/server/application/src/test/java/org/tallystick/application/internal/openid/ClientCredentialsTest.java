@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.signin.OpenIdProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.support.AtomicFiles;
 
 class ClientCredentialsTest {
     private static final URI ENDPOINT = URI.create("https://login.example.org/token");
@@ -66,7 +66,7 @@ class ClientCredentialsTest {
     @Tag("slow")
     void aRenewedKeyNeedsNoRestartAndAHalfWrittenOneDoesNoHarm(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("client.pem"), pem("RSA", 2048));
-        OwnerOnlyFile.restrict(file);
+        AtomicFiles.restrictToOwner(file);
         OpenIdProvider provider =
                 OpenIdProvider.at(ENDPOINT, "town").clientKey(file).build();
         String renewed = pem("RSA", 2048);

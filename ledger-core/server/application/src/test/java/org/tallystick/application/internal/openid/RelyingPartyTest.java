@@ -40,7 +40,7 @@ import org.tallystick.application.signin.IdentityProvider.Attempt;
 import org.tallystick.application.signin.IdentityProvider.Authenticated;
 import org.tallystick.application.signin.IdentityProvider.ProviderAnswer;
 import org.tallystick.application.signin.OpenIdProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.support.AtomicFiles;
 
 class RelyingPartyTest {
     private static final ECKey KEY = newKey("first");
@@ -130,7 +130,7 @@ class RelyingPartyTest {
     @Test
     void aRenewedSecretNeedsNoRestartAndAHalfWrittenOneDoesNoHarm(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("secret"), "initial");
-        OwnerOnlyFile.restrict(file);
+        AtomicFiles.restrictToOwner(file);
         IdentityProvider configured = OpenIdProvider.at(provider.issuer, CLIENT)
                 .clientSecretFile(file)
                 .build();

@@ -19,9 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.SettingException;
+import org.tallystick.support.AtomicFiles;
 
 class SignInOptionsTest {
     private final Map<String, String> given = new HashMap<>();
@@ -63,7 +63,7 @@ class SignInOptionsTest {
     @BeforeEach
     void giveGoodValues() throws IOException {
         SignInOptions.ALL.forEach(option -> given.put(option.key(), option.preset()));
-        OwnerOnlyFile.restrict(Files.writeString(directory.resolve("secret"), "very secret\n"));
+        AtomicFiles.restrictToOwner(Files.writeString(directory.resolve("secret"), "very secret\n"));
         given.put("sign-in.provider", "https://login.example.org");
         given.put("sign-in.client-id", "town");
         given.put("sign-in.client-secret-file", "secret");

@@ -33,6 +33,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
@@ -78,7 +79,7 @@ public final class InitialRolesService implements LedgerService {
                         "up_to", Long.toString(grant.terms().upTo().units())))
                 .toList();
         long until = now.plus(VOTING_WINDOW).toEpochMilli();
-        FileTrees.write(
+        AtomicFiles.replaceText(
                 directory.resolve(FILE),
                 JsonText.print(object("proposer", proposer.toString(), "until_ms", until, "grants", items)));
     }
@@ -121,7 +122,7 @@ public final class InitialRolesService implements LedgerService {
         try {
             waitsFor = vote(ledger, read());
             if (waitsFor.isEmpty()) {
-                FileTrees.delete(file);
+                AtomicFiles.deleteTree(file);
                 return BackgroundTask.UNTIL_WOKEN;
             }
         } catch (RevertedException e) {

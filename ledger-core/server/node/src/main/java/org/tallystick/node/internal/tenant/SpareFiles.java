@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Preallocated files that allow records to be replaced on a full disk.
@@ -33,7 +34,7 @@ record SpareFiles(Path directory) {
         try {
             for (Path spare : paths()) {
                 if (Files.notExists(spare)) {
-                    FileTrees.write(spare, " ".repeat(BYTES));
+                    AtomicFiles.replaceText(spare, " ".repeat(BYTES));
                 }
             }
         } catch (IOException e) {
@@ -41,7 +42,7 @@ record SpareFiles(Path directory) {
         }
     }
 
-    /** Atomically replaces a file, like {@link FileTrees#write}. Returns false, without changes, if no spare is left. */
+    /** Atomically replaces a file, like {@link AtomicFiles#replaceText}. Returns false, without changes, if no spare is left. */
     boolean replace(Path file, String text) throws IOException {
         Optional<Path> spare = paths().stream().filter(Files::exists).findFirst();
         if (spare.isEmpty()) {
@@ -52,7 +53,7 @@ record SpareFiles(Path directory) {
             out.setLength(out.getFilePointer());
             out.getFD().sync();
         }
-        FileTrees.rename(spare.get(), file);
+        AtomicFiles.rename(spare.get(), file);
         return true;
     }
 }

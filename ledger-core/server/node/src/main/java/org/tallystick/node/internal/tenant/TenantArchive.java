@@ -17,8 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Serialises a closed tenant's directory to a stream. Each entry consists of a relative path, a size (-1 for a directory) and
@@ -64,7 +64,7 @@ public final class TenantArchive {
     }
 
     private void list(String prefix) throws IOException {
-        for (String name : FileTrees.namesIn(directory.resolve(prefix))) {
+        for (String name : AtomicFiles.namesIn(directory.resolve(prefix))) {
             Path path = directory.resolve(prefix + name);
             BasicFileAttributes found;
             try {
@@ -123,13 +123,13 @@ public final class TenantArchive {
                 copy(in, file, entry.size());
                 file.getFD().sync();
             }
-            OwnerOnlyFile.restrict(path); // key files must not be world-readable
+            AtomicFiles.restrictToOwner(path); // key files must not be world-readable
         }
         if (left != 0) {
             throw new IOException("the files are smaller than announced");
         }
         for (Path made : directories) {
-            FileTrees.sync(made);
+            AtomicFiles.syncDirectory(made);
         }
     }
 

@@ -15,6 +15,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Manages the tenant directories of a host. A directory is staged first, and moved into place after the tenant record is
@@ -70,15 +71,15 @@ public record TenantFiles(Path home) {
 
     /** Creates the host's directories, and deletes staging directories that a crash left without a record. */
     public void prepare(TenantRegistry register) throws IOException {
-        FileTrees.createDirectory(tenants());
-        FileTrees.createDirectory(stagingRoot());
+        createDirectory(tenants());
+        createDirectory(stagingRoot());
         if (!register.problems().isEmpty()) {
             return; // a staging directory may belong to an unreadable record
         }
         Set<Path> recorded = register.tenants().stream()
                 .flatMap(tenant -> Stream.of(stagingDirectoryOf(tenant), removalMarkerOf(tenant)))
                 .collect(Collectors.toSet());
-        for (String name : FileTrees.namesIn(stagingRoot())) {
+        for (String name : AtomicFiles.namesIn(stagingRoot())) {
             if (!recorded.contains(stagingRoot().resolve(name))) {
                 shred(stagingRoot().resolve(name));
             }
@@ -87,7 +88,7 @@ public record TenantFiles(Path home) {
 
     /** Returns the tenant directories without a registry record. The host neither opens nor removes them. */
     public List<Path> orphanedDirectories(TenantRegistry register) throws IOException {
-        return FileTrees.namesIn(tenants()).stream()
+        return AtomicFiles.namesIn(tenants()).stream()
                 .filter(name -> register.named(name).isEmpty())
                 .map(tenants()::resolve)
                 .filter(Files::exists) // skip those removed, with their record, since the listing
@@ -97,7 +98,7 @@ public record TenantFiles(Path home) {
     /** Creates an empty staging directory for a tenant. */
     public Path newStagingDirectory(TenantRecord tenant) throws IOException {
         discardStagingDirectory(tenant);
-        return FileTrees.createDirectory(stagingDirectoryOf(tenant));
+        return createDirectory(stagingDirectoryOf(tenant));
     }
 
     /** Deletes a staging directory that has no record. */
@@ -109,17 +110,17 @@ public record TenantFiles(Path home) {
     public void complete(TenantRecord tenant) throws IOException {
         Path directory = of(tenant.name());
         if (Files.exists(stagingDirectoryOf(tenant))) {
-            FileTrees.rename(stagingDirectoryOf(tenant), directory);
+            AtomicFiles.rename(stagingDirectoryOf(tenant), directory);
         }
         Path store = directory.resolve(STORE);
-        FileTrees.delete(store.resolve(RESTORING));
+        AtomicFiles.deleteTree(store.resolve(RESTORING));
         Path restored = store.resolve(RESTORED);
-        for (String part : FileTrees.namesIn(restored)) {
+        for (String part : AtomicFiles.namesIn(restored)) {
             Path target = store.resolve(part);
-            FileTrees.delete(target);
-            FileTrees.rename(restored.resolve(part), target);
+            AtomicFiles.deleteTree(target);
+            AtomicFiles.rename(restored.resolve(part), target);
         }
-        FileTrees.delete(restored);
+        AtomicFiles.deleteTree(restored);
     }
 
     /**
@@ -128,20 +129,20 @@ public record TenantFiles(Path home) {
      * starts a new journal, because no peer may have the blocks of its later votes; its signing watermark still applies.
      */
     public static void prepareRestore(Path directory, Genesis genesis, Consumer<Storage> restore) throws IOException {
-        Path store = FileTrees.createDirectory(directory.resolve(STORE)); // renames must stay within the volume
+        Path store = createDirectory(directory.resolve(STORE)); // renames must stay within the volume
         Path work = store.resolve(RESTORING);
-        FileTrees.delete(work);
+        AtomicFiles.deleteTree(work);
         try {
             restore.accept(RocksDbStorage.at(work));
             boolean keepsVotes = genesis.validators().size() > 1;
-            for (String part : FileTrees.namesIn(work)) {
+            for (String part : AtomicFiles.namesIn(work)) {
                 if (!part.equals("db") && (keepsVotes || !part.equals("votes"))) {
-                    FileTrees.delete(work.resolve(part));
+                    AtomicFiles.deleteTree(work.resolve(part));
                 }
             }
-            FileTrees.rename(work, store.resolve(RESTORED));
+            AtomicFiles.rename(work, store.resolve(RESTORED));
         } finally {
-            FileTrees.delete(work);
+            AtomicFiles.deleteTree(work);
         }
     }
 
@@ -154,10 +155,10 @@ public record TenantFiles(Path home) {
     public void deleteVoteJournal(TenantRecord tenant) throws IOException {
         Path aside = of(tenant.name()).resolve("votes.forgotten"); // a partially deleted journal would look corrupt
         Path votes = of(tenant.name()).resolve(STORE).resolve("votes");
-        FileTrees.delete(aside);
+        AtomicFiles.deleteTree(aside);
         if (Files.exists(votes)) {
-            FileTrees.rename(votes, aside);
-            FileTrees.delete(aside);
+            AtomicFiles.rename(votes, aside);
+            AtomicFiles.deleteTree(aside);
         }
     }
 
@@ -165,7 +166,7 @@ public record TenantFiles(Path home) {
     public void declareCopyLost(TenantRecord tenant) throws IOException {
         Path attachments = of(tenant.name()).resolve(ATTACHMENTS);
         if (Files.isDirectory(attachments)) {
-            FileTrees.write(attachments.resolve(AttachmentStore.COPY_LOST), "");
+            AtomicFiles.replaceText(attachments.resolve(AttachmentStore.COPY_LOST), "");
         }
     }
 
@@ -173,7 +174,7 @@ public record TenantFiles(Path home) {
     public void requirePresent(TenantRecord tenant) throws IOException {
         Path directory = of(tenant.name());
         if (Files.notExists(stagingDirectoryOf(tenant))
-                && FileTrees.namesIn(directory).isEmpty()) {
+                && AtomicFiles.namesIn(directory).isEmpty()) {
             throw missingVolume(directory, directory);
         }
     }
@@ -187,19 +188,19 @@ public record TenantFiles(Path home) {
         }
         Path store = directory.resolve(STORE);
         if (Files.exists(directory.resolve(STORE_MARKER))
-                && FileTrees.namesIn(store).isEmpty()) {
+                && AtomicFiles.namesIn(store).isEmpty()) {
             throw missingVolume(store, directory);
         }
         Path attachments = directory.resolve(ATTACHMENTS);
         if (Files.exists(directory.resolve(VAULT))
-                && FileTrees.namesIn(attachments).isEmpty()) {
+                && AtomicFiles.namesIn(attachments).isEmpty()) {
             throw missingVolume(attachments, directory);
         }
     }
 
     /** Clears the loss marker once a tenant has opened. A volume that goes missing later may only be unmounted. */
     public void clearLossMarker(TenantRecord tenant) throws IOException {
-        FileTrees.delete(of(tenant.name()).resolve(LOST));
+        AtomicFiles.deleteTree(of(tenant.name()).resolve(LOST));
     }
 
     private static LedgerException missingVolume(Path part, Path directory) {
@@ -228,41 +229,41 @@ public record TenantFiles(Path home) {
         deleteInSubdirectories(directory.resolve(STORE)); // while the store marker can still reveal a missing volume
         deleteAttachments(directory.resolve(ATTACHMENTS)); // while the vault can still reveal a missing volume
         betweenSteps.run();
-        FileTrees.delete(directory.resolve(STORE_MARKER));
-        FileTrees.delete(directory.resolve(VAULT));
+        AtomicFiles.deleteTree(directory.resolve(STORE_MARKER));
+        AtomicFiles.deleteTree(directory.resolve(VAULT));
         betweenSteps.run();
         deleteInSubdirectories(directory);
-        FileTrees.createDirectory(stagingRoot());
-        FileTrees.write(removalMarkerOf(tenant), ""); // deferred until space has been freed on a full disk
+        createDirectory(stagingRoot());
+        AtomicFiles.replaceText(removalMarkerOf(tenant), ""); // deferred until space has been freed on a full disk
         betweenSteps.run();
         discardStagingDirectory(tenant);
-        FileTrees.delete(directory);
+        AtomicFiles.deleteTree(directory);
     }
 
     /** Clears the marker once the tenant record reflects the removal. */
     public void clearRemovalMarker(TenantRecord tenant) throws IOException {
-        FileTrees.delete(removalMarkerOf(tenant));
+        AtomicFiles.deleteTree(removalMarkerOf(tenant));
     }
 
     /** Leaves an empty file, so that the volume does not appear to be missing. */
     private static void deleteAttachments(Path attachments) throws IOException {
-        List<String> names = FileTrees.namesIn(attachments);
+        List<String> names = AtomicFiles.namesIn(attachments);
         if (!names.isEmpty() && !names.contains(REMOVING)) {
-            FileTrees.write(attachments.resolve(REMOVING), "");
+            AtomicFiles.replaceText(attachments.resolve(REMOVING), "");
         }
         for (String name : names) {
             if (!name.equals(REMOVING)) {
-                FileTrees.delete(attachments.resolve(name));
+                AtomicFiles.deleteTree(attachments.resolve(name));
             }
         }
     }
 
     private static void deleteInSubdirectories(Path directory) throws IOException {
-        for (String name : FileTrees.namesIn(directory)) {
+        for (String name : AtomicFiles.namesIn(directory)) {
             Path part = directory.resolve(name);
             if (Files.isDirectory(part)) {
-                for (String inner : FileTrees.namesIn(part)) {
-                    FileTrees.delete(part.resolve(inner));
+                for (String inner : AtomicFiles.namesIn(part)) {
+                    AtomicFiles.deleteTree(part.resolve(inner));
                 }
             }
         }
@@ -271,7 +272,7 @@ public record TenantFiles(Path home) {
     private static void shred(Path directory) throws IOException {
         overwriteRootKey(directory);
         requireNoLinkedDirectory(directory);
-        FileTrees.delete(directory);
+        AtomicFiles.deleteTree(directory);
     }
 
     /** Runs first, so that remnants of deleted attachments on the disk cannot be decrypted. */
@@ -295,8 +296,15 @@ public record TenantFiles(Path home) {
         if (Files.isSymbolicLink(path)) {
             throw new IOException(path + " is a link; remove it and its target directory manually");
         }
-        for (String name : FileTrees.namesIn(path)) {
+        for (String name : AtomicFiles.namesIn(path)) {
             requireNoLinkedDirectory(path.resolve(name));
         }
+    }
+
+    /** Syncs the entry of an existing directory too, since a killed process may have created it. */
+    private static Path createDirectory(Path directory) throws IOException {
+        AtomicFiles.createOwnerOnlyDirectory(directory);
+        AtomicFiles.syncDirectory(directory.getParent());
+        return directory;
     }
 }

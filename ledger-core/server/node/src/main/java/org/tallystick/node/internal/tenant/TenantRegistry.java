@@ -20,6 +20,7 @@ import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.p2p.PeerPort;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.internal.DirectoryLock;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Persistent registry of all ledgers known to a host, past and present, with one atomically replaced file each. Only one
@@ -56,12 +57,14 @@ public final class TenantRegistry implements AutoCloseable {
      * @throws StorageException of the kind {@code LOCKED} when another host has it open
      */
     public static TenantRegistry open(Path directory, String address) throws IOException {
-        FileTrees.createDirectory(directory);
+        AtomicFiles.createOwnerOnlyDirectory(directory);
+        AtomicFiles.syncDirectory(directory.getParent());
         DirectoryLock lock = lock(directory);
         try {
             TenantRegistry register = new TenantRegistry(directory, lock, new HostRef(idIn(directory), address));
-            FileTrees.sync(directory); // a killed process may have left a record visible, but not yet durable
-            for (String file : FileTrees.namesIn(directory)) {
+            AtomicFiles.syncDirectory(
+                    directory); // a killed process may have left a record visible, but not yet durable
+            for (String file : AtomicFiles.namesIn(directory)) {
                 if (file.matches("[0-9a-f]{64}\\" + SUFFIX)) {
                     register.load(Hash.fromHex(file.replace(SUFFIX, "")));
                 }
@@ -85,7 +88,7 @@ public final class TenantRegistry implements AutoCloseable {
     private static String idIn(Path directory) throws IOException {
         Path file = directory.resolve("host-id");
         if (Files.notExists(file)) {
-            FileTrees.write(file, HexFormat.of().formatHex(AesGcm.random(ID_BYTES)));
+            AtomicFiles.replaceText(file, HexFormat.of().formatHex(AesGcm.random(ID_BYTES)));
         }
         return Files.readString(file, StandardCharsets.UTF_8).strip();
     }
@@ -97,7 +100,7 @@ public final class TenantRegistry implements AutoCloseable {
     private synchronized void load(Hash chain) {
         try {
             if (inDoubt.containsKey(chain)) {
-                FileTrees.sync(directory);
+                AtomicFiles.syncDirectory(directory);
             }
             if (!Files.notExists(fileOf(chain))) {
                 cache(TenantRecord.parse(Files.readString(fileOf(chain))));
@@ -168,7 +171,7 @@ public final class TenantRegistry implements AutoCloseable {
 
     private void write(TenantRecord next) throws IOException {
         try {
-            FileTrees.write(fileOf(next.chain()), next.toJson());
+            AtomicFiles.replaceText(fileOf(next.chain()), next.toJson());
         } catch (IOException e) {
             TenantRecord before = byChain.get(next.chain());
             if (before == null || !before.stage().hasFiles() || !spares.replace(fileOf(next.chain()), next.toJson())) {

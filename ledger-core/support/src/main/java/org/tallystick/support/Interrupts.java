@@ -1,4 +1,4 @@
-package org.tallystick.internal.files;
+package org.tallystick.support;
 
 import java.nio.channels.ClosedByInterruptException;
 
