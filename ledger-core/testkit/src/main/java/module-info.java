@@ -19,6 +19,7 @@ module org.tallystick.testkit {
     exports org.tallystick.testkit.sim.byzantine;
     exports org.tallystick.testkit.sim.explore;
     exports org.tallystick.testkit.sim.fault;
+    exports org.tallystick.testkit.sim.scenario;
     exports org.tallystick.testkit.store;
 
     // JUnit calls the methods of the contract tests, which are not public.

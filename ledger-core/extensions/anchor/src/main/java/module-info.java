@@ -16,6 +16,8 @@ module org.tallystick.anchor {
     exports org.tallystick.anchor.contract;
     exports org.tallystick.anchor.notary;
     exports org.tallystick.anchor.server;
+    exports org.tallystick.anchor.service;
+    exports org.tallystick.anchor.witness;
 
     opens org.tallystick.anchor.contract to
             org.tallystick.core,

@@ -12,7 +12,11 @@ module org.tallystick.ballot {
     exports org.tallystick.ballot;
     exports org.tallystick.ballot.contract;
     exports org.tallystick.ballot.server;
+    exports org.tallystick.ballot.contract.model;
 
+    opens org.tallystick.ballot.contract.model to
+            org.tallystick.core,
+            org.tallystick.testkit;
     opens org.tallystick.ballot.contract to
             org.tallystick.core,
             org.tallystick.testkit;

@@ -14,6 +14,7 @@ module org.tallystick.application {
     requires org.slf4j;
 
     exports org.tallystick.application;
+    exports org.tallystick.application.bootstrap;
     exports org.tallystick.application.signin;
 
     opens org.tallystick.application to // the records of its contract

@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.application.Application;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.DossierContract.Shelf;
-import org.tallystick.application.Mandate;
+import org.tallystick.application.KitOptions;
 import org.tallystick.application.PrintedCode;
+import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
@@ -119,7 +119,7 @@ class KitPagesIT extends InBrowser {
                         LendingLibrary.NAME,
                         Setting.GATEWAY_LISTEN,
                         listen),
-                Map.of(Application.ORGANISATION, ORGANISATION));
+                Map.of(KitOptions.ORGANISATION, ORGANISATION));
     }
 
     private static AccountId accountOf(NodeSettings settings, String signer) {
@@ -130,7 +130,7 @@ class KitPagesIT extends InBrowser {
     private void start(LocalCluster cluster, NodeSettings settings) {
         Mandate mandate = new Mandate(
                         ORGANISATION,
-                        accountOf(settings, Application.SERVICE),
+                        accountOf(settings, KitOptions.SERVICE),
                         List.of(cluster.identity(0).nodeId().key()))
                 .office(LendingLibrary.ROLE)
                 .signIn(accountOf(settings, StaffSignIn.SIGNER), LendingLibrary.ROLE)

@@ -2,10 +2,11 @@ package org.tallystick.acceptance;
 
 import java.util.List;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders;
 import org.tallystick.application.Pages;
+import org.tallystick.application.bootstrap.Application;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.contract.access.AccessContract;
 

@@ -14,10 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.application.Application;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.DossierContract.Shelf;
-import org.tallystick.application.Mandate;
+import org.tallystick.application.KitOptions;
+import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.application.signin.OpenIdProvider;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.codec.AccountCodec;
@@ -88,7 +88,7 @@ final class StaffRoomNode implements AutoCloseable {
     /** Starts with a provider, and with further settings by their names after {@code sign-in.}. */
     void start(String issuer, Map<String, String> further) {
         Map<String, String> options = new HashMap<>(Map.of(
-                Application.ORGANISATION,
+                KitOptions.ORGANISATION,
                 ORGANISATION,
                 "sign-in.provider",
                 issuer,
@@ -114,7 +114,7 @@ final class StaffRoomNode implements AutoCloseable {
         started = Optional.of(settings);
         Mandate mandate = new Mandate(
                         ORGANISATION,
-                        accountOf(settings, Application.SERVICE),
+                        accountOf(settings, KitOptions.SERVICE),
                         List.of(cluster.identity(0).nodeId().key()))
                 .office(StaffRoom.ROLE)
                 .signIn(accountOf(settings, StaffSignIn.SIGNER), StaffRoom.ROLE);

@@ -3,7 +3,7 @@ package org.tallystick.examples.municipality;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.application.Application;
+import org.tallystick.application.KitOptions;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Setup;
 import org.tallystick.node.NodeApplication.Values;
@@ -69,7 +69,7 @@ public record TownSettings(
     /** Settings for an organisation without benefits, where all are optional. The name defaults to its name on the ledger. */
     public static TownSettings withoutBenefits(Setup setup) {
         Values values = setup.values();
-        String name = given(values, OWN_NAME).orElse(values.text(Application.ORGANISATION));
+        String name = given(values, OWN_NAME).orElse(values.text(KitOptions.ORGANISATION));
         return new TownSettings(
                 name,
                 values.text(ADDRESS.key()),

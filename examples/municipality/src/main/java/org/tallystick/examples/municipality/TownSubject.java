@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.tallystick.application.Application;
+import org.tallystick.application.KitOptions;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
@@ -28,7 +28,7 @@ public enum TownSubject {
     /** Parses the subjects from a node's settings, failing with a descriptive error if they are invalid. */
     public static Set<TownSubject> read(Values values) {
         Set<TownSubject> subjects = values.read(OPTION.key(), TownSubject::parse);
-        if (!values.text(Application.AUDITS).isEmpty() && !subjects.equals(Set.of(BENEFITS))) {
+        if (!values.text(KitOptions.AUDITS).isEmpty() && !subjects.equals(Set.of(BENEFITS))) {
             throw values.wrong(OPTION.key(), "a node that audits another organisation takes only benefits");
         }
         return subjects;

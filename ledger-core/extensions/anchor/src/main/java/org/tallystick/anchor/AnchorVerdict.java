@@ -3,9 +3,9 @@ package org.tallystick.anchor;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.anchor.WitnessTrust.Confirmed;
-import org.tallystick.anchor.WitnessTrust.Finding;
-import org.tallystick.anchor.WitnessTrust.Refuted;
+import org.tallystick.anchor.witness.WitnessTrust.Confirmed;
+import org.tallystick.anchor.witness.WitnessTrust.Finding;
+import org.tallystick.anchor.witness.WitnessTrust.Refuted;
 import org.tallystick.model.SafeText;
 
 /** The result of {@link AnchorVerifier#verify}. Only {@link Witnessed} proves anything. */

@@ -9,6 +9,7 @@ import org.tallystick.anchor.AnchorEvidence.Renewal;
 import org.tallystick.anchor.AnchorEvidence.WitnessReceipt;
 import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.anchor.contract.Anchors.Entry;
+import org.tallystick.anchor.witness.WitnessTrust;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;

@@ -8,14 +8,17 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import org.tallystick.anchor.internal.MlDsaCosignature;
 import org.tallystick.anchor.internal.NoteAlgorithm;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.SignatureScheme;
 
 /**
  * A signed note (c2sp.org/signed-note), the format in which transparency logs publish checkpoints. The encoding is canonical.
@@ -155,11 +158,10 @@ public record SignedNote(String text, List<Line> signatures) {
     public List<VerifierKey> verify(Collection<VerifierKey> trusted) throws MalformedException {
         List<VerifierKey> signers = new ArrayList<>();
         for (VerifierKey key : trusted) {
-            NoteAlgorithm algorithm = NoteAlgorithm.of(key.material()).orElseThrow();
             List<Line> own = signatures.stream()
                     .filter(line -> line.name().equals(key.name()) && line.keyId() == key.id())
                     .toList();
-            if (!own.stream().allMatch(line -> algorithm.verifies(key, text, line.signature()))) {
+            if (!own.stream().allMatch(line -> verifies(key, line.signature()))) {
                 throw new MalformedException(
                         "the signature of the key " + HexFormat.of().toHexDigits(key.id()) + " is wrong");
             }
@@ -186,7 +188,7 @@ public record SignedNote(String text, List<Line> signatures) {
         return Bytes.utf8(note.toString());
     }
 
-    /** Returns the digest that a {@link Witness} time-stamps: the SHA-256 of the file, including signatures. */
+    /** Returns the digest that a {@link org.tallystick.anchor.witness.Witness} time-stamps: the SHA-256 of the file, including signatures. */
     public Hash digest() {
         return Sha256.hash(toBytes());
     }
@@ -219,6 +221,29 @@ public record SignedNote(String text, List<Line> signatures) {
     private static void require(boolean condition, String rule) {
         if (!condition) {
             throw new IllegalArgumentException(rule);
+        }
+    }
+
+    /** Verifies a signature, without its key id, over this note's text. */
+    private boolean verifies(VerifierKey key, Bytes signature) {
+        Bytes publicKey = key.material().slice(1, key.material().size() - 1);
+        return switch (NoteAlgorithm.of(key.material()).orElseThrow()) {
+            case ED25519 ->
+                new Ed25519Verifier()
+                        .verify(
+                                new PublicKey(SignatureScheme.ED25519, publicKey),
+                                text.getBytes(StandardCharsets.UTF_8),
+                                signature);
+            case ML_DSA_44 -> verifiesCosignature(key.name(), publicKey, signature);
+        };
+    }
+
+    private boolean verifiesCosignature(String name, Bytes publicKey, Bytes signature) {
+        try {
+            HistoryHead head = HistoryHead.parse(text);
+            return MlDsaCosignature.verify(publicKey, name, head.origin(), head.size(), head.root(), signature);
+        } catch (MalformedException noCheckpoint) {
+            return false;
         }
     }
 }

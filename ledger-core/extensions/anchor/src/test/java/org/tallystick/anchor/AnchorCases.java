@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import org.tallystick.anchor.AnchorEvidence.Covered;
 import org.tallystick.anchor.AnchorEvidence.Renewal;
 import org.tallystick.anchor.AnchorEvidence.WitnessReceipt;
+import org.tallystick.anchor.witness.FakeTimeStampAuthority;
+import org.tallystick.anchor.witness.WitnessTrust;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.bootstrap.LedgerBuilder;

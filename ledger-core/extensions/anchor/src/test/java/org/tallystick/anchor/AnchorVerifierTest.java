@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.tallystick.anchor.AnchorEvidence.Covered;
 import org.tallystick.anchor.AnchorEvidence.Renewal;
 import org.tallystick.anchor.SignedNote.VerifierKey;
+import org.tallystick.anchor.witness.WitnessTrust;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;

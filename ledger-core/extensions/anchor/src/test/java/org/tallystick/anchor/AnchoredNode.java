@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.anchor.contract.Anchors;
+import org.tallystick.anchor.service.AnchorService;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
@@ -24,16 +25,16 @@ import org.tallystick.testkit.node.NoTransport;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** A real node with one validator and one governor, whose anchor service has its mandate. */
-final class AnchoredNode {
+public final class AnchoredNode {
     private static final PrivateKey GOVERNOR = key(1);
 
     private AnchoredNode() {}
 
-    static PrivateKey key(int number) {
+    public static PrivateKey key(int number) {
         return PrivateKey.fromSeed(Arrays.copyOf(new byte[] {(byte) number}, PrivateKey.SEED_SIZE));
     }
 
-    static Ledger open(AnchorService service) {
+    public static Ledger open(AnchorService service) {
         Identity identity = Identity.of(key(2), Optional.of(key(3)));
         Governor governor = new Governor("Delft", AccountCodec.idOf(GOVERNOR.publicKey()), key(4).publicKey());
         Anchors anchors = new Anchors();
@@ -57,7 +58,7 @@ final class AnchoredNode {
     }
 
     /** Has the governor decide on a call, and returns the height of its block. */
-    static long decide(Ledger ledger, Call<?> call) {
+    public static long decide(Ledger ledger, Call<?> call) {
         EncodedCall encoded = EncodedCall.of(ledger.state().codec(call.getClass()), call);
         Proposal proposal = Proposal.of(ledger.config().epoch(), ledger.now().plusSeconds(3600), List.of(encoded));
         var result = ledger.account(GOVERNOR)
@@ -68,7 +69,7 @@ final class AnchoredNode {
     }
 
     /** The earliest anchor over a block that has a receipt. */
-    static Optional<Anchors.Anchor> anchorOver(Ledger ledger, long height) {
+    public static Optional<Anchors.Anchor> anchorOver(Ledger ledger, long height) {
         return ledger.query(new Anchors.Covering(height, Optional.empty())).join().stream()
                 .findFirst()
                 .flatMap(number -> ledger.query(new Anchors.EntryOf(number)).join())

@@ -18,6 +18,8 @@ import org.tallystick.anchor.AnchorEvidence.Lookup;
 import org.tallystick.anchor.AnchorEvidence.WitnessReceipt;
 import org.tallystick.anchor.AnchorVerifier.Continuity;
 import org.tallystick.anchor.contract.Anchors;
+import org.tallystick.anchor.witness.FakeTimeStampAuthority;
+import org.tallystick.anchor.witness.WitnessTrust;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
 import org.tallystick.api.ProofRequest;

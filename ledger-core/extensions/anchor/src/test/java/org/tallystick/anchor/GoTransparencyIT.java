@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.anchor.SignedNote.VerifierKey;
 import org.tallystick.anchor.contract.Anchors.Anchor;
+import org.tallystick.anchor.service.AnchorService;
+import org.tallystick.anchor.witness.FakeTimeStampAuthority;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.internal.merkle.MerkleProofs;

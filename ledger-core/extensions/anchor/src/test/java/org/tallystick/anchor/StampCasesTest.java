@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.tallystick.anchor.witness.WitnessTrust;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 

@@ -25,7 +25,6 @@ import org.tallystick.ballot.contract.PollRecords.AllPolls;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
 import org.tallystick.ballot.contract.TrusteeRecords;
-import org.tallystick.ballot.internal.relay.BallotIntake;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.QuotaRecords.QuotaOf;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.ballot.contract.PollFault;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.ballot.internal.record.ArchiveEntry;
 import org.tallystick.ballot.internal.record.SyntheticPollRecord;
 import org.tallystick.model.Hash;

@@ -29,7 +29,6 @@ import org.tallystick.ballot.contract.PollRecords.Voter;
 import org.tallystick.ballot.contract.PollRecords.VoterOf;
 import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.ballot.internal.record.PollQueries;
-import org.tallystick.ballot.internal.relay.ProvingRelay;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.model.Bytes;
 

@@ -1,5 +1,7 @@
 package org.tallystick.application;
 
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,9 +22,9 @@ import org.tallystick.application.KitOperations.SignedWrite;
 import org.tallystick.application.KitOperations.SubmitApproval;
 import org.tallystick.application.KitOperations.SubmitOrder;
 import org.tallystick.application.KitOperations.SubmitRejection;
-import org.tallystick.application.internal.OperationSender;
-import org.tallystick.application.internal.TransactionSender;
-import org.tallystick.application.internal.TypedJson;
+import org.tallystick.application.internal.client.OperationSender;
+import org.tallystick.application.internal.client.TransactionSender;
+import org.tallystick.application.internal.json.TypedJson;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
@@ -138,7 +140,8 @@ public final class ApplicationClient {
     private <R> R exchange(Operation<R> operation, Object body) {
         String name = operation.getClass().getSimpleName();
         try {
-            return (R) TypedJson.readResponse(operation.getClass(), sender.post(name, TypedJson.write(body)));
+            return (R) TypedJson.readResponse(
+                    responseTypeOf(operation.getClass()), sender.post(name, TypedJson.write(body)));
         } catch (MalformedException e) {
             throw new LedgerException("the response to " + name + " cannot be read: " + e.getMessage(), e);
         }
@@ -213,5 +216,17 @@ public final class ApplicationClient {
 
     private Instant expiry() {
         return clock.instant().plus(VALIDITY).truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    private static Type responseTypeOf(Class<?> operation) {
+        for (Type parent : operation.getGenericInterfaces()) {
+            if (parent instanceof ParameterizedType generic
+                    && (generic.getRawType() == Operation.Read.class
+                            || generic.getRawType() == Operation.Write.class)) {
+                return generic.getActualTypeArguments()[0];
+            }
+        }
+        throw new IllegalArgumentException(
+                operation.getName() + " must itself implement Operation.Read<…> or Operation.Write<…>");
     }
 }

@@ -55,7 +55,7 @@ public interface Kit {
     boolean isSigned(Signed<?> signed, Class<? extends Call<?>> call);
 
     /**
-     * A purpose-specific secret, derived from the service's key, or from {@link Application#FIRST_SERVICE_KEY} if set; see
+     * A purpose-specific secret, derived from the service's key, or from {@link KitOptions#FIRST_SERVICE_KEY} if set; see
      * {@link Secrets}.
      */
     Hash secret(String use);

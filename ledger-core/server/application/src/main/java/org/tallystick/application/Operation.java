@@ -2,7 +2,7 @@ package org.tallystick.application;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.tallystick.application.internal.TypedJson;
+import org.tallystick.application.internal.json.TypedJson;
 import org.tallystick.contract.Blob;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.internal.codec.JsonText;

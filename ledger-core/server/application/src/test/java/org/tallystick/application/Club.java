@@ -20,6 +20,7 @@ import org.tallystick.application.Operation.Write;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.bootstrap.Application;
 import org.tallystick.contract.Blob;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;

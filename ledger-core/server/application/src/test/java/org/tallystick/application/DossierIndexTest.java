@@ -26,7 +26,7 @@ import org.tallystick.application.Club.RegisterVendor;
 import org.tallystick.application.Club.Vendor;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
-import org.tallystick.application.internal.OperationSender;
+import org.tallystick.application.internal.client.OperationSender;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
 import org.tallystick.model.Hash;

@@ -26,7 +26,9 @@ import javax.sql.DataSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.application.DossierContract.Shelf;
-import org.tallystick.application.internal.OperationSender;
+import org.tallystick.application.bootstrap.Application;
+import org.tallystick.application.bootstrap.Mandate;
+import org.tallystick.application.internal.client.OperationSender;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
@@ -130,11 +132,11 @@ public final class KitFixture implements AutoCloseable {
             List<PublicKey> own = custodians.stream()
                     .limit(node == 0 ? custodianCount : custodians.size())
                     .toList();
-            Mandate mandate = new Mandate(cluster.name(node), account(node, Application.SERVICE), own)
+            Mandate mandate = new Mandate(cluster.name(node), account(node, KitOptions.SERVICE), own)
                     .signIn(account(node, "sign-in"), STAFF_ROLES.toArray(String[]::new))
                     .office(STAFF_ROLES.get(0));
             for (int other = 1; node == 0 && other < cluster.size(); other++) {
-                mandate.auditor(account(other, Application.SERVICE));
+                mandate.auditor(account(other, KitOptions.SERVICE));
             }
             decide((node == 0 ? amend.apply(mandate) : mandate).calls());
         }
@@ -210,8 +212,8 @@ public final class KitFixture implements AutoCloseable {
         Map<String, String> given = new HashMap<>();
         application.options().forEach(option -> given.put(option.key(), option.preset()));
         given.putAll(options);
-        given.put(Application.ORGANISATION, cluster.name(node));
-        given.put(Application.AUDITS, node == 0 ? "" : cluster.name(0));
+        given.put(KitOptions.ORGANISATION, cluster.name(node));
+        given.put(KitOptions.AUDITS, node == 0 ? "" : cluster.name(0));
         return new NodeApplication.Values() {
             @Override
             public String text(String key) {

@@ -29,9 +29,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.RevertedException;
-import org.tallystick.application.Application.Definition;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.bootstrap.Application;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
 import org.tallystick.contract.members.QuotaRecords.Quota;
@@ -247,7 +247,7 @@ class KitSharesTest {
     void aKeyWhoseCallsRevertLeavesTheOrganisationItsQuota() {
         ApplicationClient hostile = fixture.nonMember(0);
         long used = fixture.ledger(0)
-                .query(new QuotaOf(fixture.account(0, Application.SERVICE)))
+                .query(new QuotaOf(fixture.account(0, KitOptions.SERVICE)))
                 .join()
                 .get(0)
                 .bytesUsed();

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.bootstrap.Application;
 
 @Tag("slow")
 class LongPollTest {

@@ -23,6 +23,7 @@ import org.tallystick.application.KitOperations.ShowSteps;
 import org.tallystick.application.KitOperations.Visibility;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.bootstrap.Application;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract.GrantToGuest;
 import org.tallystick.contract.access.AccessContract.Holder;

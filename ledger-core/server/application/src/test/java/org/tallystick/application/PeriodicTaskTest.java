@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.application.bootstrap.Application;
 
 /** Tasks that an application gives to {@link Application.Definition#every}. */
 @Tag("slow")

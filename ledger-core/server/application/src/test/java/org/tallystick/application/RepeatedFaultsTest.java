@@ -27,6 +27,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.Projection.Selection;
 import org.tallystick.api.RevertedException;
+import org.tallystick.application.bootstrap.Application;
 import org.tallystick.fixtures.Town;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;

@@ -81,9 +81,9 @@ record SharingScenario(KitFixture fixture, List<Club> clubs) {
                         .attachments()
                         .read(
                                 sent.commitment(),
-                                fixture.account(THIRD, Application.SERVICE),
+                                fixture.account(THIRD, KitOptions.SERVICE),
                                 DossierContract.PURPOSE,
-                                fixture.key(THIRD, Application.SERVICE)))
+                                fixture.key(THIRD, KitOptions.SERVICE)))
                 .isInstanceOfSatisfying(
                         RevertedException.class,
                         revert -> assertThat(revert.code()).isEqualTo("MayNotRead"));

@@ -27,6 +27,7 @@ import org.tallystick.application.KitOperations.ShowSteps;
 import org.tallystick.application.KitOperations.StepView;
 import org.tallystick.application.KitOperations.VersionChange;
 import org.tallystick.application.KitOperations.Visibility;
+import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;
 

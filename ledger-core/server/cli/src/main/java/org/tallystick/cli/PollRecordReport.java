@@ -11,7 +11,7 @@ import org.tallystick.ballot.PollVerifier;
 import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.ballot.contract.PollRecords.QuestionResult;
-import org.tallystick.ballot.contract.Question;
+import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.SafeText;

@@ -13,7 +13,7 @@ import org.tallystick.anchor.AnchorEvidence;
 import org.tallystick.anchor.AnchorVerdict;
 import org.tallystick.anchor.AnchorVerifier;
 import org.tallystick.anchor.SignedNote.VerifierKey;
-import org.tallystick.anchor.WitnessTrust;
+import org.tallystick.anchor.witness.WitnessTrust;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.proof.VerificationResult.Verified;
 import picocli.CommandLine.Option;

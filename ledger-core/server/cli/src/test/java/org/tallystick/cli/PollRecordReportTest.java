@@ -14,7 +14,7 @@ import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.ballot.contract.PollRecords.QuestionResult;
 import org.tallystick.ballot.contract.PollRecords.Result;
-import org.tallystick.ballot.contract.Question;
+import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.model.Hash;
 
 class PollRecordReportTest {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.PollVerifier;
-import org.tallystick.ballot.contract.Question;
+import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.model.Hash;
 
 /** Only a record with a verified result exits with 0, and its texts cannot paint a verdict. */

@@ -3,7 +3,7 @@ package org.tallystick.examples.municipality.agreements;
 import java.time.Duration;
 import java.util.List;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Definition;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.CheckTerms;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.CountProposals;

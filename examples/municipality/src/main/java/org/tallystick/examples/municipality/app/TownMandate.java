@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
-import org.tallystick.application.Application;
-import org.tallystick.application.Mandate;
+import org.tallystick.application.KitOptions;
+import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.agreement.Agreement;
@@ -38,7 +38,7 @@ public final class TownMandate {
     /** Builds the calls for the organisation that these settings describe. */
     static List<Call<?>> calls(Values values, Ledger ledger) {
         Mandate mandate = Mandate.of(values, ledger).retainFor(RETENTION_DAYS).cancellableWithin(CANCELLATION_HOURS);
-        if (!values.text(Application.AUDITS).isEmpty()) {
+        if (!values.text(KitOptions.AUDITS).isEmpty()) {
             return mandate.signIn(values, Town.AUDITOR).calls();
         }
         Set<TownSubject> subjects = TownSubject.read(values);
@@ -80,7 +80,7 @@ public final class TownMandate {
     }
 
     private static List<PublicKey> listedCustodians(Values values, Ledger ledger) {
-        return Stream.of(Application.ORGANISATION, Application.SECOND_CUSTODIAN, AUDITOR.key())
+        return Stream.of(KitOptions.ORGANISATION, KitOptions.SECOND_CUSTODIAN, AUDITOR.key())
                 .map(option -> Mandate.nodeOf(option, values, ledger))
                 .distinct()
                 .toList();

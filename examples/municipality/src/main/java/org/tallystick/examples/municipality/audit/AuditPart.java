@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.audit;
 
 import java.util.function.Function;
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Operation;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.audit.AuditOperations.DivideTotal;
@@ -18,7 +18,7 @@ public final class AuditPart {
     private AuditPart() {}
 
     /** Registers the operations and their indexes, unless the node is the town's. */
-    public static void install(Town town, Application.Definition application) {
+    public static void install(Town town, Definition application) {
         if (town.isOperator()) {
             return;
         }
@@ -37,7 +37,7 @@ public final class AuditPart {
     }
 
     /** Registers operations that require complete event logs, because a missing event would hide a finding. */
-    private record Reads(Town town, Application.Definition application) {
+    private record Reads(Town town, Definition application) {
         <R, O extends Operation.Read<R>> void add(Class<O> type, Function<O, R> handler) {
             application.read(type, Town.AUDITORS, (query, request) -> {
                 town.requireAllEvents();
@@ -47,7 +47,7 @@ public final class AuditPart {
     }
 
     /** An event belongs to an order if its transaction executes one of the order's steps, so queries join on the transaction. */
-    private static void addIndexes(Application.Definition application) {
+    private static void addIndexes(Definition application) {
         application.index("ledger_approvals_step_done_events", "transaction_id");
         application.index("ledger_approvals_orders", "progress_at");
         application.index("ledger_dossiers_draft_adopted_events", "version_dossier_id");

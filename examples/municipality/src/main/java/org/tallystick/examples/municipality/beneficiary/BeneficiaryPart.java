@@ -2,7 +2,7 @@ package org.tallystick.examples.municipality.beneficiary;
 
 import java.util.List;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
@@ -28,7 +28,7 @@ public final class BeneficiaryPart {
     private BeneficiaryPart() {}
 
     /** Registers the dossier kind on both nodes, and the operations on the town's node. */
-    public static void install(Town town, Application.Definition application) {
+    public static void install(Town town, Definition application) {
         application.keep(Kind.of(Handset.class)
                 .with(Handset.BY_HOUSEHOLD)
                 .with(Handset.BY_PHONE)

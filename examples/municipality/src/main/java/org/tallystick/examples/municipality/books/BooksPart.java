@@ -7,7 +7,7 @@ import static org.tallystick.examples.municipality.Organisation.STAFF;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.contracts.agreement.InvoiceRecords.DeclineNetting;
 import org.tallystick.examples.municipality.Organisation;

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Request;
 import org.tallystick.contracts.agreement.CareRecords;

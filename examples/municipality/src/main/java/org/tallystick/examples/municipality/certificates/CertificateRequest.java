@@ -3,7 +3,7 @@ package org.tallystick.examples.municipality.certificates;
 import java.time.LocalDate;
 import java.util.Optional;
 import org.tallystick.application.Dossiers;
-import org.tallystick.application.Mandate;
+import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 

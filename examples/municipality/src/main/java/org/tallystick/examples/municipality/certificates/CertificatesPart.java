@@ -2,9 +2,9 @@ package org.tallystick.examples.municipality.certificates;
 
 import java.time.Duration;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Kit;
-import org.tallystick.application.Mandate;
+import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.certificates.contract.Certificates;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
@@ -58,7 +58,7 @@ public final class CertificatesPart {
     private CertificatesPart() {}
 
     /** Registers the dossiers, orders and operations of this package. */
-    public static void install(Organisation organisation, Application.Definition application) {
+    public static void install(Organisation organisation, Definition application) {
         Kit kit = organisation.kit();
         KeyFolder folder = new KeyFolder(application.setup().values().path(KEYS.key()));
         IssuerKeys keys = new IssuerKeys(organisation, folder);
@@ -74,13 +74,13 @@ public final class CertificatesPart {
         application.warnings(maintenance::warnings);
     }
 
-    private static void installKinds(KindOrders kinds, Application.Definition application) {
+    private static void installKinds(KindOrders kinds, Definition application) {
         application.order(kinds.kind());
         application.read(ListCertificateKinds.class, EVERY_KEY, (query, request) -> kinds.list());
         application.write(DefineCertificateKind.class, Town.OFFICERS, kinds::define);
     }
 
-    private static void installKeys(IssuerKeys keys, KeyOrders orders, Application.Definition application) {
+    private static void installKeys(IssuerKeys keys, KeyOrders orders, Definition application) {
         orders.kinds().forEach(application::order);
         application.read(ListIssuerKeys.class, Town.OFFICERS, (query, request) -> keys.list());
         application.write(MakeIssuerKey.class, Town.OFFICERS, (wish, request) -> keys.generate());
@@ -91,7 +91,7 @@ public final class CertificatesPart {
     }
 
     private static void installIssuing(
-            CertificateIssuance issuing, CertificateRequests requests, Application.Definition application) {
+            CertificateIssuance issuing, CertificateRequests requests, Definition application) {
         application.keep(CertificateRequest.KIND);
         application.keep(CertificateDossier.KIND);
         application.keep(SerialNumbers.KIND);
@@ -104,7 +104,7 @@ public final class CertificatesPart {
         application.write(IssueCertificates.class, Town.OFFICERS, issuing::onPaper);
     }
 
-    private static void installRegister(CertificateRegister register, Application.Definition application) {
+    private static void installRegister(CertificateRegister register, Definition application) {
         application.order(CertificateRegister.ERASING);
         application.read(FindCertificates.class, Town.OFFICERS, (query, request) -> register.find(query));
         application.read(ShowCertificate.class, Town.OFFICERS, (query, request) -> register.show(query.id()));

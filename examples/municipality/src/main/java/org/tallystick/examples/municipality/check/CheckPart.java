@@ -3,7 +3,7 @@ package org.tallystick.examples.municipality.check;
 import java.net.URL;
 import java.util.Map;
 import java.util.Objects;
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Definition;
 import org.tallystick.examples.municipality.Organisation;
 
 /** The public certificate verification page. It has no operations, because the service must not learn of a verification. */

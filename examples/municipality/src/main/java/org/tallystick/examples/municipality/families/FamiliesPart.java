@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.families;
 
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Operations;
 import org.tallystick.application.Orders.Content;
@@ -35,7 +35,7 @@ public final class FamiliesPart {
     private FamiliesPart() {}
 
     /** Registers the dossier kinds, order kinds and receipts on both nodes, and the officers' operations on the town's node. */
-    public static void install(Town town, Application.Definition application) {
+    public static void install(Town town, Definition application) {
         FamilyOrders orders = new FamilyOrders(town);
         Erasures erasures = new Erasures(town);
         application.keep(ErasedGrants.KIND);

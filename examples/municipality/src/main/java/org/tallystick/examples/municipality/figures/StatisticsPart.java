@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Operation;
 import org.tallystick.application.SqlTables;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
@@ -42,7 +42,7 @@ public final class StatisticsPart {
     private StatisticsPart() {}
 
     /** Registers the operation at the town's node. */
-    public static void install(Town town, Application.Definition application) {
+    public static void install(Town town, Definition application) {
         if (!town.isOperator()) {
             return;
         }

@@ -2,7 +2,7 @@ package org.tallystick.examples.municipality.invoices;
 
 import java.time.Duration;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Operation;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;

@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.letters;
 
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.examples.municipality.PrintRun;
 import org.tallystick.examples.municipality.PrintRun.LetterUse;
@@ -21,7 +21,7 @@ public final class LettersPart {
     private LettersPart() {}
 
     /** Registers the kinds and the print run list on both nodes, and the officers' operations on the town's node. */
-    public static void install(Town town, Application.Definition application) {
+    public static void install(Town town, Definition application) {
         application.keep(PrintRun.KIND);
         application.keep(Kind.of(Notices.class).listed());
         application.keep(Kind.of(LetterUse.class).listed());

@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.overview;
 
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Definition;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.Agreements;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;

@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.paper;
 
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.paper.PaperOperations.BlockPaper;
 import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
@@ -23,7 +23,7 @@ public final class PaperPart {
     private PaperPart() {}
 
     /** Registers the order kinds on both nodes, plus the operations for this node. */
-    public static void install(Town town, Application.Definition application) {
+    public static void install(Town town, Definition application) {
         PaperOrders orders = new PaperOrders(town);
         PaperRegister register = new PaperRegister(town);
         orders.kinds().forEach(application::order);

@@ -3,7 +3,7 @@ package org.tallystick.examples.municipality.parties;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Summary;

@@ -2,7 +2,7 @@ package org.tallystick.examples.municipality.payouts;
 
 import java.util.Collections;
 import java.util.List;
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.SqlTables;
@@ -37,7 +37,7 @@ public final class PayoutsPart {
     private PayoutsPart() {}
 
     /** Registers the dossier kinds, order kinds and listings on both nodes, and everything else on the town's node. */
-    public static void install(Town town, Application.Definition application) {
+    public static void install(Town town, Definition application) {
         PeriodOrders periods = new PeriodOrders(town);
         SettlementOrders settlements = new SettlementOrders(town);
         CounterClaims claims = new CounterClaims(town);

@@ -2,10 +2,10 @@ package org.tallystick.examples.municipality.polls;
 
 import java.time.Duration;
 import java.util.List;
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
-import org.tallystick.application.Mandate;
+import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.ballot.contract.Poll;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
 import org.tallystick.application.Clerk;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Request;
@@ -40,7 +40,7 @@ public final class RequestsPart {
     private RequestsPart() {}
 
     /** Registers the kinds and the complaint list on both nodes, and everything else on the town's node. */
-    public static void install(Town town, Application.Definition application) {
+    public static void install(Town town, Definition application) {
         application.keep(CostClaim.KIND);
         application.keep(Inquiry.KIND);
         application.keep(Kind.of(Complaint.class).listed());

@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.results;
 
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Definition;
 import org.tallystick.examples.municipality.Organisation;
 
 /** The public poll results pages and their verifier. */

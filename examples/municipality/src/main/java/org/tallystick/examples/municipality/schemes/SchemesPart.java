@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Request;
@@ -74,7 +74,7 @@ public final class SchemesPart {
     private SchemesPart() {}
 
     /** Registers the order kinds and the list on both nodes, and the officers' operations on the town's node. */
-    public static void install(Town town, Application.Definition application) {
+    public static void install(Town town, Definition application) {
         SchemeOrders orders = new SchemeOrders(town);
         orders.kinds().forEach(application::order);
         Access everybody = Town.STAFF.or(town.shops()).or(town.beneficiaries()).or(Access.ANYONE);

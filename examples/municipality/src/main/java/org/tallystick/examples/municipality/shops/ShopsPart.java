@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.shops;
 
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.contracts.entitlement.SchemeRecords.Suspend;
 import org.tallystick.examples.municipality.Town;
@@ -29,7 +29,7 @@ public final class ShopsPart {
     private ShopsPart() {}
 
     /** Registers the dossier and order kinds on both nodes, and the operations specific to this node. */
-    public static void install(Town town, Application.Definition application) {
+    public static void install(Town town, Definition application) {
         ShopOrders orders = new ShopOrders(town);
         ShopViews views = new ShopViews(town, orders);
         orders.kinds().forEach(application::order);

@@ -2,7 +2,7 @@ package org.tallystick.examples.municipality.statements;
 
 import java.time.Duration;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Definition;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.statements.WorkOperations.AskForCredit;
 import org.tallystick.examples.municipality.statements.WorkOperations.CountWork;

@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.suppliers;
 
 import org.tallystick.application.Access;
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Operation;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contracts.agreement.TermsRecords.Party;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Request;
 import org.tallystick.application.Secrets;
@@ -63,7 +63,7 @@ final class CheckoutRelay {
         this.scanner = new CardScanner(town);
     }
 
-    void install(Application.Definition application) {
+    void install(Definition application) {
         Access beneficiaries = town.beneficiaries();
         application.write(OpenCheckout.class, beneficiaries, this::open);
         application.readLater(WatchCheckout.class, beneficiaries, this::watch);

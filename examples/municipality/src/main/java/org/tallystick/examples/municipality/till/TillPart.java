@@ -2,7 +2,7 @@ package org.tallystick.examples.municipality.till;
 
 import java.time.Duration;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.contracts.entitlement.PaymentRecords.Due;
 import org.tallystick.contracts.entitlement.PaymentRecords.WrongBooking;
 import org.tallystick.contracts.entitlement.PayoutRecords.NotOpen;
@@ -23,7 +23,7 @@ public final class TillPart {
     private TillPart() {}
 
     /** Registers the operations, which are available only on the town's own node. */
-    public static void install(Town town, Application.Definition application) {
+    public static void install(Town town, Definition application) {
         if (!town.isOperator()) {
             return;
         }

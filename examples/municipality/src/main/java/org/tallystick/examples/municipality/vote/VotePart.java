@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.vote;
 
-import org.tallystick.application.Application.Definition;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Pages;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.check.CheckPart;

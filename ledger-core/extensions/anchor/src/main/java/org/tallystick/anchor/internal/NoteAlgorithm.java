@@ -1,41 +1,18 @@
 package org.tallystick.anchor.internal;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.tallystick.anchor.HistoryHead;
-import org.tallystick.anchor.SignedNote.VerifierKey;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.codec.MalformedException;
-import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
 /** The supported signature algorithms of a signed note. */
 public enum NoteAlgorithm {
     /** Signs the text itself (c2sp.org/signed-note). */
-    ED25519(0x01, SignatureScheme.ED25519.keySize()) {
-        @Override
-        public boolean verifies(VerifierKey key, String text, Bytes signature) {
-            PublicKey publicKey = new PublicKey(SignatureScheme.ED25519, publicKeyOf(key));
-            return new Ed25519Verifier().verify(publicKey, text.getBytes(StandardCharsets.UTF_8), signature);
-        }
-    },
+    ED25519(0x01, SignatureScheme.ED25519.keySize()),
 
     /** Signs the fields of a checkpoint (c2sp.org/tlog-cosignature), so it cannot sign other text. */
-    ML_DSA_44(MlDsaCosignature.TYPE, MlDsaCosignature.PUBLIC_KEY_BYTES) {
-        @Override
-        public boolean verifies(VerifierKey key, String text, Bytes signature) {
-            try {
-                HistoryHead head = HistoryHead.parse(text);
-                return MlDsaCosignature.verify(
-                        publicKeyOf(key), key.name(), head.origin(), head.size(), head.root(), signature);
-            } catch (MalformedException noCheckpoint) {
-                return false;
-            }
-        }
-    };
+    ML_DSA_44(MlDsaCosignature.TYPE, MlDsaCosignature.PUBLIC_KEY_BYTES);
 
     private final int type;
     private final int keySize;
@@ -55,12 +32,5 @@ public enum NoteAlgorithm {
     /** Returns the type byte followed by the public key. */
     public Bytes material(Bytes publicKey) {
         return new CanonicalWriter(1 + keySize).u8(type).raw(publicKey).toBytes();
-    }
-
-    /** Verifies a signature (without its key id) over the text, using a key of this algorithm. */
-    public abstract boolean verifies(VerifierKey key, String text, Bytes signature);
-
-    private static Bytes publicKeyOf(VerifierKey key) {
-        return key.material().slice(1, key.material().size() - 1);
     }
 }

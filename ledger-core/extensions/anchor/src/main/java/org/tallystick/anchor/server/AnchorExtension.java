@@ -1,8 +1,8 @@
 package org.tallystick.anchor.server;
 
 import java.util.List;
-import org.tallystick.anchor.Witnesses;
 import org.tallystick.anchor.contract.Anchors;
+import org.tallystick.anchor.witness.Witnesses;
 import org.tallystick.contract.Contract;
 import org.tallystick.node.InstallContext;
 import org.tallystick.node.NodeExtension;

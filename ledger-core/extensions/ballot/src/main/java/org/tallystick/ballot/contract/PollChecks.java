@@ -1,6 +1,7 @@
 package org.tallystick.ballot.contract;
 
 import org.tallystick.ballot.contract.PollRecords.Invalid;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 

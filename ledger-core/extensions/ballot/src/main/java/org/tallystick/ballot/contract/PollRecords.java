@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.ballot.contract.internal.EventChain;
+import org.tallystick.ballot.contract.model.PollFault;
+import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.contract.Call;

@@ -28,6 +28,7 @@ import org.tallystick.ballot.contract.TrusteeRecords.NotATrustee;
 import org.tallystick.ballot.contract.TrusteeRecords.OtherTerms;
 import org.tallystick.ballot.contract.TrusteeRecords.Seat;
 import org.tallystick.ballot.contract.internal.Words;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.governance.GovernanceContract;

@@ -35,6 +35,7 @@ import org.tallystick.ballot.contract.internal.Election;
 import org.tallystick.ballot.contract.internal.EncryptedTally;
 import org.tallystick.ballot.contract.internal.EventChain;
 import org.tallystick.ballot.contract.internal.RecordJson;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.crypto.Sha256;

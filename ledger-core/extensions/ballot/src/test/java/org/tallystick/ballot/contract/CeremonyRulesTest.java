@@ -36,6 +36,7 @@ import org.tallystick.ballot.contract.TrusteeRecords.NotATrustee;
 import org.tallystick.ballot.contract.TrusteeRecords.OtherAttempt;
 import org.tallystick.ballot.contract.TrusteeRecords.OtherTerms;
 import org.tallystick.ballot.contract.TrusteeRecords.Step;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.contract.Call;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;

@@ -24,6 +24,7 @@ import org.tallystick.ballot.contract.TrusteeRecords.Decrypt;
 import org.tallystick.ballot.contract.TrusteeRecords.MessagesOf;
 import org.tallystick.ballot.contract.TrusteeRecords.Step;
 import org.tallystick.ballot.contract.internal.RecordJson;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.ballot.internal.record.ArchiveEntry;
 import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.ballot.internal.record.LedgerRecord;

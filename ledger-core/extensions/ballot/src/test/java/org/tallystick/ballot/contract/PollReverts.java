@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.tallystick.ballot.contract.PollRecords.Invalid;
 import org.tallystick.ballot.contract.internal.Words;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.access.AccessContract;

@@ -45,6 +45,7 @@ import org.tallystick.ballot.contract.TrusteeRecords.OtherTerms;
 import org.tallystick.ballot.contract.TrusteeRecords.Seat;
 import org.tallystick.ballot.contract.TrusteeRecords.SeatsOf;
 import org.tallystick.ballot.contract.TrusteeRecords.Step;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract.Run;

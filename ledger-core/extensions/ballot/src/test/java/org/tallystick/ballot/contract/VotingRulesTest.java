@@ -42,6 +42,7 @@ import org.tallystick.ballot.contract.internal.Decryptions;
 import org.tallystick.ballot.contract.internal.Election;
 import org.tallystick.ballot.contract.internal.SigmaProof;
 import org.tallystick.ballot.contract.internal.Words;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.group.Group;

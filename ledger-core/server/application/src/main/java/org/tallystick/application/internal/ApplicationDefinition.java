@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
 import org.tallystick.application.Clerk;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
@@ -30,7 +30,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeApplication;
 
 /** Registry of an application's components. Populated on one thread until {@link #seal}, and read-only afterwards. */
-final class ApplicationDefinition implements Application.Definition {
+final class ApplicationDefinition implements Definition {
     /** An operation with its rule and its handler. The handler of a write gets a {@link WriteRequest}. */
     record RegisteredOperation(
             Class<?> type, boolean isWrite, Access access, Handler<Object, Request, Object> handler) {

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerService;
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
+import org.tallystick.application.KitOptions;
 import org.tallystick.application.Operation;
 import org.tallystick.application.internal.ApplicationDefinition.RegisteredOperation;
 import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
@@ -80,18 +81,18 @@ public final class ApplicationService implements LedgerService, WebApplication {
     }
 
     /** Runs an application's definition, and adds the application to a node that is not open yet. */
-    public static void install(NodeApplication.Setup setup, Consumer<Application.Definition> application) {
+    public static void install(NodeApplication.Setup setup, Consumer<Definition> application) {
         NodeApplication.Values values = setup.values();
-        String organisation = values.text(Application.ORGANISATION);
+        String organisation = values.text(KitOptions.ORGANISATION);
         if (organisation.isEmpty()) {
-            throw values.wrong(Application.ORGANISATION, "name the organisation that runs this node");
+            throw values.wrong(KitOptions.ORGANISATION, "name the organisation that runs this node");
         }
         HttpGateway gateway = setup.gateway()
                 .orElseThrow(() -> setup.settings().wrong(Setting.GATEWAY_LISTEN, "the application needs a gateway"));
         SqlProjection projection = setup.projection()
                 .orElseThrow(() -> setup.settings().wrong(Setting.PROJECTION, "the application needs the projection"));
         ServiceAccount link = new ServiceAccount(organisation, values);
-        String audits = values.text(Application.AUDITS);
+        String audits = values.text(KitOptions.AUDITS);
         ProjectedSqlTables lists =
                 new ProjectedSqlTables(link, projection, new SqlConnections(projection.dataSource()));
         RunningKit kit = new RunningKit(link, audits.isEmpty() ? organisation : audits, gateway::uri, lists);

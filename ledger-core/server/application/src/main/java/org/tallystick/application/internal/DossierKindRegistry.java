@@ -11,6 +11,7 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Operation;
+import org.tallystick.application.internal.json.TypedJson;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Bytes;

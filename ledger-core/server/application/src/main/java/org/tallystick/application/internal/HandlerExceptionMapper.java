@@ -12,6 +12,7 @@ import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitException;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.Operation;
+import org.tallystick.application.internal.json.TypedJson;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.internal.runtime.ThrottledErrorLog;
 import org.tallystick.model.Amount;

@@ -36,6 +36,7 @@ import org.tallystick.application.internal.FilingQuotas.FilingPayer;
 import org.tallystick.application.internal.FilingQuotas.KnownPayer;
 import org.tallystick.application.internal.FilingQuotas.StaffPayer;
 import org.tallystick.application.internal.FilingQuotas.UnknownPayer;
+import org.tallystick.application.internal.json.TypedJson;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.tallystick.application.KitOperations.FieldChange;
+import org.tallystick.application.internal.json.TypedJson;
 
 /** Computes a field-by-field diff of two records of any type. */
 final class RecordDiff {

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.internal.json.TypedJson;
 import org.tallystick.model.Hash;
 
 /**

@@ -10,9 +10,9 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.QueryResult;
-import org.tallystick.application.Application;
 import org.tallystick.application.DossierContract.Counters;
 import org.tallystick.application.DossierContract.CountersOf;
+import org.tallystick.application.KitOptions;
 import org.tallystick.application.Secrets;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.ContractCodec;
@@ -27,7 +27,7 @@ import org.tallystick.node.NodeApplication;
 
 /** The service's access to the ledger: its account, its secrets and blocking queries. Thread-safe. */
 final class ServiceAccount {
-    /** The signer configured by {@link Application#FIRST_SERVICE_KEY}. */
+    /** The signer configured by {@link KitOptions#FIRST_SERVICE_KEY}. */
     private static final String FIRST_SIGNER = "first-service";
 
     private final String organisation;
@@ -56,10 +56,10 @@ final class ServiceAccount {
 
     ServiceAccount(String organisation, NodeApplication.Values values) {
         this.organisation = organisation;
-        this.key = values.signer(Application.SERVICE);
+        this.key = values.signer(KitOptions.SERVICE);
         this.account = AccountCodec.idOf(key.publicKey());
         this.currentSecrets = new LazySecrets(key);
-        this.originalSecrets = values.text(Application.FIRST_SERVICE_KEY).isEmpty()
+        this.originalSecrets = values.text(KitOptions.FIRST_SERVICE_KEY).isEmpty()
                 ? currentSecrets
                 : new LazySecrets(values.signer(FIRST_SIGNER));
     }

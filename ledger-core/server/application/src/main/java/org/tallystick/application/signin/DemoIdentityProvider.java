@@ -15,7 +15,7 @@ import org.tallystick.application.signin.StaffSignIn.SignedIn;
 
 /**
  * An identity provider for demos and tests. <b>It performs no authentication</b>: a visitor selects a demo user, and every page
- * then indicates this. Each user has a demo device, which {@link org.tallystick.application.Mandate#demoStaff} confirms. An
+ * then indicates this. Each user has a demo device, which {@link org.tallystick.application.bootstrap.Mandate#demoStaff} confirms. An
  * application refuses to start with it on a gateway that other machines can reach. Immutable.
  */
 public final class DemoIdentityProvider implements IdentityProvider {

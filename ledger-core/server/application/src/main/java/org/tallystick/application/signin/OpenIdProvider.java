@@ -10,7 +10,6 @@ import org.tallystick.application.internal.openid.ClaimNames;
 import org.tallystick.application.internal.openid.ClientCredentials;
 import org.tallystick.application.internal.openid.OpenIdSettings;
 import org.tallystick.application.internal.openid.ProviderHttp;
-import org.tallystick.application.internal.openid.RelyingParty;
 import org.tallystick.internal.runtime.SystemRuntime;
 
 /**

@@ -10,12 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
+import org.tallystick.application.Definition;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Staff;
-import org.tallystick.application.internal.signin.SignInOptions;
-import org.tallystick.application.internal.signin.SignInService;
 import org.tallystick.application.internal.signin.StaffRoles;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Signed;
@@ -35,7 +33,7 @@ import org.tallystick.node.NodeApplication;
  * Single sign-on for the staff of the organisation that runs a node. A browser generates a session key, and an identity
  * provider authenticates its user. The sign-in key then enrols the session key under the user's pseudonym and grants it
  * expiring roles. A session key can sign orders only if a confirmed device vouches for it. The governors authorise the sign-in
- * key with {@link org.tallystick.application.Mandate#signIn}. See {@code ledger-core/docs/run/sign-in.md}.
+ * key with {@link org.tallystick.application.bootstrap.Mandate#signIn}. See {@code ledger-core/docs/run/sign-in.md}.
  *
  * <p>Not thread-safe: configure it, then {@link #install} it. Invalid values throw {@link IllegalArgumentException}.
  */
@@ -181,6 +179,11 @@ public final class StaffSignIn {
         return new SignInOptions(values).signIn();
     }
 
+    /** Returns the names of the demo users in the {@link #OPTIONS}; empty if they configure a real provider. */
+    public static List<String> demoUsers(NodeApplication.Values values) {
+        return new SignInOptions(values).demoUserNames();
+    }
+
     private static String requireStaffRole(String role) {
         if (role.isBlank() || role.endsWith("-admin") || RESERVED_ROLES.contains(role)) {
             throw new IllegalArgumentException("the role \"" + role + "\" is not a valid staff role");
@@ -220,7 +223,7 @@ public final class StaffSignIn {
      *
      * @throws IllegalStateException without roles, with the service's own key, and for a {@link DemoIdentityProvider} in public
      */
-    public void install(Application.Definition application) {
+    public void install(Definition application) {
         validate(application);
         Map<String, Set<String>> groups = new HashMap<>();
         groupsByRole.forEach((role, names) -> groups.put(role, Set.copyOf(names)));
@@ -248,7 +251,7 @@ public final class StaffSignIn {
                 .ifPresent(gateway -> roles.all().forEach(role -> gateway.readerRole(role, roles.organisation())));
     }
 
-    private void validate(Application.Definition application) {
+    private void validate(Definition application) {
         if (groupsByRole.isEmpty()) {
             throw new IllegalStateException("no user could sign in: map at least one group to a role");
         }

@@ -10,6 +10,7 @@ import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.internal.json.TypedJson;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.PersonalCodec;
 

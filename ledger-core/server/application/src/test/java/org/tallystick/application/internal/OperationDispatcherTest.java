@@ -32,6 +32,7 @@ import org.tallystick.application.KitOperations.SignedWrite;
 import org.tallystick.application.Operation;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.application.internal.ApplicationDefinition.RegisteredOperation;
+import org.tallystick.application.internal.json.TypedJson;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.approvals.ApprovalsContract.PersonOf;

@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import org.tallystick.application.internal.client.OperationSender;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.AccessToken;
@@ -24,38 +25,38 @@ import org.tallystick.model.Hash;
 import org.tallystick.testkit.MockSigner;
 
 /** A stub gateway on loopback that returns scripted responses in order. */
-final class ScriptedGateway implements AutoCloseable {
-    static final Signer KEY = MockSigner.numbered(1);
+public final class ScriptedGateway implements AutoCloseable {
+    public static final Signer KEY = MockSigner.numbered(1);
 
     /** Instead of a status: closes the connection without a response. */
-    static final int HANG_UP = 0;
+    public static final int HANG_UP = 0;
 
-    final List<Received> received = new CopyOnWriteArrayList<>();
+    public final List<Received> received = new CopyOnWriteArrayList<>();
     private final Queue<Response> responses = new ConcurrentLinkedQueue<>();
     private final HttpServer server;
 
-    record Received(String path, String authorization, String minHeight, String body) {}
+    public record Received(String path, String authorization, String minHeight, String body) {}
 
     private record Response(int status, String body) {}
 
-    ScriptedGateway() throws IOException {
+    public ScriptedGateway() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         server.createContext("/", this::handle);
         server.start();
     }
 
     /** Adds a response. Apostrophes in its body are replaced by quotation marks. */
-    ScriptedGateway then(int status, String body) {
+    public ScriptedGateway then(int status, String body) {
         responses.add(new Response(status, body.replace('\'', '"')));
         return this;
     }
 
-    OperationSender sender(Clock clock) {
+    public OperationSender sender(Clock clock) {
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
         return new OperationSender(address, clock, signInAt(address));
     }
 
-    static Function<Instant, AccessToken> signInAt(URI address) {
+    public static Function<Instant, AccessToken> signInAt(URI address) {
         AccountId account = AccountCodec.idOf(KEY.publicKey());
         return until -> AccessToken.sign(Hash.ZERO, address, account, until, KEY);
     }

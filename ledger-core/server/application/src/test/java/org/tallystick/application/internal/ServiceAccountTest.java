@@ -7,7 +7,7 @@ import java.lang.reflect.Proxy;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
-import org.tallystick.application.Application;
+import org.tallystick.application.KitOptions;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
@@ -17,7 +17,7 @@ import org.tallystick.node.NodeApplication;
 
 /** Which secrets outlast a change of the service's key. */
 class ServiceAccountTest {
-    private static final String SERVICE_KEY = Application.SERVICE + "-key";
+    private static final String SERVICE_KEY = KitOptions.SERVICE + "-key";
 
     private final ServiceAccount before = linkWith(Map.of(SERVICE_KEY, "old.p12"));
 
@@ -50,7 +50,7 @@ class ServiceAccountTest {
 
     @Test
     void theFirstKeyKeepsTheMarksAndNeitherTheAccountNorTheIndex() {
-        ServiceAccount after = linkWith(Map.of(SERVICE_KEY, "new.p12", Application.FIRST_SERVICE_KEY, "old.p12"));
+        ServiceAccount after = linkWith(Map.of(SERVICE_KEY, "new.p12", KitOptions.FIRST_SERVICE_KEY, "old.p12"));
 
         assertThat(after.persistentSecret("mark")).isEqualTo(before.persistentSecret("mark"));
         assertThat(after.secret("term")).isNotEqualTo(before.secret("term"));

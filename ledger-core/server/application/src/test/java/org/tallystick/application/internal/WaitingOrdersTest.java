@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
 import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
@@ -31,6 +31,7 @@ import org.tallystick.application.Operation.Write;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.bootstrap.Application;
 import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
 import org.tallystick.model.Hash;
 

@@ -26,16 +26,17 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
 import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.Definition;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.Kit;
 import org.tallystick.application.KitFixture;
 import org.tallystick.application.KitOperations.AboutKit;
 import org.tallystick.application.KitOperations.SignedWrite;
+import org.tallystick.application.KitOptions;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Staff;
-import org.tallystick.application.internal.signin.SignInService;
+import org.tallystick.application.bootstrap.Application;
 import org.tallystick.application.internal.signin.StaffRoles;
 import org.tallystick.application.signin.IdentityProvider.ProviderAnswer;
 import org.tallystick.application.signin.StaffSignIn.BeginSignIn;
@@ -118,11 +119,11 @@ class StaffSignInTest {
         }
     }
 
-    private static Signer keyOf(Application.Definition application, String name) {
+    private static Signer keyOf(Definition application, String name) {
         return application.setup().values().signer(name);
     }
 
-    private void define(Application.Definition application) {
+    private void define(Definition application) {
         StaffSignIn signIn = StaffSignIn.of(new ChangingProvider(), keyOf(application, StaffSignIn.SIGNER))
                 .role("welfare", "officer")
                 .role("heads", "auditor");
@@ -448,8 +449,8 @@ class StaffSignInTest {
 
     @Test
     void anApplicationDoesNotStartWithASignInThatIsUnsafe(@TempDir Path directory) {
-        Consumer<Application.Definition> unsafe = application -> {
-            StaffSignIn withServiceKey = StaffSignIn.of(persons, keyOf(application, Application.SERVICE));
+        Consumer<Definition> unsafe = application -> {
+            StaffSignIn withServiceKey = StaffSignIn.of(persons, keyOf(application, KitOptions.SERVICE));
             assertThatIllegalStateException()
                     .isThrownBy(() -> withServiceKey.role("a", "officer").install(application))
                     .withMessageContaining("must differ from the service key");

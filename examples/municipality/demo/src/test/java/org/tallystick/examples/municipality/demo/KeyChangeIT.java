@@ -12,8 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.application.Application;
 import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOptions;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.application.signin.StaffSignIn;
@@ -79,7 +79,7 @@ class KeyChangeIT {
     }
 
     private void changeServiceKey() throws IOException {
-        town.decide(new RemoveAccount(DemoTown.TOWN, replace(Application.SERVICE)));
+        town.decide(new RemoveAccount(DemoTown.TOWN, replace(KitOptions.SERVICE)));
         startWithMandate();
     }
 

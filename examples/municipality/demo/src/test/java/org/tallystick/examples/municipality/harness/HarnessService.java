@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Access;
-import org.tallystick.application.Application;
 import org.tallystick.application.Clerk;
+import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
@@ -33,7 +33,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeApplication.Setup;
 
 /** Collects what an application defines, and serves it on the test's thread. A revert reaches the caller as a rejection. */
-public final class HarnessService implements Application.Definition {
+public final class HarnessService implements Definition {
     private final HarnessKit kit;
     private final HarnessValues values;
     private final Map<Class<?>, Served> operations = new HashMap<>();

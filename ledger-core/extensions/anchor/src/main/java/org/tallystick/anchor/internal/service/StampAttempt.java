@@ -2,9 +2,9 @@ package org.tallystick.anchor.internal.service;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.tallystick.anchor.Witness;
-import org.tallystick.anchor.Witness.Progress.Stamped;
 import org.tallystick.anchor.contract.Anchors;
+import org.tallystick.anchor.witness.Witness;
+import org.tallystick.anchor.witness.Witness.Progress.Stamped;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;

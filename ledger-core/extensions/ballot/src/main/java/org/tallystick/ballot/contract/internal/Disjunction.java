@@ -2,8 +2,8 @@ package org.tallystick.ballot.contract.internal;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.ballot.contract.PollFault;
-import org.tallystick.ballot.contract.Question;
+import org.tallystick.ballot.contract.model.PollFault;
+import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.model.Bytes;
 
 /**

@@ -3,7 +3,7 @@ package org.tallystick.ballot.contract.internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.ballot.contract.Question;
+import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

@@ -2,7 +2,7 @@ package org.tallystick.ballot.contract.internal;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.ballot.contract.Question;
+import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contract.group.Group.Element;
 import org.tallystick.model.Bytes;

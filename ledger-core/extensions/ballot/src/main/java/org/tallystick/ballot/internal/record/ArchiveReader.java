@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.ballot.contract.PollFault;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Bytes;

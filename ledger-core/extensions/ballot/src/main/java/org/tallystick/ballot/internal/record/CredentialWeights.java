@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.tallystick.ballot.contract.PollFault;
 import org.tallystick.ballot.contract.internal.Words;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 

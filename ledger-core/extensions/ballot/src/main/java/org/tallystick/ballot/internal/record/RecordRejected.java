@@ -1,6 +1,6 @@
 package org.tallystick.ballot.internal.record;
 
-import org.tallystick.ballot.contract.PollFault;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.model.SafeText;
 
 /** Reports the first error in a record. The message is one line that is safe to print. */

@@ -7,9 +7,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.ballot.contract.PollFault;
-import org.tallystick.ballot.contract.Question;
 import org.tallystick.ballot.contract.internal.Disjunction.Branch;
+import org.tallystick.ballot.contract.model.PollFault;
+import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.model.Bytes;
 
 /** Checks an answer's statements against the specification. Points are one byte here, and the last two are the sum. */

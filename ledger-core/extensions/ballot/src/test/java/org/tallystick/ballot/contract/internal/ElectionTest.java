@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.ballot.contract.Question;
+import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

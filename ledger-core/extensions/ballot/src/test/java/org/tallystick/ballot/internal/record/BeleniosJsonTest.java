@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.ballot.contract.Question;
 import org.tallystick.ballot.contract.internal.RecordJson;
+import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.model.Hash;
 
 class BeleniosJsonTest {

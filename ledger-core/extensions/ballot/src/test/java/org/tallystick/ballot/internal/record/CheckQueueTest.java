@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.ballot.contract.PollFault;
+import org.tallystick.ballot.contract.model.PollFault;
 
 class CheckQueueTest {
     private final List<Runnable> tasks = new ArrayList<>();

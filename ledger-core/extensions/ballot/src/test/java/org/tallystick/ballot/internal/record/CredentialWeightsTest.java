@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.ballot.contract.PollFault;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.model.Bytes;
 
 class CredentialWeightsTest {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.ballot.contract.PollFault;
+import org.tallystick.ballot.contract.model.PollFault;
 
 class TarHeaderTest {
     private final TarHeader header = new TarHeader("BELENIOS", 38, 1_790_000_000);

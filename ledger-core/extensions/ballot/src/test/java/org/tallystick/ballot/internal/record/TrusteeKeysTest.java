@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.ballot.contract.PollFault;
 import org.tallystick.ballot.contract.internal.RecordJson;
 import org.tallystick.ballot.contract.internal.SigmaProof;
 import org.tallystick.ballot.contract.internal.Words;
+import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 

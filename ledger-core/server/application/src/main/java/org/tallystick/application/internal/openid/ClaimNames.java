@@ -8,16 +8,16 @@ import java.util.stream.Collectors;
 
 /** The claims that describe a person. Each is a claim's name, or else a path such as {@code realm_access.roles}. */
 public record ClaimNames(String subject, String name, String groups) {
-    Optional<String> subjectIn(Map<String, ?> claims) {
+    public Optional<String> subjectIn(Map<String, ?> claims) {
         return text(claims, subject);
     }
 
-    Optional<String> nameIn(Map<String, ?> claims) {
+    public Optional<String> nameIn(Map<String, ?> claims) {
         return text(claims, name);
     }
 
     /** Some providers write a single group as a string instead of a list. */
-    Set<String> groupsIn(Map<String, ?> claims) {
+    public Set<String> groupsIn(Map<String, ?> claims) {
         Object value = find(claims, groups).orElse(List.of());
         List<?> values = value instanceof List<?> list ? list : List.of(value);
         return values.stream()
@@ -26,7 +26,7 @@ public record ClaimNames(String subject, String name, String groups) {
                 .collect(Collectors.toSet());
     }
 
-    boolean areAllIn(Map<String, ?> claims) {
+    public boolean areAllIn(Map<String, ?> claims) {
         return subjectIn(claims).isPresent()
                 && nameIn(claims).isPresent()
                 && find(claims, groups).isPresent();

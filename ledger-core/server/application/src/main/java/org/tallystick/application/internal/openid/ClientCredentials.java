@@ -83,7 +83,7 @@ public abstract sealed class ClientCredentials {
         }
     }
 
-    final ClientID id() {
+    public final ClientID id() {
         return id;
     }
 
@@ -95,7 +95,7 @@ public abstract sealed class ClientCredentials {
     abstract Optional<RSAKey> publicKey();
 
     /** Creates the client authentication for one request. */
-    abstract ClientAuthentication authentication(URI tokenEndpoint);
+    public abstract ClientAuthentication authentication(URI tokenEndpoint);
 
     private static final class Reloading extends ClientCredentials {
         private final Path file;
@@ -129,7 +129,7 @@ public abstract sealed class ClientCredentials {
         }
 
         @Override
-        ClientAuthentication authentication(URI tokenEndpoint) {
+        public ClientAuthentication authentication(URI tokenEndpoint) {
             return current().authentication(tokenEndpoint);
         }
     }
@@ -148,7 +148,7 @@ public abstract sealed class ClientCredentials {
         }
 
         @Override
-        ClientAuthentication authentication(URI tokenEndpoint) {
+        public ClientAuthentication authentication(URI tokenEndpoint) {
             return new ClientSecretBasic(id(), secret);
         }
     }
@@ -174,7 +174,7 @@ public abstract sealed class ClientCredentials {
         }
 
         @Override
-        ClientAuthentication authentication(URI tokenEndpoint) {
+        public ClientAuthentication authentication(URI tokenEndpoint) {
             try {
                 return new PrivateKeyJWT(
                         id(), tokenEndpoint, JWSAlgorithm.PS256, privateKey, publicKey.getKeyID(), null);

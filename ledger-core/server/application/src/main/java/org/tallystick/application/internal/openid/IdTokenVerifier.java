@@ -23,7 +23,7 @@ import java.util.Set;
 import org.tallystick.application.internal.signin.SignInFailure;
 
 /** Checks an ID token (OpenID Connect Core 1.0, section 3.1.3.7), including what Nimbus leaves to its caller. Immutable. */
-final class IdTokenVerifier {
+public final class IdTokenVerifier {
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
     private static final Set<JWSAlgorithm> ALGORITHMS =
             Set.of(JWSAlgorithm.PS256, JWSAlgorithm.RS256, JWSAlgorithm.ES256);
@@ -31,7 +31,7 @@ final class IdTokenVerifier {
     private final OpenIdSettings settings;
     private final Clock clock;
 
-    IdTokenVerifier(OpenIdSettings settings, Clock clock) {
+    public IdTokenVerifier(OpenIdSettings settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
     }
@@ -41,7 +41,7 @@ final class IdTokenVerifier {
      *
      * @throws BadJOSEException if it is invalid; the message contains no personal data
      */
-    IDTokenClaimsSet check(JWT token, JWKSet keys, String nonce) throws BadJOSEException, JOSEException {
+    public IDTokenClaimsSet check(JWT token, JWKSet keys, String nonce) throws BadJOSEException, JOSEException {
         JWKSet strongKeys = new JWKSet(
                 keys.getKeys().stream().filter(IdTokenVerifier::isStrong).toList());
         IDTokenValidator validator = new IDTokenValidator(

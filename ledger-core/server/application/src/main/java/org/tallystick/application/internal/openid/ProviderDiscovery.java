@@ -19,7 +19,7 @@ import org.tallystick.model.SafeText;
  * provider is down. Failures are cached too, which limits the requests and log entries that unauthenticated clients can cause.
  * Thread-safe.
  */
-final class ProviderDiscovery {
+public final class ProviderDiscovery {
     static final Duration CACHE_TTL = Duration.ofMinutes(5);
     static final Duration FAILURE_BACKOFF = Duration.ofSeconds(5);
 
@@ -32,19 +32,19 @@ final class ProviderDiscovery {
 
     private record CachedMetadata(Optional<OIDCProviderMetadata> metadata, Instant expiresAt) {}
 
-    ProviderDiscovery(URI issuer, ProviderHttp http, Clock clock) {
+    public ProviderDiscovery(URI issuer, ProviderHttp http, Clock clock) {
         this.issuer = issuer;
         this.http = http;
         this.clock = clock;
     }
 
     /** Whether {@link #metadata} would currently return without a request. */
-    boolean isFresh() {
+    public boolean isFresh() {
         return clock.instant().isBefore(last.expiresAt());
     }
 
     /** Returns empty while the provider is unreachable or its metadata is invalid. */
-    Optional<OIDCProviderMetadata> metadata() {
+    public Optional<OIDCProviderMetadata> metadata() {
         if (!isFresh()) {
             try {
                 last = new CachedMetadata(Optional.of(read()), clock.instant().plus(CACHE_TTL));

@@ -28,7 +28,7 @@ public final class ProviderHttp {
     private final Duration timeout;
 
     /** Takes the connect and read timeout. A complete exchange may take twice as long. */
-    ProviderHttp(Duration timeout) {
+    public ProviderHttp(Duration timeout) {
         this.timeout = timeout;
     }
 
@@ -42,7 +42,7 @@ public final class ProviderHttp {
     }
 
     /** Fetches the body of a required document. */
-    String get(URI address) throws IOException {
+    public String get(URI address) throws IOException {
         HTTPResponse response = send(new HTTPRequest(HTTPRequest.Method.GET, address));
         if (response.getStatusCode() != HTTPResponse.SC_OK) {
             throw new IOException(address + " responded with status " + response.getStatusCode());
@@ -51,7 +51,7 @@ public final class ProviderHttp {
     }
 
     /** @throws IOException if the provider is unreachable, overloaded or slow, or its response is too large */
-    HTTPResponse send(HTTPRequest request) throws IOException {
+    public HTTPResponse send(HTTPRequest request) throws IOException {
         if (!isSecure(request.getURI())) {
             throw new IOException(request.getURI() + " has no TLS");
         }

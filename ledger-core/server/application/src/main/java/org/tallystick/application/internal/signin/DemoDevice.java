@@ -30,7 +30,7 @@ public record DemoDevice(PrivateKey key) {
     }
 
     /** Signs the statement that a real user's browser signs after sign-in. */
-    Vouch vouchFor(AccountId signedIn, Kit kit) {
+    public Vouch vouchFor(AccountId signedIn, Kit kit) {
         VouchFor statement = new VouchFor(
                 kit.organisation(),
                 signedIn,

@@ -14,7 +14,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** The key that enrols staff and grants their roles. It is first used when the node runs. Thread-safe; blocks. */
-final class SignInKey {
+public final class SignInKey {
     private static final Duration VALIDITY = Duration.ofSeconds(30);
 
     private final Kit kit;
@@ -24,16 +24,16 @@ final class SignInKey {
     private Optional<Secrets> secrets = Optional.empty();
     private Optional<AccountClient> account = Optional.empty();
 
-    SignInKey(Kit kit, Signer signer) {
+    public SignInKey(Kit kit, Signer signer) {
         this.kit = kit;
         this.signer = signer;
     }
 
-    AccountId id() {
+    public AccountId id() {
         return AccountCodec.idOf(signer.publicKey());
     }
 
-    synchronized Secrets secrets() {
+    public synchronized Secrets secrets() {
         if (secrets.isEmpty()) {
             secrets = Optional.of(Secrets.of(signer, kit.ledger().chainId()));
         }
@@ -44,12 +44,12 @@ final class SignInKey {
      * Derived rather than looked up, so concurrent first sign-ins agree. The provider's URL is excluded, so that moving the
      * provider does not change identities.
      */
-    Hash pseudonymOf(String subject) {
+    public Hash pseudonymOf(String subject) {
         return secrets().derive("person " + kit.organisation() + " " + subject);
     }
 
     /** Sends transactions concurrently, and returns when all have succeeded. */
-    void send(List<List<Call<?>>> transactions) {
+    public void send(List<List<Call<?>>> transactions) {
         List<CompletableFuture<?>> sent = transactions.stream()
                 .<CompletableFuture<?>>map(
                         calls -> account().callAll(calls, VALIDITY).thenAccept(result -> result.resultOrThrow()))

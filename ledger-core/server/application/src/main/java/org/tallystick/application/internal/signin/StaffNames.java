@@ -10,13 +10,13 @@ import org.tallystick.application.internal.VersionConflicts;
 import org.tallystick.model.Hash;
 
 /** Stores each user's name in a dossier, as last reported by the identity provider. */
-final class StaffNames {
+public final class StaffNames {
     static final int MAX_LENGTH = 100;
 
     private StaffNames() {}
 
     /** Sanitises a name to one line without invisible characters, since some providers let users edit their name. */
-    static String sanitise(String name) {
+    public static String sanitise(String name) {
         String visible =
                 name.replaceAll("[\\s\\p{Z}]+", " ").replaceAll("\\p{C}", "").strip();
         int length = Math.min(MAX_LENGTH, visible.codePointCount(0, visible.length()));
@@ -24,7 +24,7 @@ final class StaffNames {
     }
 
     /** Files a name, unless it is the current one. */
-    static void store(Dossiers dossiers, Clerk clerk, Hash person, String name) {
+    public static void store(Dossiers dossiers, Clerk clerk, Hash person, String name) {
         StaffName wanted = new StaffName(name);
         Optional<Version<StaffName>> current = dossiers.find(person, StaffName.class);
         if (current.isPresent() && current.get().value().equals(wanted)) {

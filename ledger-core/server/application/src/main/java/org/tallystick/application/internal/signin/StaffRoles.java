@@ -30,14 +30,14 @@ public record StaffRoles(String organisation, Map<String, Set<String>> groupsByR
         return groupsByRole.keySet().stream().sorted().toList();
     }
 
-    List<String> ofGroups(Set<String> groups) {
+    public List<String> ofGroups(Set<String> groups) {
         return all().stream()
                 .filter(role -> groupsByRole.get(role).stream().anyMatch(groups::contains))
                 .toList();
     }
 
     /** Enrols a key and sets its roles to exactly these. */
-    List<Call<?>> signIn(AccountId key, Hash person, List<String> roles, Instant until) {
+    public List<Call<?>> signIn(AccountId key, Hash person, List<String> roles, Instant until) {
         List<Call<?>> calls = new ArrayList<>();
         calls.add(new ApprovalsContract.Enrol(organisation, key, person));
         for (String role : all()) {
@@ -47,21 +47,21 @@ public record StaffRoles(String organisation, Map<String, Set<String>> groupsByR
         return calls;
     }
 
-    List<Call<?>> signOut(AccountId key) {
+    public List<Call<?>> signOut(AccountId key) {
         return all().stream()
                 .<Call<?>>map(role -> new Revoke(new Holder(role, key, organisation)))
                 .toList();
     }
 
-    Call<?> lockOut(Hash person, Instant until) {
+    public Call<?> lockOut(Hash person, Instant until) {
         return grant(lockoutOf(person), until);
     }
 
-    Call<?> unlock(Hash person) {
+    public Call<?> unlock(Hash person) {
         return new Revoke(lockoutOf(person));
     }
 
-    Holder lockoutOf(Hash person) {
+    public Holder lockoutOf(Hash person) {
         return new Holder(LOCKOUT_ROLE, new AccountId(person), organisation);
     }
 

@@ -29,22 +29,22 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** A stub identity provider on loopback, with scripted responses. */
-final class ScriptedProvider implements AutoCloseable {
-    static final String CLIENT = "town";
-    static final String NONCE = "the-nonce";
+public final class ScriptedProvider implements AutoCloseable {
+    public static final String CLIENT = "town";
+    public static final String NONCE = "the-nonce";
     static final String DISCOVERY = "/.well-known/openid-configuration";
 
-    final URI issuer;
-    final Map<String, Object> metadata = new ConcurrentHashMap<>();
-    final List<Received> received = new CopyOnWriteArrayList<>();
+    public final URI issuer;
+    public final Map<String, Object> metadata = new ConcurrentHashMap<>();
+    public final List<Received> received = new CopyOnWriteArrayList<>();
 
     private final Map<String, HttpHandler> handlers = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpServer server;
 
-    record Received(String path, String authorization, String body) {}
+    public record Received(String path, String authorization, String body) {}
 
-    ScriptedProvider() throws IOException {
+    public ScriptedProvider() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         issuer = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         metadata.put("issuer", issuer.toString());
@@ -67,16 +67,16 @@ final class ScriptedProvider implements AutoCloseable {
         handlers.getOrDefault(path, unknown -> send(unknown, 404, "{}")).handle(exchange);
     }
 
-    void on(String path, HttpHandler handler) {
+    public void on(String path, HttpHandler handler) {
         handlers.put(path, handler);
     }
 
-    void respond(String path, int status, String json) {
+    public void respond(String path, int status, String json) {
         on(path, exchange -> send(exchange, status, json));
     }
 
     /** Publishes only this key, and exchanges every code for a token signed with it. */
-    void issue(ECKey key, JWTClaimsSet.Builder claims) throws JOSEException {
+    public void issue(ECKey key, JWTClaimsSet.Builder claims) throws JOSEException {
         respond("/keys", 200, new JWKSet(key).toString());
         String token = sign(key, claims).serialize();
         respond(
@@ -85,11 +85,11 @@ final class ScriptedProvider implements AutoCloseable {
                 "{\"token_type\":\"Bearer\",\"access_token\":\"access\",\"id_token\":\"" + token + "\"}");
     }
 
-    List<Received> receivedAt(String path) {
+    public List<Received> receivedAt(String path) {
         return received.stream().filter(request -> request.path().equals(path)).toList();
     }
 
-    static void send(HttpExchange exchange, int status, String json) throws IOException {
+    public static void send(HttpExchange exchange, int status, String json) throws IOException {
         byte[] body = json.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(status, body.length);
@@ -97,7 +97,7 @@ final class ScriptedProvider implements AutoCloseable {
         exchange.close();
     }
 
-    static JWTClaimsSet.Builder goodClaims(URI issuer) {
+    public static JWTClaimsSet.Builder goodClaims(URI issuer) {
         return new JWTClaimsSet.Builder()
                 .issuer(issuer.toString())
                 .audience(CLIENT)
@@ -115,7 +115,7 @@ final class ScriptedProvider implements AutoCloseable {
         return Date.from(Instant.now().plusSeconds(seconds));
     }
 
-    static ECKey newKey(String id) {
+    public static ECKey newKey(String id) {
         try {
             return new ECKeyGenerator(Curve.P_256).keyID(id).generate();
         } catch (JOSEException e) {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.tallystick.api.AccountClient;
-import org.tallystick.application.Application;
 import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOptions;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.signin.StaffSignIn.ShutOut;
 import org.tallystick.contract.ContractCodec;
@@ -210,7 +210,7 @@ record BadInputs(RegionScene scene) {
                         AGREEMENT,
                         (number, end) -> new WorkVerdict(
                                 WorkDecision.APPROVE, ids, total, Optional.empty(), number, end, Optional.empty()));
-        AccountClient service = scene.region().ledger().account(scene.region().signer(Application.SERVICE));
+        AccountClient service = scene.region().ledger().account(scene.region().signer(KitOptions.SERVICE));
         service.call(new PrepareWork(signed(scene.preparerOf(deal), List.of(withheld, changed))))
                 .join()
                 .resultOrThrow();

@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
-import org.tallystick.ballot.contract.Question;
+import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
 
 /** An open poll with one question: its voters, their choices and an independent tally. Thread-safe. */

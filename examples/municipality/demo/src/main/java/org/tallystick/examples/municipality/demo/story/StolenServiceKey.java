@@ -2,8 +2,8 @@ package org.tallystick.examples.municipality.demo.story;
 
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.application.Application;
 import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOptions;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.Secrets;
 import org.tallystick.contract.Call;
@@ -61,7 +61,7 @@ final class StolenServiceKey {
         this.scene = scene;
         this.town = scene.town();
         this.judge = judge;
-        this.service = town.client(town.signer(Application.SERVICE));
+        this.service = town.client(town.signer(KitOptions.SERVICE));
         this.scheme = scene.people().kindpakket();
         this.friend = scene.people().toyShop();
         this.victim = scene.people().family(Part.CUSTOMER);
@@ -131,7 +131,7 @@ final class StolenServiceKey {
         Signed<Pass> pass = PaperDesk.exactPass(
                 town, copied, friend.account(), friend.details().trade(), Quantity.cents(100));
         Signed<PinCheck> check = RawCalls.sign(
-                town, Pay.class, new PinCheck(pass.signer(), pass.statement(), 1), town.signer(Application.SERVICE));
+                town, Pay.class, new PinCheck(pass.signer(), pass.statement(), 1), town.signer(KitOptions.SERVICE));
         Pay sale = new Pay(
                 pass,
                 Optional.of(check),
@@ -149,10 +149,7 @@ final class StolenServiceKey {
         Possession possession = new Possession(pocket.right(), Medium.PHONE, -1, RawCalls.soon(town));
         Activate activate = new Activate(RawCalls.sign(town, Relay.class, possession, town.key("administrator")));
         Relay relay = new Relay(RawCalls.sign(
-                town,
-                Relay.class,
-                new Instruction(activate, 1, RawCalls.soon(town)),
-                town.signer(Application.SERVICE)));
+                town, Relay.class, new Instruction(activate, 1, RawCalls.soon(town)), town.signer(KitOptions.SERVICE)));
         judge.newAttempt("service-key/opens-a-letter", "Activate a right whose letter is in the post")
                 .mustBeRejected("WrongLetter", () -> RawCalls.send(town, service, relay));
         judge.newAttempt(

@@ -6,7 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.anchor.FakeTimeStampAuthority.Behaviour;
+import org.tallystick.anchor.witness.FakeTimeStampAuthority.Behaviour;
 
 class CertificatePlanTest {
     private static final CertificatePlan FULL = CertificatePlan.FULL;

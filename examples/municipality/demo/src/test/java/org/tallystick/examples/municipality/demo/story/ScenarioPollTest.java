@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.ballot.contract.Question;
+import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.examples.municipality.demo.story.Electorate.Elector;
 import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
 import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;

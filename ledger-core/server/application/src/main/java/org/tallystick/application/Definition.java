@@ -1,0 +1,83 @@
+package org.tallystick.application;
+
+import java.net.URL;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.gateway.WebApplication.Document;
+import org.tallystick.node.NodeApplication;
+
+/**
+ * Registers an application's components, on the thread that starts the node. Methods throw the same exceptions as
+ * {@link Operations}.
+ */
+public interface Definition extends Operations {
+    /** Returns the kit's services. Handlers may retain the reference. */
+    Kit kit();
+
+    /** The node, with the application's settings and keys. */
+    NodeApplication.Setup setup();
+
+    /** Registers a kind of dossier. */
+    void keep(Kind<?> kind);
+
+    /** Registers a kind of order to prepare and execute. Staff with its roles see all orders. */
+    void order(Orders.OrderKind kind);
+
+    /**
+     * Adds an index to a projection table. The index is created before the first query.
+     *
+     * @param columns in lower case, each optionally followed by {@code " desc"}
+     */
+    void index(String table, String... columns);
+
+    /** Lets the staff with these roles see all orders and the journal. */
+    void oversight(String... roles);
+
+    /**
+     * Defines a department that only staff with the given roles oversee. Other staff cannot see the orders of those roles'
+     * offices, the journal entries of its operations, or the changes to its dossiers. A role applies only if it has
+     * {@link #oversight} or, for orders, if it signs any.
+     *
+     * @param part registers the kinds and operations; must not define a nested department
+     */
+    default void department(List<String> roles, Runnable part) {
+        part.run();
+    }
+
+    /** Reserves worker slots for callers that the rule accepts. The rule is evaluated only under load. */
+    void reserveCapacityFor(Access callers);
+
+    /** Adds public files, such as those from {@link Pages#beside}, to the application kit's files. */
+    void files(Map<String, URL> files);
+
+    /**
+     * Serves {@code GET /app/public/FOLDER/PATH} to any client and origin, without authentication. At most four documents
+     * are generated concurrently, so cache expensive ones.
+     *
+     * @param folder lower-case letters and hyphens
+     * @param source receives the unvalidated path below the folder, and may block; an empty result is status 404
+     */
+    void publish(String folder, Function<String, Optional<Document>> source);
+
+    /**
+     * Schedules a background task with a fixed delay before each run. It runs on a kit thread while the node is in sync,
+     * and may throw. A run that fails with {@code Overtaken} is retried once immediately. Any other failure, including an
+     * {@link Error}, is a warning in the node's health until a run succeeds, and doubles a short delay, up to 30 seconds.
+     */
+    void every(Duration delay, Consumer<Clerk> task);
+
+    /**
+     * Adds a source of health warnings, in English and each with its remedy. Called frequently from any thread; must not
+     * block.
+     */
+    void warnings(Supplier<List<String>> source);
+
+    /** Registers a resource to close on node shutdown, after all handlers have finished. */
+    void onClose(AutoCloseable resource);
+}

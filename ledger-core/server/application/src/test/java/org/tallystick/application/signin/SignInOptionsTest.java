@@ -1,0 +1,120 @@
+package org.tallystick.application.signin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
+import org.tallystick.node.NodeApplication;
+import org.tallystick.node.SettingException;
+import org.tallystick.support.AtomicFiles;
+
+class SignInOptionsTest {
+    private final Map<String, String> given = new HashMap<>();
+
+    @TempDir
+    private Path directory;
+
+    private final SignInOptions options = new SignInOptions(new NodeApplication.Values() {
+        @Override
+        public String text(String key) {
+            return given.get(key);
+        }
+
+        @Override
+        public <T> T read(String key, Function<String, T> parser) {
+            try {
+                return parser.apply(text(key));
+            } catch (IllegalArgumentException e) {
+                throw wrong(key, e.getMessage());
+            }
+        }
+
+        @Override
+        public Path path(String key) {
+            return directory.resolve(text(key));
+        }
+
+        @Override
+        public SettingException wrong(String key, String why) {
+            return new SettingException(key + ": " + why);
+        }
+
+        @Override
+        public Signer signer(String name) {
+            return PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]);
+        }
+    });
+
+    @BeforeEach
+    void giveGoodValues() throws IOException {
+        SignInOptions.ALL.forEach(option -> given.put(option.key(), option.preset()));
+        AtomicFiles.restrictToOwner(Files.writeString(directory.resolve("secret"), "very secret\n"));
+        given.put("sign-in.provider", "https://login.example.org");
+        given.put("sign-in.client-id", "town");
+        given.put("sign-in.client-secret-file", "secret");
+        given.put("sign-in.roles", "CN=Welfare,DC=town = officer; heads=manager;");
+        given.put("sign-in.supervisor", "manager");
+    }
+
+    @Test
+    void readsAProviderWithoutAskingItAnything() {
+        assertThat(options.signIn()).isNotNull();
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX modes")
+    void aSecretThatIsOpenToEveryUserIsRejected() throws IOException {
+        Files.setPosixFilePermissions(directory.resolve("secret"), PosixFilePermissions.fromString("r--r--r--"));
+        assertThatThrownBy(options::signIn).hasMessageContainingAll("sign-in.client-secret-file: ", "chmod 600");
+    }
+
+    @Test
+    void demoUsersNeedOnlyTheirRoles() {
+        given.put("sign-in.provider", "made-up");
+        assertThatThrownBy(options::signIn).hasMessageStartingWith("sign-in.made-up-persons: ");
+
+        given.put("sign-in.made-up-persons", "Anna=officer; Anna=manager");
+        assertThat(options.signIn()).isNotNull();
+
+        given.put("sign-in.made-up-in-public", "yes");
+        assertThatThrownBy(options::signIn).hasMessageStartingWith("sign-in.made-up-in-public: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "provider, ''",
+        "provider, http://login.example.org",
+        "provider, https://login.example.org?tenant=1",
+        "client-id, ''",
+        "client-key, beside-the-secret.pem",
+        "client-secret-file, missing",
+        "roles, officer",
+        "roles, welfare=registrar",
+        "supervisor, boss",
+        "minutes, 1441",
+        "minutes, 8h",
+        "max-age-minutes, 0",
+        "subject-claim, ''"
+    })
+    void anErrorNamesItsSetting(String name, String value) {
+        given.put("sign-in." + name, value);
+        assertThatThrownBy(options::signIn)
+                .isInstanceOf(SettingException.class)
+                .hasMessageStartingWith("sign-in." + name + ": ");
+    }
+}
