@@ -10,5 +10,6 @@ module org.tallystick.gateway {
     requires org.slf4j;
 
     exports org.tallystick.gateway;
+    exports org.tallystick.gateway.bootstrap;
     exports org.tallystick.gateway.spi;
 }

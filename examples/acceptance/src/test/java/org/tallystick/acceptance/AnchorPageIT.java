@@ -24,7 +24,7 @@ import org.tallystick.anchor.witness.FakeTimeStampAuthority;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.fixtures.Town;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Bytes;
 
 /** Anchors on the ledger's page: fetching one, trusting an authority, and checking a kept file against a rewritten ledger. */

@@ -16,7 +16,7 @@ import org.tallystick.ballot.Trustee;
 import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.server.RelayRoutes;
 import org.tallystick.examples.municipality.demo.SharedClock;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.cluster.LocalCluster;
 
 /** A node of the {@link AttackedCluster}, with trustee, relay and gateway. */

@@ -23,7 +23,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.GatewayLimits;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.projection.SqlProjection;
 

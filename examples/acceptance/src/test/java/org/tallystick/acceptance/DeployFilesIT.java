@@ -25,7 +25,7 @@ import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
 import org.tallystick.fixtures.Town;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.ExtensionRegistry;

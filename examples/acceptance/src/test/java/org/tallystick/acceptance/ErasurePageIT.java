@@ -27,7 +27,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;

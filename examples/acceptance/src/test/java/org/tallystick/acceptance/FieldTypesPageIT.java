@@ -21,7 +21,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.Unit;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.fixtures.Town;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Decimal;
 import org.tallystick.projection.SqlProjection;
 

@@ -22,7 +22,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.GatewayLimits;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.testkit.store.InMemoryAttachments;
 

@@ -25,7 +25,7 @@ import org.tallystick.contract.staking.StakingRecords.Unbond;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.Signer;
 import org.tallystick.fixtures.Town;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;

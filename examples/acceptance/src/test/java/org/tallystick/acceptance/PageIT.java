@@ -54,7 +54,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Pets;
 import org.tallystick.fixtures.Town;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;

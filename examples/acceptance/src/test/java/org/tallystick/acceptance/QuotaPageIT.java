@@ -24,7 +24,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;

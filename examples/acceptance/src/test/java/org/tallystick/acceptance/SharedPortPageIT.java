@@ -25,8 +25,8 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.GatewayLimits;
-import org.tallystick.gateway.HttpGateway;
-import org.tallystick.gateway.HttpPort;
+import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpPort;
 import org.tallystick.model.Genesis;
 import org.tallystick.projection.SqlProjection;
 

@@ -19,7 +19,7 @@ import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Economy;

@@ -18,7 +18,7 @@ import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Genesis;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.testkit.node.NoTransport;

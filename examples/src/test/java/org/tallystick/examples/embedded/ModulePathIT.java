@@ -61,7 +61,7 @@ class ModulePathIT {
             import org.tallystick.contracts.entitlement.Entitlement;
             import org.tallystick.crypto.Identity;
             import org.tallystick.crypto.PrivateKey;
-            import org.tallystick.gateway.HttpGateway;
+            import org.tallystick.gateway.bootstrap.HttpGateway;
             import org.tallystick.model.Amount;
             import org.tallystick.model.Genesis;
             import org.tallystick.p2p.NettyTransport;

@@ -12,7 +12,7 @@ import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.fixtures.Postgres;
 import org.tallystick.fixtures.Town;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.projection.SqlProjection;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

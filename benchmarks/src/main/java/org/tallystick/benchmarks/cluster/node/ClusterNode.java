@@ -13,7 +13,7 @@ import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.benchmarks.cluster.control.ControlHandler;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.projection.SqlProjection;
 

@@ -18,7 +18,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.cli.Tallystick.Local;
 import org.tallystick.cli.Tallystick.Reply;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
@@ -66,7 +66,7 @@ final class RunCommand implements Local {
     }
 
     private static BackgroundTask newAnnouncer(ScheduledExecutorService timer, Ledger ledger, NodeSettings settings) {
-        ReadinessAnnouncer announcer = new ReadinessAnnouncer(ledger, settings);
+        ReadinessAnnouncer announcer = new ReadinessAnnouncer(ledger, settings::client);
         return taskOn(timer, "announces this validator's readiness", CHECK_INTERVAL)
                 .reportTo(ledger.operations().taskWarnings())
                 .build(() -> {

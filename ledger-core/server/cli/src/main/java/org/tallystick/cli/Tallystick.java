@@ -28,7 +28,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.node.internal.SettingsFile;
+import org.tallystick.node.SettingsFile;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -16,7 +16,7 @@ import org.tallystick.cli.Tallystick.OnHost;
 import org.tallystick.cli.Tallystick.Reply;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.node.LedgerTemplate;

@@ -36,7 +36,7 @@ import org.tallystick.anchor.service.AnchorService;
 import org.tallystick.anchor.witness.FakeTimeStampAuthority;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Receipt;
 import org.tallystick.node.NodeSettings;

@@ -26,7 +26,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.node.internal.SettingsFile;
+import org.tallystick.node.SettingsFile;
 
 /** A node's directory as sudo and volumes that are not mounted leave it. */
 @EnabledOnOs({OS.LINUX, OS.MAC})

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.internal.access.AccessTokenCodec;
-import org.tallystick.gateway.internal.access.WebOrigins;
+import org.tallystick.gateway.internal.origin.TokenMessage;
+import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
@@ -77,13 +77,13 @@ public record AccessToken(AccountId account, Instant until, List<TransactionSign
      * Signs a token for one gateway. The path of its address is not signed.
      *
      * @param audience a configured address such as {@code https://ledger.example.org}; for a gateway without one, the result of
-     *     {@link #fetchAudience} or {@link HttpGateway#audience()}
+     *     {@link #fetchAudience} or {@link org.tallystick.gateway.bootstrap.HttpGateway#audience()}
      * @throws IllegalArgumentException when no gateway can have that address
      */
     public static AccessToken sign(Hash chainId, URI audience, AccountId account, Instant until, Signer... signers) {
         URI address = WebOrigins.normalize(WebOrigins.withoutInstance(audience));
         URI bound = WebOrigins.withInstance(address, Optional.ofNullable(audience.getRawFragment()));
-        byte[] message = AccessTokenCodec.message(chainId, WebOrigins.audience(bound), account, until);
+        byte[] message = TokenMessage.of(chainId, WebOrigins.audience(bound), account, until);
         List<TransactionSignature> signatures = Stream.of(signers)
                 .map(signer -> new TransactionSignature(signer.publicKey(), signer.sign(message)))
                 .toList();

@@ -31,6 +31,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.projection.SqlProjection;

@@ -23,6 +23,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.AccountId;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

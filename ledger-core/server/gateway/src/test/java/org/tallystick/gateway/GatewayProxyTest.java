@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.gateway.internal.response.ChainPosition;
 
 /** Requests in the forms that proxies, load balancers and browsers give them. */

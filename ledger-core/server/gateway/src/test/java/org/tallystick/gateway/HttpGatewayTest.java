@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 
 class HttpGatewayTest {
     private final HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0);

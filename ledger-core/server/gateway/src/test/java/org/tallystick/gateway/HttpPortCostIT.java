@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import org.junit.jupiter.api.Test;
+import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpPort;
 
 /** Measures and prints the cost of each additional gateway on a shared port. */
 class HttpPortCostIT extends SharedPortFixture {

@@ -33,6 +33,8 @@ import org.tallystick.api.Metrics;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpPort;
 
 /** Several ledgers on one port, and on two ports that forward to each other. */
 @Tag("slow")

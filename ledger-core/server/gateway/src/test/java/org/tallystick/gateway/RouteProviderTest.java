@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.Ledger;
+import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpPort;
 import org.tallystick.gateway.spi.AccessRule;
 import org.tallystick.gateway.spi.RouteException;
 import org.tallystick.gateway.spi.RouteProvider;

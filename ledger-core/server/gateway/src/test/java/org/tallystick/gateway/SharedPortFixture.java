@@ -28,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpPort;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 
@@ -167,7 +169,7 @@ abstract class SharedPortFixture {
 
         @Override
         public Map<String, URL> files() {
-            return Map.of("index.html", HttpGateway.class.getResource("index.html"));
+            return Map.of("index.html", WebApplication.class.getResource("index.html"));
         }
 
         @Override

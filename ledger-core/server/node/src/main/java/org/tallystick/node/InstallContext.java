@@ -5,7 +5,7 @@ import java.util.function.Function;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.bootstrap.LedgerBuilder;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.gateway.spi.RouteProvider;
 
 /** A node that is about to open, as {@link NodeExtension#install} sees it. Valid only during that call. Not thread-safe. */

@@ -12,7 +12,7 @@ import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Genesis;
 import org.tallystick.projection.SqlProjection;

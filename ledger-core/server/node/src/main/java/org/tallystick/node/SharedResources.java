@@ -11,7 +11,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.api.bootstrap.LedgerHost;
 import org.tallystick.contract.Contract;
-import org.tallystick.gateway.HttpPort;
+import org.tallystick.gateway.bootstrap.HttpPort;
 import org.tallystick.model.Hash;
 import org.tallystick.node.internal.tenant.InitialRolesService;
 import org.tallystick.p2p.PeerPort;

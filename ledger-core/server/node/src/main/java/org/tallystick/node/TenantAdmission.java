@@ -23,7 +23,6 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.LedgerTemplate.Member;
 import org.tallystick.node.internal.MemberCard;
-import org.tallystick.node.internal.SettingsFile;
 import org.tallystick.node.internal.tenant.InitialRolesService;
 import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.node.Setting.Trait;
-import org.tallystick.node.internal.SettingsFile;
 import org.tallystick.node.internal.tenant.TenantFiles;
 
 /** Overlays a tenant's settings on those of its host. Relative paths are resolved against the tenant's directory. */

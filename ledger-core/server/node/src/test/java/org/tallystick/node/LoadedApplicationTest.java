@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 
 class LoadedApplicationTest {
     @TempDir

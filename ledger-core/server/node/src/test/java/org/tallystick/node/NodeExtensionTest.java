@@ -28,11 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.SignboardExtension.Signboard;
 import org.tallystick.node.cluster.LocalCluster;
-import org.tallystick.node.internal.SettingsFile;
 
 @Timeout(300)
 class NodeExtensionTest {

@@ -22,7 +22,6 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Validator;
 import org.tallystick.node.LedgerTemplate.Member;
-import org.tallystick.node.internal.SettingsFile;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;
 import org.tallystick.node.internal.tenant.HostTls;

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
-import org.tallystick.node.internal.SettingsFile;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
 import org.tallystick.node.internal.tenant.HostConnection.Response;

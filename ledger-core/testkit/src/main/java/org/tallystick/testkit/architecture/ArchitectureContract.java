@@ -2,6 +2,7 @@ package org.tallystick.testkit.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
@@ -37,5 +38,12 @@ public abstract class ArchitectureContract {
     @Test
     void showsNoThirdPartyOrInternalType() {
         check(classes().that().resideOutsideOfPackage("..internal..").should(new ExposedTypes()));
+    }
+
+    @Test
+    void hasNoImportCycleBetweenPackages() {
+        assertThat(PackageCycles.in(ModuleClasses.sources()))
+                .as("import cycles; move what is shared to a lower package, or pass it in through an interface")
+                .isEmpty();
     }
 }

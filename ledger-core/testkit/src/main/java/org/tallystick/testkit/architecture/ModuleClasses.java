@@ -13,14 +13,20 @@ public final class ModuleClasses {
 
     /** The hand-written main classes of the module whose tests are running; empty if it has none yet. */
     public static JavaClasses ofThisModule() {
-        Path module = Path.of(System.getProperty("basedir", ""));
-        Path sources = module.resolve("src/main/java");
-        Path classes = module.resolve("target/classes");
+        Path classes = module().resolve("target/classes");
         if (!Files.isDirectory(classes)) {
             throw new IllegalStateException("No " + classes.toAbsolutePath()
                     + ": compile the module first, and run the test with the module as its working directory");
         }
-        return new ClassFileImporter().importPath(classes).that(new HasSourceIn(sources));
+        return new ClassFileImporter().importPath(classes).that(new HasSourceIn(sources()));
+    }
+
+    static Path sources() {
+        return module().resolve("src/main/java");
+    }
+
+    private static Path module() {
+        return Path.of(System.getProperty("basedir", ""));
     }
 
     /** Generated code is recognised by having no file in the source directory. */

@@ -18,7 +18,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.gateway.spi.AccessRule;
 import org.tallystick.gateway.spi.RouteException;
 import org.tallystick.gateway.spi.RouteProvider;

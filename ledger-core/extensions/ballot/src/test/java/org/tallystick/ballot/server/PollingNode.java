@@ -33,7 +33,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.GatewayLimits;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;

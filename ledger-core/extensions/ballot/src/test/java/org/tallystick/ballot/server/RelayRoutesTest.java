@@ -22,7 +22,7 @@ import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteGroup;
 import org.tallystick.gateway.internal.routes.RouteWorker;

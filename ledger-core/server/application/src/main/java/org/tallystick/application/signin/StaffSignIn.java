@@ -23,7 +23,7 @@ import org.tallystick.contract.approvals.DeviceRecords.ConfirmDevice;
 import org.tallystick.contract.approvals.DeviceRecords.DeviceState;
 import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;

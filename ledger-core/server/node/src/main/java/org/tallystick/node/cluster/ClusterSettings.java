@@ -21,7 +21,7 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.node.ExtensionRegistry;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.node.internal.SettingsFile;
+import org.tallystick.node.SettingsFile;
 import org.tallystick.support.AtomicFiles;
 
 /**

@@ -4,14 +4,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.slf4j.LoggerFactory;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.model.PublicKey;
-import org.tallystick.node.NodeSettings;
 
 /** Submits the readiness statement with which an approved validator joins the validator set after catching up. */
 public final class ReadinessAnnouncer {
@@ -20,14 +21,14 @@ public final class ReadinessAnnouncer {
     private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(5);
 
     private final Ledger ledger;
-    private final NodeSettings settings;
+    private final Function<Ledger, AccountClient> account;
     private volatile Instant next = Instant.MIN;
     private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
 
-    /** Creates an announcer for an open node, using the account in the settings. */
-    public ReadinessAnnouncer(Ledger ledger, NodeSettings settings) {
+    /** Creates an announcer for an open node; the account sends the statement. */
+    public ReadinessAnnouncer(Ledger ledger, Function<Ledger, AccountClient> account) {
         this.ledger = ledger;
-        this.settings = settings;
+        this.account = account;
     }
 
     /** Call every few seconds from a single thread. Never blocks on the ledger or throws. */
@@ -56,7 +57,7 @@ public final class ReadinessAnnouncer {
 
     private CompletableFuture<Void> announce(Readiness ready) {
         next = ledger.now().plus(RETRY_INTERVAL); // applies if the call fails
-        return settings.client(ledger).call(new GovernanceContract.Ready(ready)).thenAccept(result -> {
+        return account.apply(ledger).call(new GovernanceContract.Ready(ready)).thenAccept(result -> {
             result.resultOrThrow();
             next = ledger.now().plus(RENEWAL_INTERVAL);
         });

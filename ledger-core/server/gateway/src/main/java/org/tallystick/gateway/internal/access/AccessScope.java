@@ -11,6 +11,9 @@ import org.tallystick.gateway.internal.request.RequestParameters;
  * @param path slash-separated names
  */
 public record AccessScope(String path) {
+    /** The role that lets an account read a scope. */
+    public static final String READER_ROLE = "reader";
+
     public static final AccessScope ALL = new AccessScope("");
     public static final AccessScope METRICS = new AccessScope("metrics");
     /** The endpoints needed to submit transactions. */

@@ -6,22 +6,17 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.crypto.SigningDomain;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
-/** The two encodings of an {@link AccessToken}: the signed bytes and the HTTP header. */
-public final class AccessTokenCodec {
+/** Reads an {@link AccessToken} from its HTTP header. */
+final class AccessTokenCodec {
     /** The scheme, the account, the expiry in Unix milliseconds, and 1 to 16 pairs of a key and its signature. */
     private static final Pattern HEADER =
             Pattern.compile("(?i:Bearer) [0-9a-f]{64}\\.[0-9]{1,15}(\\.[0-9a-f]{64}\\.[0-9a-f]{128}){1,16}");
-
-    private static final int USUAL_MESSAGE_BYTES = 128;
 
     private AccessTokenCodec() {}
 
@@ -40,15 +35,5 @@ public final class AccessTokenCodec {
             signatures.add(new TransactionSignature(key, Bytes.fromHex(parts.next())));
         }
         return Optional.of(new AccessToken(account, until, signatures));
-    }
-
-    /** The message that an account signs to read one ledger for one audience until the given time. */
-    public static byte[] message(Hash chainId, String audience, AccountId account, Instant until) {
-        byte[] content = new CanonicalWriter(USUAL_MESSAGE_BYTES)
-                .text(audience)
-                .hash(account.hash())
-                .u64(until.toEpochMilli())
-                .toArray();
-        return SigningDomain.READER.message(chainId, content);
     }
 }

@@ -10,6 +10,8 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.AccessToken;
+import org.tallystick.gateway.internal.origin.TokenMessage;
+import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.AccountId;
@@ -95,7 +97,7 @@ final class AccessTokenVerifier {
             AccessToken token,
             List<TransactionSignature> signatures) {
         return audiences.stream()
-                .map(audience -> AccessTokenCodec.message(chainId, audience, token.account(), token.until()))
+                .map(audience -> TokenMessage.of(chainId, audience, token.account(), token.until()))
                 .anyMatch(message -> areValid(verifier, signatures, message));
     }
 

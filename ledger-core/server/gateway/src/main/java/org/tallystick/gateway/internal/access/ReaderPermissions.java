@@ -7,7 +7,6 @@ import org.tallystick.api.QueryResult;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.internal.access.LocalReaders.ScopedRole;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
@@ -42,7 +41,8 @@ final class ReaderPermissions {
     }
 
     private Optional<ScopedRole> readingRole(AccountId account, AccessScope scope) {
-        ScopedRole reader = new ScopedRole(HttpGateway.ROLE, scope.grantable().path());
+        ScopedRole reader =
+                new ScopedRole(AccessScope.READER_ROLE, scope.grantable().path());
         return Stream.concat(Stream.of(reader), local.roles().stream())
                 .filter(role -> hasRole(account, role))
                 .findFirst();

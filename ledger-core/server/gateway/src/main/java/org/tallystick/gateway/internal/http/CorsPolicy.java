@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.gateway.AccessToken;
-import org.tallystick.gateway.internal.access.WebOrigins;
+import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.tallystick.gateway.internal.access.WebOrigins;
+import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.gateway.internal.response.HttpProblem;
 
 /**

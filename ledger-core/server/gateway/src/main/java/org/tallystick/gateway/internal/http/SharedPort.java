@@ -21,9 +21,8 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.Metrics.Series;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.gateway.HttpPort;
 import org.tallystick.gateway.WebApplication;
-import org.tallystick.gateway.internal.access.WebOrigins;
+import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.gateway.internal.routes.PortRoutes;
 import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
@@ -65,7 +64,7 @@ public final class SharedPort implements SiteRouter {
     private boolean isTokenMissing; // confined to the token task once that has started
 
     /**
-     * The configuration in addition to the {@link PortSettings}; see {@link HttpPort.Builder}.
+     * The configuration in addition to the {@link PortSettings}; see {@link org.tallystick.gateway.bootstrap.HttpPort.Builder}.
      *
      * @param domains below which each ledger has a subdomain
      */

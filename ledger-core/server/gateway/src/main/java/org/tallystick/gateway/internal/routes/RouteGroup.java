@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.tallystick.api.Ledger;
-import org.tallystick.gateway.internal.access.WebOrigins;
+import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.gateway.spi.RouteProvider;
 
 /**

@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.response.GatewayResponse;
@@ -136,7 +135,7 @@ public final class StaticFiles {
         this.shared = Optional.empty();
         for (String path : PATHS) {
             String file = fileOf(path);
-            sources.put(file, HttpGateway.class.getResource(file.substring(1)));
+            sources.put(file, WebApplication.class.getResource(file.substring(1)));
         }
         application.ifPresent(present -> present.files().forEach(this::addApplicationFile));
     }

@@ -23,7 +23,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.AccessToken;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;

@@ -8,7 +8,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.gateway.internal.http.TrustedProxies.AddressRange;
 
 class TrustedProxiesTest {

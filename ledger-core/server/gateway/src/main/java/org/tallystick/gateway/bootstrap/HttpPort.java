@@ -1,4 +1,4 @@
-package org.tallystick.gateway;
+package org.tallystick.gateway.bootstrap;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -13,12 +13,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.tallystick.api.Metrics;
-import org.tallystick.gateway.internal.access.WebOrigins;
+import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.internal.http.GatewayCertificate;
 import org.tallystick.gateway.internal.http.LedgerAddresses;
 import org.tallystick.gateway.internal.http.PortSettings;
 import org.tallystick.gateway.internal.http.SharedPort;
 import org.tallystick.gateway.internal.http.TrustedProxies;
+import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;

@@ -1,4 +1,4 @@
-package org.tallystick.gateway;
+package org.tallystick.gateway.bootstrap;
 
 import java.net.URI;
 import java.nio.file.Path;
@@ -17,13 +17,15 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.gateway.GatewayLimits;
+import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.LocalReaders;
-import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.http.GatewaySettings;
 import org.tallystick.gateway.internal.http.LedgerAddresses;
 import org.tallystick.gateway.internal.http.PrivatePort;
 import org.tallystick.gateway.internal.http.RunningGateway;
+import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.gateway.spi.RouteProvider;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -44,7 +46,7 @@ import org.tallystick.model.LedgerException;
  */
 public final class HttpGateway implements LedgerService {
     /** The reader role in the {@code access} contract. For its scope, see {@link #publicScope}. */
-    public static final String ROLE = "reader";
+    public static final String ROLE = AccessScope.READER_ROLE;
 
     // Exactly one of these two is present.
     private final Optional<HttpPort.Builder> ownPort;
@@ -249,7 +251,7 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
-     * Returns the audience for {@link AccessToken#sign}: {@link #uri()}, with the instance id if no address is configured.
+     * Returns the audience for {@link org.tallystick.gateway.AccessToken#sign}: {@link #uri()}, with the instance id if no address is configured.
      *
      * @throws IllegalStateException before the node is open
      */

@@ -1,4 +1,4 @@
-package org.tallystick.gateway.internal.access;
+package org.tallystick.gateway.internal.origin;
 
 import java.net.URI;
 import java.util.Locale;

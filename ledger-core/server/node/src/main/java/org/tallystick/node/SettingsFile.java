@@ -1,4 +1,4 @@
-package org.tallystick.node.internal;
+package org.tallystick.node;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -13,9 +13,6 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.tallystick.node.ExtensionRegistry;
-import org.tallystick.node.Setting;
-import org.tallystick.node.SettingException;
 import org.tallystick.support.AtomicFiles;
 
 /**

@@ -1,4 +1,4 @@
-package org.tallystick.gateway.internal.access;
+package org.tallystick.gateway.internal.origin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
