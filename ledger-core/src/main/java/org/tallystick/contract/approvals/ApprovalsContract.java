@@ -14,9 +14,17 @@ import org.tallystick.contract.Label;
 import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.RecordGroups;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.Statement;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
+import org.tallystick.contract.approvals.DeviceRecords.Confirm;
+import org.tallystick.contract.approvals.DeviceRecords.Device;
+import org.tallystick.contract.approvals.DeviceRecords.IsConfirmed;
+import org.tallystick.contract.approvals.DeviceRecords.Vouch;
+import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.batch.BatchContract.Part;
 import org.tallystick.model.AccountId;
@@ -35,7 +43,8 @@ import org.tallystick.model.Transaction;
  *
  * <p>Persons create signed statements, which any account with write access can relay. Instances are stateless and thread-safe.
  */
-public final class ApprovalsContract extends DeviceRecords {
+@RecordGroups(DeviceRecords.class)
+public final class ApprovalsContract extends RecordContract {
     /** The contract id. */
     public static final ContractId ID = Genesis.APPROVALS_CONTRACT;
 

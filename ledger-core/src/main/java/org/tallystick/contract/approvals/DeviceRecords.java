@@ -9,7 +9,6 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Label;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
 import org.tallystick.model.AccountId;
@@ -23,10 +22,8 @@ import org.tallystick.model.MaxItems;
  * devices. Only a confirmed device, or a key for which one has vouched, can prepare and approve orders. A registrar cannot
  * create any of these signatures.
  */
-public abstract sealed class DeviceRecords extends RecordContract permits ApprovalsContract {
-    DeviceRecords(String id, int version) {
-        super(id, version);
-    }
+public final class DeviceRecords {
+    private DeviceRecords() {}
 
     /** Statement with which a device authorises its owner's short-lived key, such as a session key. Valid for at most 15 minutes. */
     @Label(in = "en", value = "Let {account} sign for this device in \"{scope}\".")

@@ -13,7 +13,6 @@ import org.tallystick.contract.Label;
 import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
@@ -24,7 +23,7 @@ import org.tallystick.model.PublicKey;
  * The calls, queries, events and revert reasons of {@link AttachmentsContract}. Unless stated otherwise, calls are restricted
  * to the organisation's controllers and the governors.
  */
-public abstract class AttachmentRecords extends RecordContract {
+public final class AttachmentRecords {
     /** Maximum number of attachments per order, and of items per query result. */
     public static final int MAX_BATCH = 100;
 
@@ -37,11 +36,7 @@ public abstract class AttachmentRecords extends RecordContract {
     /** Number of custodians that must sign for a deposit. */
     static final int MIN_CUSTODIANS = 2;
 
-    AttachmentRecords() {
-        super("attachments", 1);
-        labels("en", AttachmentsLabels.ENGLISH);
-        labels("nl", AttachmentsLabels.DUTCH);
-    }
+    private AttachmentRecords() {}
 
     /**
      * Creates or updates a retention class.

@@ -1,5 +1,9 @@
 package org.tallystick.contract.attachments;
 
+import static org.tallystick.contract.attachments.AttachmentRecords.EVERY_ORGANISATION;
+import static org.tallystick.contract.attachments.AttachmentRecords.MAX_BATCH;
+import static org.tallystick.contract.attachments.AttachmentRecords.MIN_CUSTODIANS;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,11 +20,52 @@ import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.RecordGroups;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentEntries.Deadline;
+import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
+import org.tallystick.contract.attachments.AttachmentRecords.AnchorLog;
+import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
+import org.tallystick.contract.attachments.AttachmentRecords.CallOffShortened;
+import org.tallystick.contract.attachments.AttachmentRecords.CannotReplace;
+import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassTermShortened;
+import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.DueFor;
+import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.EntriesAbout;
+import org.tallystick.contract.attachments.AttachmentRecords.EntriesFrom;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
+import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
+import org.tallystick.contract.attachments.AttachmentRecords.Expire;
+import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
+import org.tallystick.contract.attachments.AttachmentRecords.LogRoot;
+import org.tallystick.contract.attachments.AttachmentRecords.LogRootOf;
+import org.tallystick.contract.attachments.AttachmentRecords.MayNotRead;
+import org.tallystick.contract.attachments.AttachmentRecords.NoCustody;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
+import org.tallystick.contract.attachments.AttachmentRecords.OutOfBounds;
+import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
+import org.tallystick.contract.attachments.AttachmentRecords.Register;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentRecords.RequireReader;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.attachments.AttachmentRecords.SetHold;
+import org.tallystick.contract.attachments.AttachmentRecords.TermShortened;
+import org.tallystick.contract.attachments.AttachmentRecords.TooSoon;
+import org.tallystick.contract.attachments.AttachmentRecords.Totals;
+import org.tallystick.contract.attachments.AttachmentRecords.Word;
+import org.tallystick.contract.attachments.AttachmentRecords.WrongDeposit;
+import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
 import org.tallystick.contract.attachments.CustodianRegistry.HolderStatus;
 import org.tallystick.contract.attachments.ErasureOrders.PendingOrder;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -48,7 +93,8 @@ import org.tallystick.model.ValidatorSet;
  * <p>This class handles retention classes, registration and read access. {@code ErasureOrders} handles erasure, and
  * {@code CustodianRegistry} handles the nodes' declarations. See {@code ledger-core/docs/start/erasure.md}.
  */
-public final class AttachmentsContract extends AttachmentRecords {
+@RecordGroups(AttachmentRecords.class)
+public final class AttachmentsContract extends RecordContract {
     /** The contract's id. It requires the {@code access} contract. */
     public static final ContractId ID = new ContractId("attachments");
 
@@ -107,6 +153,9 @@ public final class AttachmentsContract extends AttachmentRecords {
 
     /** Has no settings. */
     public AttachmentsContract() {
+        super(ID.name(), 1);
+        labels("en", AttachmentsLabels.ENGLISH);
+        labels("nl", AttachmentsLabels.DUTCH);
         act(SetClass.class, this::setClass);
         act(AllowReading.class, this::allow);
         act(Register.class, this::register);

@@ -14,6 +14,8 @@ import org.tallystick.contract.Membership;
 import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.RecordGroups;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
@@ -22,6 +24,18 @@ import org.tallystick.contract.Statement;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.Directory.Organisation;
+import org.tallystick.contract.members.QuotaRecords.AccountQuotaSet;
+import org.tallystick.contract.members.QuotaRecords.AllQuotas;
+import org.tallystick.contract.members.QuotaRecords.Limits;
+import org.tallystick.contract.members.QuotaRecords.Quota;
+import org.tallystick.contract.members.QuotaRecords.QuotaNeedsGovernors;
+import org.tallystick.contract.members.QuotaRecords.QuotaOf;
+import org.tallystick.contract.members.QuotaRecords.QuotaSet;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.contract.members.QuotaRecords.SetAccountQuota;
+import org.tallystick.contract.members.QuotaRecords.SetDefaultQuota;
+import org.tallystick.contract.members.QuotaRecords.SetQuota;
+import org.tallystick.contract.members.QuotaRecords.Usage;
 import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.text.Names;
@@ -45,7 +59,8 @@ import org.tallystick.model.ValidatorSet;
  * <p>All calls except {@link ChooseOrganisation} need the role {@link #GATEKEEPER}: with global scope to admit or remove an
  * organisation, otherwise with that organisation's scope. The governors can make any of these calls in a proposal.
  */
-public final class MembersContract extends QuotaRecords {
+@RecordGroups(QuotaRecords.class)
+public final class MembersContract extends RecordContract {
     /** The contract id. */
     public static final ContractId ID = Genesis.MEMBERS_CONTRACT;
 

@@ -9,7 +9,6 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Label;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxBytes;
 
@@ -20,13 +19,11 @@ import org.tallystick.model.MaxBytes;
  * the transaction, its receipt and its state writes, or its resource units, whichever is greater. The first transaction in a
  * block also pays for the block header and certificate.
  */
-public abstract sealed class QuotaRecords extends RecordContract permits MembersContract {
+public final class QuotaRecords {
     /** Bytes per day of each {@linkplain Payer#isReserved reserved capacity}. Excess usage is charged to the organisation's quota. */
     public static final long RESERVED_BYTES_PER_DAY = 8L << 20;
 
-    QuotaRecords(String id, int version) {
-        super(id, version);
-    }
+    private QuotaRecords() {}
 
     /**
      * Usage limits of an organisation or account.

@@ -8,8 +8,39 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.RecordGroups;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contract.staking.StakingRecords.AnnounceReady;
+import org.tallystick.contract.staking.StakingRecords.Bond;
+import org.tallystick.contract.staking.StakingRecords.Candidate;
+import org.tallystick.contract.staking.StakingRecords.CandidateOf;
+import org.tallystick.contract.staking.StakingRecords.Claim;
+import org.tallystick.contract.staking.StakingRecords.CloseRound;
+import org.tallystick.contract.staking.StakingRecords.CurrentTerms;
+import org.tallystick.contract.staking.StakingRecords.Delegation;
+import org.tallystick.contract.staking.StakingRecords.Departure;
+import org.tallystick.contract.staking.StakingRecords.Downtime;
+import org.tallystick.contract.staking.StakingRecords.Earnings;
+import org.tallystick.contract.staking.StakingRecords.Era;
+import org.tallystick.contract.staking.StakingRecords.Exit;
+import org.tallystick.contract.staking.StakingRecords.ExtendRound;
+import org.tallystick.contract.staking.StakingRecords.Offence;
+import org.tallystick.contract.staking.StakingRecords.OpenRound;
+import org.tallystick.contract.staking.StakingRecords.Overview;
+import org.tallystick.contract.staking.StakingRecords.Pool;
+import org.tallystick.contract.staking.StakingRecords.Position;
+import org.tallystick.contract.staking.StakingRecords.Rank;
+import org.tallystick.contract.staking.StakingRecords.Register;
+import org.tallystick.contract.staking.StakingRecords.Report;
+import org.tallystick.contract.staking.StakingRecords.Resume;
+import org.tallystick.contract.staking.StakingRecords.Round;
+import org.tallystick.contract.staking.StakingRecords.Seat;
+import org.tallystick.contract.staking.StakingRecords.StakesOf;
+import org.tallystick.contract.staking.StakingRecords.Unbond;
+import org.tallystick.contract.staking.StakingRecords.Unbonding;
+import org.tallystick.contract.staking.StakingRecords.Withdraw;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
@@ -35,7 +66,8 @@ import org.tallystick.model.ValidatorSet;
  *
  * <p>Stateless and thread-safe. Apart from the constructors, its methods are for use by nodes.
  */
-public final class StakingContract extends StakingRecords {
+@RecordGroups(StakingRecords.class)
+public final class StakingContract extends RecordContract {
     /** The contract's id in the genesis. */
     public static final ContractId ID = Genesis.STAKING_CONTRACT;
 

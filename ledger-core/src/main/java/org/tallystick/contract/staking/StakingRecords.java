@@ -9,7 +9,6 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.crypto.SigningDomain;
 import org.tallystick.internal.codec.EvidenceCodec;
@@ -30,10 +29,8 @@ import org.tallystick.model.Validator;
  * <p>A candidate is identified by its <em>operator</em>, the account that registered it. Amounts are in the smallest unit of
  * the ledger's token. Each bonded unit gives one <em>share</em>, which is worth one unit until the candidate is slashed.
  */
-public abstract sealed class StakingRecords extends RecordContract permits StakingContract {
-    StakingRecords(String id, int version) {
-        super(id, version);
-    }
+public final class StakingRecords {
+    private StakingRecords() {}
 
     // Operator and delegator calls
 

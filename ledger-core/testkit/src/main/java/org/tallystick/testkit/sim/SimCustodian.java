@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.tallystick.attachments.internal.AttachmentService;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -31,7 +31,7 @@ public final class SimCustodian {
     private final Set<String> declaredLosses = new HashSet<>();
     private final Map<Bytes, Long> signedAt = new HashMap<>(); // scheduler step by signature
     private final Map<Long, Long> notifiedAt = new HashMap<>(); // by order sequence number, in scheduler steps
-    private Set<String> storesFor = Set.of(AttachmentsContract.EVERY_ORGANISATION);
+    private Set<String> storesFor = Set.of(AttachmentRecords.EVERY_ORGANISATION);
     private Duration auditInterval = Duration.ofDays(1);
     private boolean hostFails;
     private long heightAtStart;

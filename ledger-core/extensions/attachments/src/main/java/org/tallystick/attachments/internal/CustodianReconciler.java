@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentRecords.Duties;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.spi.attachments.AttachmentLink;
 
 /**
@@ -146,7 +146,7 @@ final class CustodianReconciler {
         Set<String> names = new TreeSet<>(consents);
         registry.ownOrganisation().ifPresent(names::add);
         holdsFor = List.copyOf(names);
-        files.reserveFor(names.contains(AttachmentsContract.EVERY_ORGANISATION) ? registry.organisations() : names);
+        files.reserveFor(names.contains(AttachmentRecords.EVERY_ORGANISATION) ? registry.organisations() : names);
         reviewedAt = runtime.nanoTime();
     }
 
