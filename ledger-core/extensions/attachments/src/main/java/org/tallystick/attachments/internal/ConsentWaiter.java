@@ -44,8 +44,8 @@ final class ConsentWaiter {
     }
 
     private boolean willConsent(ClassRules rules, DataClass dataClass) {
-        boolean holdsForIt = consents.contains(dataClass.organisation())
-                || consents.contains(AttachmentRecords.EVERY_ORGANISATION);
+        boolean holdsForIt =
+                consents.contains(dataClass.organisation()) || consents.contains(AttachmentRecords.EVERY_ORGANISATION);
         return rules.invited().stream()
                 .filter(registry::isSelf)
                 .anyMatch(self -> holdsForIt || self.organisation().equals(dataClass.organisation()));
