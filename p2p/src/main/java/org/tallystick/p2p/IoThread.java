@@ -18,13 +18,16 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.TaskWarnings;
 
 /**
  * The single event loop thread that owns all of a port's state and sockets. One thread keeps up with what two cores can verify,
@@ -40,6 +43,8 @@ final class IoThread {
     private final AtomicReference<Thread> thread;
     private final EventLoop loop;
     private final NodeRuntime owner; // receives fatal errors
+    private final TaskWarnings portWarnings;
+    private final TaskWarnings ownWarnings = new TaskWarnings();
     private boolean muted;
 
     IoThread(String name, NodeRuntime runtime, boolean nativeAllowed) {
@@ -48,6 +53,7 @@ final class IoThread {
         this.thread = new AtomicReference<>();
         this.loop = newLoop(body -> newThread(name, body));
         this.owner = runtime;
+        this.portWarnings = ownWarnings;
     }
 
     /** Wraps an existing event loop, which the caller runs and shuts down. */
@@ -57,6 +63,7 @@ final class IoThread {
         this.thread = new AtomicReference<>();
         this.loop = loop;
         this.owner = runtime;
+        this.portWarnings = ownWarnings;
     }
 
     private IoThread(IoThread port, NodeRuntime owner) {
@@ -65,6 +72,7 @@ final class IoThread {
         this.thread = port.thread;
         this.loop = port.loop;
         this.owner = owner;
+        this.portWarnings = port.portWarnings;
     }
 
     /** Returns a view of this thread for one ledger's tasks, so that their errors stop only that ledger. */
@@ -183,8 +191,25 @@ final class IoThread {
         inParallel(() -> execute(task));
     }
 
+    /** Starts a timer. Its failure is also a health warning, because the timer may have been one link of a loop. */
     Future<?> schedule(Duration delay, Runnable task) {
-        return loop.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+        Runnable reported = () -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error e) {
+                ownWarnings.uncaughtException(Thread.currentThread(), e);
+                throw e;
+            }
+        };
+        return loop.schedule(() -> run(reported), delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /** Returns the warnings about failed timers of the port and of this view's ledger. Thread-safe. */
+    List<String> warnings() {
+        return Stream.of(portWarnings, ownWarnings)
+                .flatMap(source -> source.list().stream())
+                .distinct()
+                .toList();
     }
 
     /** Stops the thread after its current task. I/O thread only. */

@@ -147,6 +147,11 @@ final class NettyNetwork implements Network {
         return ledger.book().attempts();
     }
 
+    @Override
+    public List<String> warnings() {
+        return ledger.io().warnings();
+    }
+
     /** The recent rejections, by either side, of the ledger's channels and the port's links, oldest first. */
     List<ConnectionRejection> rejections() {
         return Stream.concat(ledger.rejections().list().stream(), port.rejections().list().stream())

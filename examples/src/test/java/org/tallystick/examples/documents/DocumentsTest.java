@@ -35,6 +35,7 @@ class DocumentsTest {
             "start/between-ledgers.md",
             "start/certificates.md",
             "start/polls.md",
+            "extend/background-tasks.md",
             "run/accounts.md",
             "run/roles.md",
             "run/governance.md",

@@ -302,6 +302,7 @@ record HealthMonitor(
         warnings.addAll(stakeWarnings.get());
         warnings.addAll(processor.warnings());
         taskWarnings.list().forEach(text -> warnings.add(new Health.Notice(text)));
+        peerNetwork.warnings().forEach(text -> warnings.add(new Health.Notice(text)));
         recoveries
                 .pending(chain.head())
                 .ifPresent(recovery -> warnings.add(new Health.Notice("A quorum is active, but a peer has followed the "

@@ -67,6 +67,11 @@ public final class PeerNetwork {
         return network.map(Network::attempts).orElse(List.of());
     }
 
+    /** See {@link Network#warnings}. */
+    public List<String> warnings() {
+        return network.map(Network::warnings).orElse(List.of());
+    }
+
     public String listenAddress() {
         return network.map(Network::listenAddress).orElse("");
     }

@@ -88,6 +88,11 @@ public interface Network extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns warnings for the node's health, such as a failed timer of the transport. Called frequently; must not block. */
+    default List<String> warnings() {
+        return List.of();
+    }
+
     /** Returns the listen address, such as {@code 127.0.0.1:30303}; empty if this node is not listening. */
     String listenAddress();
 

@@ -1,0 +1,41 @@
+package org.tallystick.p2p;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+class IoThreadTest {
+    private final NodeRuntime runtime = new SystemRuntime("timers", (thread, thrown) -> {});
+    private final IoThread port = new IoThread("timers-io", runtime, true);
+
+    @AfterEach
+    void stop() {
+        port.execute(port::stop);
+        port.join();
+        runtime.close();
+    }
+
+    private static void failATimerOf(IoThread io) {
+        io.schedule(Duration.ZERO, () -> {
+                    throw new IllegalStateException();
+                })
+                .syncUninterruptibly();
+    }
+
+    @Test
+    void aFailedTimerIsAWarningOfItsLedgerOrOfAllOnItsPort() {
+        IoThread first = port.forLedger(runtime);
+        IoThread second = port.forLedger(runtime);
+
+        failATimerOf(first);
+        assertThat(first.warnings()).singleElement().asString().contains("timers-io", "IllegalStateException");
+        assertThat(second.warnings()).isEmpty();
+
+        failATimerOf(port);
+        assertThat(second.warnings()).hasSize(1);
+    }
+}
