@@ -1,5 +1,7 @@
 package org.tallystick.examples.embedded;
 
+import java.lang.module.ResolvedModule;
+import java.lang.module.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -152,13 +154,51 @@ class ModulePathIT {
     }
 
     @Test
+    void aNodeFindsTheExtensionsThatItsApplicationRequires() throws Exception {
+        Path classes = directory.resolve("classes");
+        Path descriptor = write("module-info.java", """
+                module example {
+                    requires org.tallystick.anchor;
+                    requires org.tallystick.ballot;
+                    requires org.tallystick.node;
+                    requires org.tallystick.relay;
+                }
+                """);
+        Path program = write("ListSettings.java", """
+                package org.tallystick.examples.quickstart;
+
+                public class ListSettings {
+                    public static void main(String[] words) {
+                        System.out.println(org.tallystick.node.ExtensionRegistry.discover().settings());
+                    }
+                }
+                """);
+        assertThat(compile(classes, descriptor, program)).isEmpty();
+
+        assertThat(run(classes, "ListSettings")).contains("anchor.minutes", "trustee", "bridges");
+    }
+
+    @Test
+    void anOfflineVerifierNeedsNeitherTheNodeNorNetty() {
+        List<String> extensions = List.of("org.tallystick.anchor", "org.tallystick.ballot", "org.tallystick.relay");
+
+        Configuration resolved = Configuration.empty()
+                .resolve(ModuleFinder.ofSystem(), ModuleFinder.of(libraries().toArray(Path[]::new)), extensions);
+
+        assertThat(resolved.modules())
+                .map(ResolvedModule::name)
+                .containsAll(extensions)
+                .noneMatch(name -> name.matches("io\\.netty.*|org\\.tallystick\\.(gateway|node)"));
+    }
+
+    @Test
     void eachLibraryIsANamedModuleThatKeepsItsInternalPackagesFromApplications() {
         List<ModuleDescriptor> modules = ModuleFinder.of(libraries().toArray(Path[]::new)).findAll().stream()
                 .map(ModuleReference::descriptor)
                 .filter(module -> module.name().contains("tallystick"))
                 .toList();
 
-        assertThat(modules).hasSize(12).noneMatch(ModuleDescriptor::isAutomatic);
+        assertThat(modules).hasSize(17).noneMatch(ModuleDescriptor::isAutomatic);
         assertThat(modules.stream().flatMap(module -> module.exports().stream()))
                 .filteredOn(export -> export.source().contains(".internal"))
                 .isNotEmpty()

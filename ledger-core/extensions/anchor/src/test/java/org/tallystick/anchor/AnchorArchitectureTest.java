@@ -1,5 +1,25 @@
 package org.tallystick.anchor;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import org.junit.jupiter.api.Test;
 import org.tallystick.testkit.architecture.ArchitectureContract;
 
-class AnchorArchitectureTest extends ArchitectureContract {}
+class AnchorArchitectureTest extends ArchitectureContract {
+    @Test
+    void onlyTheServerPackageNeedsTheOptionalDependencies() {
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackage("..server")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        "org.tallystick.anchor.server",
+                        "org.tallystick.consensus..",
+                        "org.tallystick.gateway..",
+                        "org.tallystick.node..",
+                        "org.tallystick.p2p..",
+                        "org.tallystick.projection..",
+                        "org.tallystick.signers..",
+                        "org.tallystick.storage.."));
+    }
+}
