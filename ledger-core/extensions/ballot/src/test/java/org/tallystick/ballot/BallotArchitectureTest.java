@@ -1,6 +1,7 @@
 package org.tallystick.ballot;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
 import org.junit.jupiter.api.Test;
 import org.tallystick.testkit.architecture.ArchitectureContract;
 
