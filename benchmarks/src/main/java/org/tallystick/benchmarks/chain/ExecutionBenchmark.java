@@ -25,7 +25,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.trie.StateTree;
 import org.tallystick.model.Bytes;
@@ -87,7 +87,7 @@ public class ExecutionBenchmark {
     @Benchmark
     @OperationsPerInvocation(BLOCK)
     public StateTree stateRoot() {
-        return ledger.head().tree().with(Execution.treeChanges(changes));
+        return ledger.head().tree().with(TreeChanges.of(changes));
     }
 
     /** Executes the transactions and builds the block with its roots. */

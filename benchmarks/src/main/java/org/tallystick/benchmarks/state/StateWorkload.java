@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateRecords;
@@ -41,7 +41,7 @@ final class StateWorkload {
         /** Computes the next tree and the value and tree rows, without writing them. */
         PreparedCommit applyTo(StateTree before) {
             WriteBatch batch = rows();
-            StateTree after = before.with(Execution.treeChanges(values));
+            StateTree after = before.with(TreeChanges.of(values));
             return new PreparedCommit(after, after.store(before, batch), batch);
         }
     }

@@ -1,7 +1,6 @@
 package org.tallystick.internal.block;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +10,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.tallystick.api.Health.QuarantinedCall;
@@ -19,7 +17,6 @@ import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.block.BlockSpaceScheduler.Resources;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ContractResolver;
@@ -28,12 +25,12 @@ import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.ExecutionTrace;
 import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.mempool.Mempool;
+import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
-import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
@@ -41,7 +38,13 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.Effect;
 
 /**
- * Builds new blocks from the mempool. Not thread-safe.
+ * Builds a leader's block. It takes the mempool's candidates, and executes them in a {@link BlockDraft} until the block is full or
+ * its time is up. A {@link BlockSpaceScheduler} shares the space among payers.
+ *
+ * <p>Application code runs under a deadline. After a timeout the builder starts again without the slow contract, so the ledger
+ * may lose a call, but never its progress.
+ *
+ * <p>Confined to the {@code ledger} thread.
  *
  * @param disputes restricts a block after failed proposals, and receives transactions that this node cannot include
  * @param keys this node's voting keys
@@ -85,23 +88,6 @@ public record BlockBuilder(
 
     private static final double UNLIMITED_LEAD = Double.POSITIVE_INFINITY;
 
-    /**
-     * One attempt to fill a block. It runs under the watchdog, and changes nothing outside this record.
-     *
-     * @param admitted the application contracts that each transaction may reach
-     * @param exclusions the actions that drop the transactions which could not be included
-     */
-    private record Draft(
-            Execution execution,
-            ExecutionTrace trace,
-            BiPredicate<EncodedTransaction, ContractId> admitted,
-            List<EncodedTransaction> picked,
-            List<Runnable> exclusions) {
-        Optional<Violation> add(EncodedTransaction transaction, Predicate<ContractId> hasTime) {
-            return trace.add(execution, transaction, hasTime.and(contract -> admitted.test(transaction, contract)));
-        }
-    }
-
     public BlockBuilder {
         keys = Set.copyOf(keys);
     }
@@ -117,62 +103,69 @@ public record BlockBuilder(
         return build(parent, now, new Effect.Build(0, parent.hash(), engineFields, evenIfEmpty));
     }
 
-    Optional<BlockState> build(BlockState parent, long now, Effect.Build wanted) {
-        boolean evenIfEmpty = wanted.evenIfEmpty();
-        LedgerConfig config = parent.epochInfo().config();
-        Optional<PublicKey> proposer = proposer(config.validators());
+    Optional<BlockState> build(BlockState parent, long now, Effect.Build request) {
+        Optional<PublicKey> proposer = proposer(parent.epochInfo().config().validators());
         if (proposer.isEmpty()) {
             return Optional.empty();
         }
         sizeLimit.update(parent.height(), parent::hashAt);
-        long timestamp = Math.max(now, parent.header().timestamp() + 1);
-        List<List<EncodedTransaction>> byPayer =
-                wanted.omitsTransactions() ? List.of() : candidates(config.parameters());
-        double lead =
-                leadAfter(timestamp - parent.header().timestamp(), intervalMillis.applyAsInt(config.parameters()));
-        Draft draft = fill(
-                parent,
-                timestamp,
-                byPayer,
-                disputes.filtersFor(parent, evenIfEmpty, id -> mempool.find(id).isPresent()),
-                (attempt, candidates) -> selectTransactions(
-                        attempt,
-                        config.parameters(),
-                        BlockTimeBudget.forBlock(config.parameters().viewTimeoutMs()),
-                        candidates,
-                        byPayer.size() > 1 || mempool.isContended() ? lead : UNLIMITED_LEAD));
-        List<EncodedTransaction> picked = draft.picked();
-        if (picked.isEmpty() && !evenIfEmpty) {
+        long timestamp = timestampAfter(parent, now);
+        BlockDraft draft = draft(parent, timestamp, request);
+        if (draft.included().isEmpty() && !request.evenIfEmpty()) {
             if (!watchdog.throttled().isEmpty() || !watchdog.suspended().isEmpty()) {
                 disputes.onAllDeferred();
             }
             return Optional.empty();
         }
+        return Optional.of(seal(parent, timestamp, proposer.get(), request.engineFields(), draft));
+    }
+
+    private static long timestampAfter(BlockState parent, long now) {
+        return Math.max(now, parent.header().timestamp() + 1);
+    }
+
+    private BlockDraft draft(BlockState parent, long timestamp, Effect.Build request) {
+        Parameters parameters = parent.epochInfo().config().parameters();
+        List<List<EncodedTransaction>> byPayer = request.omitsTransactions() ? List.of() : candidates(parameters);
+        double lead = leadAfter(timestamp - parent.header().timestamp(), intervalMillis.applyAsInt(parameters));
+        List<BlockFilter> filters = disputes.filtersFor(parent, request.evenIfEmpty(), id -> mempool.find(id).isPresent());
+        Set<AccountId> demoted = disputes.quarantine().demotedSenders();
+        return draftWithRetries(parent, timestamp, filters, (draft, filter) -> fill(
+                draft,
+                parameters,
+                filter.apply(byPayer, demoted, timestamp),
+                BlockTimeBudget.forBlock(parameters.viewTimeoutMs()),
+                byPayer.size() > 1 || mempool.isContended() ? lead : UNLIMITED_LEAD));
+    }
+
+    /** Ends the execution, and commits to its results in the header. */
+    private BlockState seal(BlockState parent, long timestamp, PublicKey proposer, Bytes engineFields, BlockDraft draft) {
+        List<EncodedTransaction> transactions = draft.included();
         BlockState.Executed executed = draft.execution().finish();
         BlockHeader header = new BlockHeader(
                 chainId,
                 parent.height() + 1,
                 parent.hash(),
                 timestamp,
-                proposer.get(),
-                picked.size(),
-                BlockCodec.transactionRoot(picked),
+                proposer,
+                transactions.size(),
+                BlockCodec.transactionRoot(transactions),
                 executed.receipts().root(),
                 executed.tree().root(),
                 parent.history().root(),
                 parent.header().nextConfigHash(),
                 parent.configHashOf(executed.epochInfo()),
-                wanted.engineFields());
+                engineFields);
         Hash hash = HeaderCodec.hash(header);
         disputes.executed(parent, header, hash, draft.trace(), /* isRejected= */ false);
-        Bytes body = BlockCodec.encodeBody(picked);
-        if (intervalMillis.applyAsInt(config.parameters()) == 0) {
+        Bytes body = BlockCodec.encodeBody(transactions);
+        if (intervalMillis.applyAsInt(parent.epochInfo().config().parameters()) == 0) {
             sizeLimit.onBuilt(header.height(), hash, body.size());
         }
-        return Optional.of(new BlockState(parent, header, hash, body, picked, executed));
+        return new BlockState(parent, header, hash, body, transactions, executed);
     }
 
-    private List<List<EncodedTransaction>> candidates(Parameters parameters) {
+private List<List<EncodedTransaction>> candidates(Parameters parameters) {
         int max = LOOK_AHEAD * parameters.maxBlockTransactions();
         CallTimeShares timeShares = disputes.timeShares();
         return timeShares.isContended()
@@ -181,44 +174,26 @@ public record BlockBuilder(
     }
 
     /**
-     * Applies the first filter that yields a transaction. After a timeout it starts again, and postpones the remaining calls of
-     * that contract; after a second one, those of all application contracts; after a third, also the completed ones. If the
-     * very first call times out, the others get one more attempt under the reduced limit.
+     * Applies the first filter that yields a transaction, and starts again after each timeout. If the very first call times out,
+     * the others get one more attempt under the reduced limit.
      */
-    private Draft fill(
-            BlockState parent,
-            long timestamp,
-            List<List<EncodedTransaction>> byPayer,
-            List<BlockFilter> allFilters,
-            BiConsumer<Draft, List<List<EncodedTransaction>>> select) {
-        Set<AccountId> demoted = disputes.quarantine().demotedSenders();
+    private BlockDraft draftWithRetries(
+            BlockState parent, long timestamp, List<BlockFilter> allFilters, BiConsumer<BlockDraft, BlockFilter> filler) {
         Deque<BlockFilter> filters = new ArrayDeque<>(allFilters);
-        BiPredicate<EncodedTransaction, ContractId> timely = (transaction, contract) -> true;
+        BiPredicate<EncodedTransaction, ContractId> hasTime = (transaction, contract) -> true;
         Set<ContractId> throttled = watchdog.throttled();
         boolean hasRetried = false;
         int timeouts = 0;
         while (true) {
             BlockFilter filter = filters.element();
-            Draft draft = attempt(
-                    parent,
-                    timestamp,
-                    throttled,
-                    timely.and((transaction, contract) -> filter.contracts().test(contract)),
-                    empty -> select.accept(empty, filter.apply(byPayer, demoted, timestamp)));
-            if (draft.trace().timer().isExpired() && draft.picked().isEmpty() && !hasRetried) {
+            BiPredicate<EncodedTransaction, ContractId> mayReach = hasTime.and((transaction, contract) -> filter.contracts().test(contract));
+            BlockDraft draft = attempt(parent, timestamp, throttled, mayReach, empty -> filler.accept(empty, filter));
+            if (draft.hasTimedOut() && draft.included().isEmpty() && !hasRetried) {
                 throttled = watchdog.throttled();
                 hasRetried = true;
-            } else if (draft.trace().timer().isExpired()) {
-                List<ContractId> slow = draft.trace().timer().contracts();
-                Set<Hash> completed =
-                        draft.picked().stream().map(EncodedTransaction::id).collect(Collectors.toSet());
-                timely = switch (++timeouts) {
-                    case 1 ->
-                        (transaction, contract) -> !slow.contains(contract) || completed.contains(transaction.id());
-                    case 2 -> (transaction, contract) -> completed.contains(transaction.id());
-                    default -> (transaction, contract) -> false;
-                };
-            } else if (draft.picked().isEmpty() && filters.size() > 1) {
+            } else if (draft.hasTimedOut()) {
+                hasTime = restrictionAfter(draft, ++timeouts);
+            } else if (draft.included().isEmpty() && filters.size() > 1) {
                 filters.remove();
             } else {
                 return draft;
@@ -226,44 +201,65 @@ public record BlockBuilder(
         }
     }
 
-    /** Fills a draft under the deadline, then drops the transactions that failed. A draft whose timer expired is unusable. */
-    private Draft attempt(
+    /**
+     * The first timeout postpones the remaining calls of that contract; the second, those of all application contracts; the
+     * third, also the completed ones.
+     */
+    private static BiPredicate<EncodedTransaction, ContractId> restrictionAfter(BlockDraft timedOut, int timeouts) {
+        List<ContractId> slow = timedOut.trace().timer().contracts();
+        Set<Hash> completed = timedOut.included().stream().map(EncodedTransaction::id).collect(Collectors.toSet());
+        return switch (timeouts) {
+            case 1 -> (transaction, contract) -> !slow.contains(contract) || completed.contains(transaction.id());
+            case 2 -> (transaction, contract) -> completed.contains(transaction.id());
+            default -> (transaction, contract) -> false;
+        };
+    }
+
+    /** Fills a new draft under the deadline, then drops the transactions that have failed. */
+    private BlockDraft attempt(
             BlockState parent,
             long timestamp,
             Set<ContractId> throttled,
-            BiPredicate<EncodedTransaction, ContractId> admitted,
-            Consumer<Draft> select) {
+            BiPredicate<EncodedTransaction, ContractId> mayReach,
+            Consumer<BlockDraft> filler) {
         ContractSet active = contracts.executing(parent);
         Parameters parameters = parent.epochInfo().config().parameters();
         CallQuarantine quarantine = disputes.quarantine();
         ExecutionTrace trace = new ExecutionTrace(watchdog.leaderTimer(active, parameters, throttled));
-        Draft draft = new Draft(
-                new Execution(active, parent, timestamp),
+        BlockDraft draft = new BlockDraft(
+                new Execution(active, LedgerPolicies::charging, parent, timestamp),
                 trace,
-                admitted.and((transaction, contract) ->
-                        !throttled.contains(contract) || !quarantine.isSlow(transaction.id(), contract)),
-                new ArrayList<>(),
-                new ArrayList<>());
-        Optional<Draft> filled = watchdog.run(active, trace.timer(), () -> {
-            select.accept(draft);
+                mayReach.and((transaction, contract) -> !throttled.contains(contract) || !quarantine.isSlow(transaction.id(), contract)));
+        Optional<BlockDraft> filled = watchdog.run(active, trace.timer(), () -> {
+            filler.accept(draft);
             return draft;
         });
         if (filled.isEmpty() && trace.timer().isStoppedBy(CallTimer.Stop.CALL_TIMEOUT)) {
-            trace.recordTimeout();
-            disputes.timeShares().record(trace, parameters);
-            QuarantinedCall call = trace.describe(trace.size() - 1, QuarantinedCall.Cause.TIMEOUT);
-            ContractId contract = call.contracts().get(0);
-            quarantine.markSlow(call.transaction(), contract);
-            if (!throttled.contains(contract)) { // only the full limit justifies a quarantine
-                quarantine.add(call, call.reason());
-                watchdog.throttle(contract, parameters);
-            }
+            onCallTimeout(trace, parameters, throttled);
         }
-        draft.exclusions().forEach(Runnable::run);
+        draft.applyExclusions(quarantine);
         return draft;
     }
 
-    /** Returns the fraction of a block by which one payer may exceed the others, given the time since the parent. */
+    private void onCallTimeout(ExecutionTrace trace, Parameters parameters, Set<ContractId> throttled) {
+        trace.recordTimeout();
+        disputes.timeShares().record(trace, parameters);
+        QuarantinedCall call = trace.describe(trace.size() - 1, QuarantinedCall.Cause.TIMEOUT);
+        ContractId contract = call.contracts().get(0);
+        disputes.quarantine().markSlow(call.transaction(), contract);
+        if (!throttled.contains(contract)) { // only the full limit justifies a quarantine
+            disputes.quarantine().add(call, call.reason());
+            watchdog.throttle(contract, parameters);
+        }
+    }
+
+    /** @param maxLead see {@link #leadAfter} */
+    private void fill(BlockDraft draft, Parameters parameters, List<List<EncodedTransaction>> byPayer, BlockTimeBudget budget, double maxLead) {
+        Resources capacity = draft.capacity(parameters, budget);
+        draft.fill(new BlockSpaceScheduler(byPayer, capacity, maxLead), capacity, sizeLimit, budget, nanoTime);
+    }
+
+/** Returns the fraction of a block by which one payer may exceed the others, given the time since the parent. */
     static double leadAfter(long millis, int intervalMillis) {
         long inFull = Math.max(QUICK_BLOCK_MS, intervalMillis);
         double counted = millis <= inFull ? millis : inFull + (millis - inFull) * SLOW_WEIGHT;
@@ -282,93 +278,13 @@ public record BlockBuilder(
         if (contracts.missingAfter(parent).isPresent()) {
             return;
         }
+        Parameters parameters = parent.epochInfo().config().parameters();
         attempt(
                 parent,
-                Math.max(now, parent.header().timestamp() + 1),
+                timestampAfter(parent, now),
                 watchdog.throttled(),
                 (transaction, contract) -> true,
-                draft -> selectTransactions(
-                        draft,
-                        parent.epochInfo().config().parameters(),
-                        BlockTimeBudget.fixed(MAX_DRY_RUN_MS),
-                        lanes,
-                        UNLIMITED_LEAD));
+                draft -> fill(draft, parameters, lanes, BlockTimeBudget.fixed(MAX_DRY_RUN_MS), UNLIMITED_LEAD));
     }
 
-    /** Executes the transactions that fit and excludes those that this node cannot execute. Tries at least one. */
-    private void selectTransactions(
-            Draft draft,
-            Parameters parameters,
-            BlockTimeBudget budget,
-            List<List<EncodedTransaction>> byPayer,
-            double maxLead) {
-        Execution execution = draft.execution();
-        Resources limit = new Resources(
-                parameters.maxBlockTransactions(),
-                parameters.maxBlockBytes(),
-                execution.unitLimit(),
-                execution.stepLimit(),
-                budget.nanos());
-        BlockSpaceScheduler shares = new BlockSpaceScheduler(byPayer, limit, maxLead);
-        List<EncodedTransaction> picked = draft.picked();
-        long now = nanoTime.getAsLong();
-        boolean started = false;
-        long bytes = 0;
-        long smallBytes = 0;
-        for (EncodedTransaction transaction = shares.next(); transaction != null; transaction = shares.next()) {
-            if (picked.size() == limit.transactions() || (started && !budget.tryContinue())) {
-                break;
-            }
-            if (!sizeLimit.admits(transaction.isLarge(), bytes, smallBytes)) {
-                continue;
-            }
-            if (bytes + transaction.size() > limit.bytes()) {
-                shares.skipPayer();
-                continue;
-            }
-            long unitsBefore = execution.unitsUsed();
-            long stepsBefore = execution.stepsUsed();
-            long before = now;
-            Violation violation = draft.add(transaction, budget::admits).orElse(null);
-            now = nanoTime.getAsLong();
-            budget.charge(draft.trace().timer().contracts(), now - before);
-            if (violation == null) {
-                picked.add(transaction);
-                bytes += transaction.size();
-                smallBytes += transaction.isLarge() ? 0 : transaction.size();
-                started = true;
-                shares.charge(new Resources(
-                        1,
-                        transaction.size(),
-                        execution.unitsUsed() - unitsBefore,
-                        execution.stepsUsed() - stepsBefore,
-                        now - before));
-            } else {
-                started |= leaveOut(draft, transaction, violation);
-                if (violation instanceof Violation.BlockFull) {
-                    break;
-                } else if (!(violation instanceof Violation.SequenceUsed)) { // already in a non-final block
-                    shares.charge(new Resources(0, 0, 0, 0, now - before));
-                }
-            }
-        }
-    }
-
-    /** Removes the last transaction from a draft. Returns whether it is also dropped from the mempool. */
-    private boolean leaveOut(Draft draft, EncodedTransaction transaction, Violation violation) {
-        ExecutionTrace trace = draft.trace();
-        boolean hasFailed = violation instanceof Violation.ContractError
-                && !trace.timer().isStoppedBy(CallTimer.Stop.SKIPPED)
-                && !trace.timer().isStoppedBy(CallTimer.Stop.SUSPENDED);
-        boolean isDropped =
-                hasFailed || violation instanceof Violation.OverQuota || violation instanceof Violation.Unpaid;
-        if (hasFailed && draft.execution().hasThrownError()) {
-            QuarantinedCall call = trace.describe(trace.size() - 1, QuarantinedCall.Cause.ERROR);
-            draft.exclusions().add(() -> disputes.quarantine().add(call, violation.message()));
-        } else if (isDropped) {
-            draft.exclusions().add(() -> disputes.quarantine().exclude(transaction.id(), violation));
-        }
-        trace.removeLast();
-        return isDropped;
-    }
 }

@@ -11,22 +11,27 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ContractResolver;
+import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.ExecutionTrace;
+import org.tallystick.internal.execution.Violation;
 import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.mempool.TransactionValidator;
+import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Validates a block in two steps, so that transaction signatures can be verified off the execution thread. Stateless and
- * thread-safe.
+ * Validates a block that another node has built. {@link #checkStructure} checks the header and decodes the transactions;
+ * {@link #execute} repeats the leader's {@link Execution} and compares the roots. The caller verifies the signatures in between,
+ * on worker threads.
+ *
+ * <p>Stateless and thread-safe. A node calls it on the {@code ledger} thread.
  */
 public record BlockValidator(
         Hash chainId, ContractResolver contracts, TransactionValidator transactionValidator, CallWatchdog watchdog) {
@@ -55,47 +60,52 @@ public record BlockValidator(
 
     /** A block's decoded transactions, or the reason why decoding failed. */
     public sealed interface Structure {
-        /** The decoded transactions; {@code fresh} are those whose signatures are not yet verified. */
-        record Read(List<EncodedTransaction> transactions, List<EncodedTransaction> fresh) implements Structure {}
+        /** The decoded transactions; {@code unverified} are those whose signatures are not yet verified. */
+        record Read(List<EncodedTransaction> transactions, List<EncodedTransaction> unverified) implements Structure {}
 
         /** The block violates a rule. */
         record Invalid(String reason) implements Structure {}
     }
 
-    /** Validates everything except signatures and execution; {@code held} looks up local transactions by leaf hash. */
+    /**
+     * Validates everything except signatures and execution.
+     *
+     * @param verified looks up transactions by leaf hash; those that it finds are neither decoded nor verified again
+     */
     public Structure checkStructure(
-            ProposedBlock block, BlockState parent, Function<List<Hash>, Map<Hash, EncodedTransaction>> held) {
+            ProposedBlock block, BlockState parent, Function<List<Hash>, Map<Hash, EncodedTransaction>> verified) {
         Parameters parameters = parent.epochInfo().config().parameters();
-        Optional<String> bad = checkHeader(block, parent.header(), parameters);
-        if (bad.isPresent()) {
-            return new Structure.Invalid(bad.get());
+        Optional<String> violation = checkHeader(block, parent.header(), parameters);
+        if (violation.isPresent()) {
+            return new Structure.Invalid(violation.get());
         }
+        Map<Hash, EncodedTransaction> known = new HashMap<>();
+        List<EncodedTransaction> transactions;
         try {
-            Map<Hash, EncodedTransaction> known = new HashMap<>();
-            List<EncodedTransaction> transactions = BlockCodec.decodeBody(
+            transactions = BlockCodec.decodeBody(
                     block.body(), parameters.maxBlockTransactions(), parameters.maxTransactionBytes(), leaves -> {
-                        known.putAll(held.apply(leaves));
+                        known.putAll(verified.apply(leaves));
                         return known;
-                    });
-            return checkTransactions(block, parameters, transactions)
-                    .<Structure>map(Structure.Invalid::new)
-                    .orElseGet(() -> {
-                        List<EncodedTransaction> fresh = transactions.stream()
-                                .filter(transaction -> !known.containsKey(transaction.leaf()))
-                                .toList();
-                        return new Structure.Read(transactions, fresh);
                     });
         } catch (MalformedException e) {
             return new Structure.Invalid("the body cannot be read: " + e.getMessage());
         }
+        violation = checkTransactions(block, parameters, transactions);
+        if (violation.isPresent()) {
+            return new Structure.Invalid(violation.get());
+        }
+        List<EncodedTransaction> unverified = transactions.stream()
+                .filter(transaction -> !known.containsKey(transaction.leaf()))
+                .toList();
+        return new Structure.Read(transactions, unverified);
     }
 
-    /** Validates a pre-decoded block, given the result of {@link #transactionsOf} for the same body. */
+/** Validates a pre-decoded block, given the result of {@link #transactionsOf} for the same body. */
     public Structure checkStructure(ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions) {
         Parameters parameters = parent.epochInfo().config().parameters();
-        Optional<String> bad = checkHeader(block, parent.header(), parameters)
+        Optional<String> violation = checkHeader(block, parent.header(), parameters)
                 .or(() -> checkTransactions(block, parameters, transactions));
-        return bad.<Structure>map(Structure.Invalid::new)
+        return violation.<Structure>map(Structure.Invalid::new)
                 .orElseGet(() -> new Structure.Read(transactions, transactions));
     }
 
@@ -174,30 +184,31 @@ public record BlockValidator(
         if (!parent.history().root().equals(header.historyRoot())) {
             return new Verdict.Invalid("the history root does not match the parent's chain");
         }
-        Execution execution = new Execution(contracts.executing(parent), parent, header.timestamp());
-        Optional<Verdict> failure = !trace.timer().isLimited()
-                ? addAllUnsupervised(execution, transactions, trace)
-                : watchdog.run(contracts.executing(parent), trace.timer(), () -> addAll(execution, transactions, trace))
-                        .orElseGet(() -> Optional.of(timedOut(trace)));
+        ContractSet active = contracts.executing(parent);
+        Execution execution = new Execution(active, LedgerPolicies::charging, parent, header.timestamp());
+        Optional<Verdict> failure = trace.timer().isLimited()
+                ? watchdog.run(active, trace.timer(), () -> addAll(execution, transactions, trace))
+                        .orElseGet(() -> Optional.of(timedOut(trace)))
+                : addAllUnsupervised(execution, transactions, trace);
         if (failure.isPresent()) {
             return failure.get();
         }
         BlockState.Executed executed = execution.finish();
-        Hash receiptRoot = executed.receipts().root();
-        if (!receiptRoot.equals(header.receiptRoot())) {
-            return new Verdict.ResultMismatch("receipt root", header.receiptRoot(), receiptRoot);
-        }
-        Hash stateRoot = executed.tree().root();
-        if (!stateRoot.equals(header.stateRoot())) {
-            return new Verdict.ResultMismatch("state root", header.stateRoot(), stateRoot);
-        }
-        Hash nextConfig = parent.configHashOf(executed.epochInfo());
-        if (!nextConfig.equals(header.nextConfigHash())) {
-            return new Verdict.ResultMismatch("next configuration", header.nextConfigHash(), nextConfig);
-        }
-        return new Verdict.Valid(new BlockState(parent, header, block.hash(), block.body(), transactions, executed));
+        return compareRoots(header, parent, executed)
+                .orElseGet(() -> new Verdict.Valid(new BlockState(parent, header, block.hash(), block.body(), transactions, executed)));
     }
 
+    private static Optional<Verdict> compareRoots(BlockHeader header, BlockState parent, BlockState.Executed executed) {
+        return compare("receipt root", header.receiptRoot(), executed.receipts().root())
+                .or(() -> compare("state root", header.stateRoot(), executed.tree().root()))
+                .or(() -> compare("next configuration", header.nextConfigHash(), parent.configHashOf(executed.epochInfo())));
+    }
+
+    private static Optional<Verdict> compare(String what, Hash stated, Hash computed) {
+        return stated.equals(computed) ? Optional.empty() : Optional.of(new Verdict.ResultMismatch(what, stated, computed));
+    }
+
+    /** Returns an empty trace, with a voter's deadline unless the block is certified. */
     ExecutionTrace newTrace(BlockState parent, boolean certified) {
         return new ExecutionTrace(
                 certified

@@ -18,7 +18,7 @@ import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.DisputeMessage.QuarantineNotice;
-import org.tallystick.internal.execution.AccountValidator.Violation;
+import org.tallystick.internal.execution.Violation;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;

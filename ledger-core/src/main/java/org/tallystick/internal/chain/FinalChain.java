@@ -24,7 +24,7 @@ import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.EpochConfigResolver;
-import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
@@ -40,7 +40,6 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.spi.consensus.EpochInfo;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
-import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
@@ -204,7 +203,7 @@ public final class FinalChain {
         Map<HashedKey, Optional<Bytes>> state = GenesisState.changes(genesis);
         StateChanges.ofGenesis(state).put(batch, new StateRows(store));
         StateTree empty = BucketTrie.open(store, 0);
-        empty.with(Execution.treeChanges(state)).store(empty, batch);
+        empty.with(TreeChanges.of(state)).store(empty, batch);
         putBlock(
                 batch,
                 header,

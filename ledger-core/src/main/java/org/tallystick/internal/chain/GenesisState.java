@@ -8,39 +8,23 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.contract.fees.FeesContract;
-import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.governance.GovernanceState;
-import org.tallystick.contract.members.MembersContract;
-import org.tallystick.contract.members.MembersState;
-import org.tallystick.contract.registry.RegistryContract;
-import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.contract.staking.StakingContract;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.BuiltInContracts;
-import org.tallystick.internal.execution.Execution;
-import org.tallystick.internal.execution.FeeRules;
-import org.tallystick.internal.execution.InitialStakes;
-import org.tallystick.internal.execution.TokenBalances;
+import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.trie.BucketTrie;
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Amount;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
-import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
-import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
@@ -64,50 +48,18 @@ public final class GenesisState {
         for (ContractRef listed : genesis.contracts()) {
             changes.putAll(SchemaHistory.add(key -> null, Versions.InForce.of(listed), schema(listed)));
         }
-        if (genesis.governance().isPresent()) {
-            put(changes, GovernanceContract.ID, GovernanceState.of(genesis.config()));
-        }
-        if (!genesis.parameters().timeZone().equals(Parameters.DEFAULT.timeZone())) {
-            put(
-                    changes,
-                    GovernanceContract.ID,
-                    GovernanceState.ofTimeZone(genesis.parameters().timeZone()));
-        }
-        if (genesis.lists(RegistryContract.ID)) {
-            put(changes, RegistryContract.ID, RegistryState.of(genesis));
-        }
-        if (genesis.lists(MembersContract.ID)) {
-            put(changes, MembersContract.ID, MembersState.of(genesis));
-        }
-        genesis.economy().ifPresent(economy -> putEconomy(changes, genesis, economy));
+        changes.putAll(BuiltInContracts.genesisState(genesis));
         return changes;
     }
 
-    private static void putEconomy(Map<HashedKey, Optional<Bytes>> changes, Genesis genesis, Economy economy) {
-        Map<AccountId, Amount> balances = new HashMap<>();
-        economy.balances().forEach(first -> balances.put(first.account(), first.amount()));
-        if (economy.staking().isPresent()) {
-            economy.staking()
-                    .get()
-                    .founders()
-                    .forEach(founder -> balances.merge(StakingContract.ACCOUNT, founder.stake(), Amount::plus));
-            changes.putAll(InitialStakes.of(genesis));
-        }
-        put(
-                changes,
-                TokenContract.ID,
-                TokenBalances.initialState(FeesContract.asset(economy), economy.symbol(), balances));
-        put(changes, FeesContract.ID, FeeRules.initialState(economy, genesis.timestamp()));
-    }
-
-    static void put(Map<HashedKey, Optional<Bytes>> changes, ContractId contract, Map<Bytes, Bytes> values) {
+static void put(Map<HashedKey, Optional<Bytes>> changes, ContractId contract, Map<Bytes, Bytes> values) {
         values.forEach((key, value) -> changes.put(HashedKey.of(StateKey.of(contract, key)), Optional.of(value)));
     }
 
     public static BlockHeader header(Genesis genesis) {
         Hash config = ConfigCodec.hash(genesis.config());
         Hash stateRoot = BucketTrie.inMemory()
-                .with(Execution.treeChanges(changes(genesis)))
+                .with(TreeChanges.of(changes(genesis)))
                 .root();
         PublicKey nobody = new PublicKey(SignatureScheme.ED25519, Bytes.wrap(new byte[32]));
         return new BlockHeader(

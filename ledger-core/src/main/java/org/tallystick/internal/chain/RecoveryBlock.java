@@ -23,7 +23,7 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.trie.BucketTrie;
@@ -128,7 +128,7 @@ public final class RecoveryBlock {
         BlockState.Executed executed = new BlockState.Executed(
                 EncodedReceipts.NONE,
                 Map.copyOf(changes),
-                parent.tree().with(Execution.treeChanges(changes)),
+                parent.tree().with(TreeChanges.of(changes)),
                 new EpochInfo(statement.config(), 0));
         BlockHeader header = new BlockHeader(
                 parent.header().chainId(),
@@ -163,7 +163,7 @@ public final class RecoveryBlock {
                 parent.epochInfo().config(), read(certificate).orElseThrow().statement());
         before.replaceAll((key, value) -> Optional.ofNullable(parent.get(key)));
         CanonicalWriter out = new CanonicalWriter(256);
-        Execution.treeChanges(before).forEach(old -> out.hash(old.valueHash() == null ? Hash.ZERO : old.valueHash()));
+        TreeChanges.of(before).forEach(old -> out.hash(old.valueHash() == null ? Hash.ZERO : old.valueHash()));
         batch.put(ColumnFamily.META, Columns.BEFORE_RECOVERY, out.toArray());
     }
 
@@ -182,7 +182,7 @@ public final class RecoveryBlock {
     static boolean followsFromParent(StoreReader store, BlockHeader head, LedgerConfig before) {
         ChainReader reader = new ChainReader(store);
         Optional<BlockHeader> parent = reader.header(head.height() - 1);
-        List<StateTree.Change> writes = Execution.treeChanges(writes(
+        List<StateTree.Change> writes = TreeChanges.of(writes(
                 before, read(reader.certificate(head.height())).orElseThrow().statement()));
         byte[] overwritten = store.get(ColumnFamily.META, Columns.BEFORE_RECOVERY);
         if (parent.isEmpty() || overwritten == null || overwritten.length != writes.size() * Hash.SIZE) {

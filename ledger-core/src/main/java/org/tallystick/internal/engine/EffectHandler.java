@@ -5,8 +5,9 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.block.BlockCommitter;
 import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.block.ParallelSignatureVerifier;
-import org.tallystick.internal.mempool.TransactionAdmission;
+import org.tallystick.internal.mempool.MempoolCoordinator;
 import org.tallystick.internal.mempool.TransactionBroadcaster;
+import org.tallystick.internal.mempool.TransactionReannouncer;
 import org.tallystick.internal.sync.ChainSynchronizer;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
@@ -26,7 +27,8 @@ public record EffectHandler(
         BlockProcessor processor,
         BlockCommitter committer,
         ChainSynchronizer synchronizer,
-        TransactionAdmission admission,
+        MempoolCoordinator coordinator,
+        TransactionReannouncer reannouncer,
         TransactionBroadcaster broadcaster,
         ParallelSignatureVerifier parallelVerifier,
         EvidencePool evidencePool,
@@ -73,14 +75,14 @@ public record EffectHandler(
         } else if (effect instanceof Effect.Build build) {
             processor.build(build, driver::post);
         } else if (effect instanceof Effect.DiscardBlock discard) {
-            processor.abandon(discard.block(), admission::requeue);
+            processor.abandon(discard.block(), coordinator::requeue);
         } else if (effect instanceof Effect.Compute compute) {
             workers.execute(() -> driver.post(
                     new EngineEvent.Computed(compute.request(), compute.work().get())));
         } else if (effect instanceof Effect.CatchUp catchUp) {
             synchronizer.catchUp(catchUp.from(), catchUp.height());
         } else if (effect instanceof Effect.RebroadcastPending) {
-            admission.reannouncePending(broadcaster.otherValidators());
+            reannouncer.reannounce(broadcaster.otherValidators());
         } else if (effect instanceof Effect.SetNextLeaders next) {
             broadcaster.setNextLeaders(next.leaders());
         } else if (effect instanceof Effect.ReportEquivocation report) {

@@ -7,6 +7,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
@@ -20,63 +21,12 @@ import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 
 /**
- * Stateful transaction validation: checks the validity period, lane, sequence number and signers at a position in the chain.
- * Signature verification is stateless and happens elsewhere. Thread-safe.
+ * Stateful transaction validation: checks the validity period, the sequence number, the signing keys and the write permission
+ * against a state. The mempool and block execution apply the same rules. Signatures are verified elsewhere, since that needs no
+ * state. Thread-safe.
  */
 public final class AccountValidator {
-    /** The reason why a transaction cannot be included, with the relevant values. */
-    public sealed interface Violation {
-        /** Returns a human-readable description. */
-        String message();
-
-        /** The transaction has expired. */
-        record Expired(String message) implements Violation {}
-
-        /** The valid-until time is too far in the future. */
-        record ValidTooLong(String message) implements Violation {}
-
-        /** The lane number exceeds the limit. */
-        record LaneTooHigh(String message) implements Violation {}
-
-        /** Its resource limit exceeds the maximum. */
-        record ResourceLimit(String message) implements Violation {}
-
-        /** The sequence number has already been used. */
-        record SequenceUsed(String message) implements Violation {}
-
-        /** The sequence number is ahead of the expected one. */
-        record SequenceGap(String message, long expected) implements Violation {}
-
-        /** The block has reached its resource limit. */
-        record BlockFull(String message) implements Violation {}
-
-        /**
-         * It has no outcome on this node: it threw an Error, which may not occur on other nodes, or it is valid only if it
-         * succeeds.
-         */
-        record ContractError(String message) implements Violation {}
-
-        /** The sender has no write access. */
-        record NotAdmitted(String message) implements Violation {}
-
-        /** The transaction exceeds its payer's quota. */
-        record OverQuota(String message) implements Violation {}
-
-        /**
-         * Its fee cannot be charged.
-         *
-         * @param isUnfunded true if the payer's balance is insufficient, false if the offer is too low
-         */
-        record Unpaid(String message, boolean isUnfunded) implements Violation {}
-
-        /** The transaction offers a fee on a ledger without fees. */
-        record NeedlessFee(String message) implements Violation {}
-
-        /** The transaction is signed with the wrong keys. */
-        record WrongSigners(String message) implements Violation {}
-    }
-
-    private final Supplier<Parameters> settings;
+    private final Supplier<Parameters> parameters;
     private final boolean membersOnly;
     private final PrivilegedSenders privileged = new PrivilegedSenders();
 
@@ -86,9 +36,14 @@ public final class AccountValidator {
     }
 
     /** Creates a validator that uses the parameters active at each check; {@code membersOnly} is for a closed or hybrid network. */
-    public AccountValidator(Supplier<Parameters> settings, boolean membersOnly) {
+    public AccountValidator(Supplier<Parameters> parameters, boolean membersOnly) {
         this.membersOnly = membersOnly;
-        this.settings = settings;
+        this.parameters = parameters;
+    }
+
+    /** Creates the validator of a block with the given contracts and parameters. */
+    static AccountValidator forBlock(ContractSet contracts, Parameters parameters) {
+        return new AccountValidator(() -> parameters, contracts.has(MembersContract.ID));
     }
 
     /**
@@ -106,100 +61,102 @@ public final class AccountValidator {
     /** Overload for callers that have already hashed the lane's key. */
     Optional<Violation> check(SignedTransaction transaction, HashedKey lane, StateReads state, long time) {
         Transaction body = transaction.body();
-        Violation violation = checkLimits(body, time);
-        if (violation == null) {
-            violation = checkSequence(body, nextSequence(state, lane));
+        Optional<Violation> violation = checkLimits(body, time);
+        if (violation.isPresent()) {
+            return violation;
         }
-        if (violation == null || violation instanceof Violation.SequenceGap) {
-            // A gap may close, so an unauthorized signer takes precedence: it must not be able to occupy a sequence
-            // number.
-            violation = checkSender(transaction, state).orElse(violation);
+        long expected = nextSequence(state, lane);
+        if (body.sequence() < expected) {
+            return Optional.of(new Violation.SequenceUsed(describePosition(body) + " is used; the next is " + expected));
         }
-        if (violation == null && membersOnly && privileged.isPremature(body, state, time)) {
-            violation = new Violation.NotAdmitted("the grace period of the release has not elapsed yet");
+        violation = checkSender(transaction, state); // before a gap, or an unauthorized signer could occupy a sequence number
+        if (violation.isPresent()) {
+            return violation;
         }
-        if (violation instanceof Violation.SequenceGap gap
-                && body.sequence() > gap.expected() + 1
-                && mustSucceed(body, state)
-                && !AdmissionRules.isAdmitted(body.sender(), state)) {
-            violation = new Violation.NotAdmitted(
-                    gap.message() + ", and an account that is not admitted cannot queue calls");
-        }
-        return Optional.ofNullable(violation);
+        return body.sequence() > expected ? Optional.of(gap(body, expected, state)) : checkTiming(body, state, time);
     }
 
-    /** Checks that the sender and any sponsor have signed and have write access. */
+    private Violation gap(Transaction body, long expected, StateReads state) {
+        String message = describePosition(body) + " is early; the next is " + expected;
+        boolean mayWait = body.sequence() == expected + 1
+                || !mustSucceed(body, state)
+                || WritePermissions.isAdmitted(body.sender(), state);
+        return mayWait
+                ? new Violation.SequenceGap(message, expected)
+                : new Violation.NotAdmitted(message + ", and an account that is not admitted cannot queue calls");
+    }
+
+    private static String describePosition(Transaction body) {
+        return "sequence " + body.sequence() + " of lane " + body.lane();
+    }
+
+    private Optional<Violation> checkTiming(Transaction body, StateReads state, long time) {
+        return membersOnly
+                ? BuiltInContracts.rulesOf(body).prematurity(body, state, time, privileged).map(Violation.NotAdmitted::new)
+                : Optional.empty();
+    }
+
+/** Checks that the sender and any sponsor have signed and have write access. */
     public Optional<Violation> checkSender(SignedTransaction transaction, StateReads state) {
         Transaction body = transaction.body();
-        Violation violation = checkSigners(body.sender(), transaction.signatures(), state);
-        if (violation == null && body.sponsor().isPresent()) {
+        Optional<Violation> violation = checkSigners(body.sender(), transaction.signatures(), state);
+        if (violation.isEmpty() && body.sponsor().isPresent()) {
             violation = transaction.sponsorSignatures().isEmpty()
-                    ? new Violation.WrongSigners("the sponsor " + body.feePayer() + " has not signed")
+                    ? wrongSigners("the sponsor " + body.feePayer() + " has not signed")
                     : checkSigners(body.feePayer(), transaction.sponsorSignatures(), state);
         }
-        if (violation == null && membersOnly) {
-            return AdmissionRules.denial(body, state, privileged).map(Violation.NotAdmitted::new);
+        if (violation.isEmpty() && membersOnly) {
+            return BuiltInContracts.rulesOf(body).denial(body, state, privileged).map(Violation.NotAdmitted::new);
         }
-        return Optional.ofNullable(violation);
+        return violation;
     }
 
-    /** Whether a transaction is valid only if it succeeds; see {@link AdmissionRules}. */
+/** Whether a transaction is valid only if it succeeds; see {@link WritePermissions}. */
     boolean mustSucceed(Transaction body, StateReads state) {
-        return membersOnly && AdmissionRules.isSingleUse(body, state);
+        return membersOnly && BuiltInContracts.rulesOf(body).isSingleUse(body, state);
     }
 
-    private Violation checkLimits(Transaction body, long time) {
-        Parameters parameters = settings.get();
+    private Optional<Violation> checkLimits(Transaction body, long time) {
+        Parameters limits = parameters.get();
         if (body.validUntil() < time) {
-            return new Violation.Expired("valid until " + body.validUntil() + ", but the ledger's time is " + time);
+            return Optional.of(new Violation.Expired("valid until " + body.validUntil() + ", but the ledger's time is " + time));
         }
-        if (body.validUntil() - time > parameters.maxTransactionLifetimeMs()) {
-            return new Violation.ValidTooLong("valid for " + (body.validUntil() - time) + " ms, at most "
-                    + parameters.maxTransactionLifetimeMs());
+        if (body.validUntil() - time > limits.maxTransactionLifetimeMs()) {
+            return Optional.of(new Violation.ValidTooLong(
+                    "valid for " + (body.validUntil() - time) + " ms, at most " + limits.maxTransactionLifetimeMs()));
         }
-        if (body.lane() >= parameters.maxLanes()) {
-            return new Violation.LaneTooHigh("lane " + body.lane() + ", at most " + (parameters.maxLanes() - 1));
+        if (body.lane() >= limits.maxLanes()) {
+            return Optional.of(new Violation.LaneTooHigh("lane " + body.lane() + ", at most " + (limits.maxLanes() - 1)));
         }
-        if (body.resourceLimit() > parameters.maxResourceLimit()) {
-            return new Violation.ResourceLimit(
-                    "requests " + body.resourceLimit() + " units, at most " + parameters.maxResourceLimit());
+        if (body.resourceLimit() > limits.maxResourceLimit()) {
+            return Optional.of(new Violation.ResourceLimit(
+                    "requests " + body.resourceLimit() + " units, at most " + limits.maxResourceLimit()));
         }
-        return null;
+        return Optional.empty();
     }
 
-    private static Violation checkSequence(Transaction body, long expected) {
-        if (body.sequence() < expected) {
-            return new Violation.SequenceUsed(
-                    "sequence " + body.sequence() + " of lane " + body.lane() + " is used; the next is " + expected);
-        }
-        if (body.sequence() > expected) {
-            return new Violation.SequenceGap(
-                    "sequence " + body.sequence() + " of lane " + body.lane() + " is early; the next is " + expected,
-                    expected);
-        }
-        return null;
-    }
-
-    private static Violation checkSigners(AccountId sender, List<TransactionSignature> signatures, StateReads state) {
-        Bytes stored = state.get(HashedKey.of(StateKey.account(sender)));
+    /** An account without a stored record has one key, from which its id is derived. */
+    private static Optional<Violation> checkSigners(AccountId id, List<TransactionSignature> signatures, StateReads state) {
+        Bytes stored = state.get(HashedKey.of(StateKey.account(id)));
         if (stored == null) {
-            boolean own = signatures.size() == 1
-                    && AccountCodec.idOf(signatures.get(0).key()).equals(sender);
-            return own ? null : new Violation.WrongSigners("account " + sender + " does not belong to the signing key");
+            boolean isOwnKey = signatures.size() == 1 && AccountCodec.idOf(signatures.get(0).key()).equals(id);
+            return isOwnKey ? Optional.empty() : wrongSigners("account " + id + " does not belong to the signing key");
         }
         AccountRecord account = decode(stored);
-        List<PublicKey> signers =
-                signatures.stream().map(TransactionSignature::key).toList();
+        List<PublicKey> signers = signatures.stream().map(TransactionSignature::key).toList();
         if (!account.keys().containsAll(signers)) {
-            return new Violation.WrongSigners("signed with a key that account " + sender + " does not have");
+            return wrongSigners("signed with a key that account " + id + " does not have");
         }
         return signers.size() >= account.threshold()
-                ? null
-                : new Violation.WrongSigners(
-                        signers.size() + " of the " + account.threshold() + " signatures that the account requires");
+                ? Optional.empty()
+                : wrongSigners(signers.size() + " of the " + account.threshold() + " signatures that the account requires");
     }
 
-    static AccountRecord decode(Bytes stored) {
+    private static Optional<Violation> wrongSigners(String message) {
+        return Optional.of(new Violation.WrongSigners(message));
+    }
+
+static AccountRecord decode(Bytes stored) {
         try {
             return AccountCodec.decode(stored);
         } catch (MalformedException e) {
@@ -224,7 +181,8 @@ public final class AccountValidator {
         }
     }
 
-    static Bytes encodeSequence(long sequence) {
+    /** Encodes the state value of a lane. */
+    public static Bytes encodeSequence(long sequence) {
         return new CanonicalWriter(8).u64(sequence).toBytes();
     }
 }

@@ -1,11 +1,12 @@
 package org.tallystick.internal.execution;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.Deposit;
@@ -24,132 +25,133 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.internal.execution.SystemContract.Privilege;
+import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Transaction;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.EvidenceVerifier;
 
 /**
- * The built-in contracts. The instances are stateless, so all nodes in a JVM share them. Each is created lazily, because
- * introspecting all their records would dominate startup time.
+ * The fixed list of built-in contracts, each with its {@link SystemContract} descriptor. The list is part of the protocol, so
+ * nothing on the class path can extend it. The instances are stateless, and all nodes in a JVM share them.
  */
 public final class BuiltInContracts {
-    public static final BatchContract BATCH = new BatchContract();
+    private static final SystemContract<AccessContract> ACCESS = SystemContract.named("access", AccessContract.class, AccessContract::new).rules(new AccessCallRules()).build();
+    private static final SystemContract<AccountsContract> ACCOUNTS = SystemContract.named("accounts", AccountsContract.class, AccountsContract::new).privilege(Privilege.CHANGE_ACCOUNTS).rules(new AccountCallRules()).build();
+    private static final SystemContract<ApprovalsContract> APPROVALS = SystemContract.named("approvals", ApprovalsContract.class, ApprovalsContract::new).privilege(Privilege.EXECUTE_ORDERS).build();
+    private static final SystemContract<AttachmentsContract> ATTACHMENTS = SystemContract.named("attachments", AttachmentsContract.class, AttachmentsContract::new).rules(new AttachmentCallRules()).build();
+    private static final SystemContract<BatchContract> BATCH = SystemContract.named("batch", BatchContract.class, BatchContract::new).privilege(Privilege.CALL_FOR_SENDER).build();
+    private static final SystemContract<BridgeContract> BRIDGE = SystemContract.named("bridge", BridgeContract.class, BridgeContract::new).forEngine((genesis, engine) -> Optional.of(new BridgeContract(engine::finalityVerifier))).build();
+    private static final SystemContract<FeesContract> FEES = SystemContract.named("fees", FeesContract.class, FeesContract::new).genesisState(InitialStates::fees).build();
+    private static final SystemContract<GovernanceContract> GOVERNANCE = SystemContract.named("governance", GovernanceContract.class, GovernanceContract::new).forEngine((genesis, engine) -> Optional.of(governanceFor(engine))).genesisState(InitialStates::governance).privilege(Privilege.EXECUTE_DECISIONS).rules(new GovernanceCallRules()).build();
+    private static final SystemContract<MembersContract> MEMBERS = SystemContract.named("members", MembersContract.class, MembersContract::new).genesisState(InitialStates::members).rules(new MemberCallRules()).build();
+    private static final SystemContract<RegistryContract> REGISTRY = SystemContract.named("registry", RegistryContract.class, RegistryContract::new).genesisState(InitialStates::registry).rules(new RegistryCallRules()).build();
+    private static final SystemContract<StakingContract> STAKING = SystemContract.named("staking", StakingContract.class, StakingContract::new).forEngine((genesis, engine) -> genesis.staking().map(terms -> stakingFor(engine))).genesisState(InitialStates::staking).privilege(Privilege.WRITE_OTHER_CONTRACTS).rules(new StakingCallRules()).build();
+    private static final SystemContract<TokenContract> TOKEN = SystemContract.named("token", TokenContract.class, TokenContract::new).genesisState(InitialStates::token).build();
 
-    private static final Shared<AccessContract> ACCESS =
-            new Shared<>("access", AccessContract.class, AccessContract::new);
-    private static final Shared<AccountsContract> ACCOUNTS =
-            new Shared<>("accounts", AccountsContract.class, AccountsContract::new);
-    private static final Shared<AttachmentsContract> ATTACHMENTS =
-            new Shared<>("attachments", AttachmentsContract.class, AttachmentsContract::new);
-    private static final Shared<BridgeContract> BRIDGE =
-            new Shared<>("bridge", BridgeContract.class, BridgeContract::new);
-    private static final Shared<FeesContract> FEES = new Shared<>("fees", FeesContract.class, FeesContract::new);
-    private static final Shared<MembersContract> MEMBERS =
-            new Shared<>("members", MembersContract.class, MembersContract::new);
-    private static final Shared<RegistryContract> REGISTRY =
-            new Shared<>("registry", RegistryContract.class, RegistryContract::new);
-    private static final Shared<StakingContract> STAKING =
-            new Shared<>("staking", StakingContract.class, StakingContract::new);
-    private static final Shared<TokenContract> TOKEN = new Shared<>("token", TokenContract.class, TokenContract::new);
-    private static final Shared<ApprovalsContract> APPROVALS =
-            new Shared<>("approvals", ApprovalsContract.class, ApprovalsContract::new);
-    private static final Shared<GovernanceContract> GOVERNANCE =
-            new Shared<>("governance", GovernanceContract.class, GovernanceContract::new);
-
-    /** The contracts that a ledger can list. */
-    private static final List<Shared<?>> ALL = List.of(
+    /** The contracts that a ledger can list. Every ledger also has {@code batch}. */
+    private static final List<SystemContract<?>> LISTABLE = List.of(
             ACCESS, ACCOUNTS, ATTACHMENTS, BRIDGE, FEES, MEMBERS, REGISTRY, STAKING, TOKEN, APPROVALS, GOVERNANCE);
 
-    /** Excludes the two that call other contracts, which need the execution limiter. */
-    private static final List<Class<?>> WITH_ONLY_OWN_CODE = ALL.stream()
-            .filter(shared -> shared != APPROVALS && shared != GOVERNANCE)
-            .<Class<?>>map(shared -> shared.type)
-            .toList();
+    private static final List<SystemContract<?>> ALL = Stream.concat(LISTABLE.stream(), Stream.of(BATCH)).toList();
+
+    private static final Map<String, SystemContract<?>> BY_NAME =
+            ALL.stream().collect(Collectors.toUnmodifiableMap(contract -> contract.id().name(), contract -> contract));
+
+    private static final Map<Class<?>, SystemContract<?>> BY_TYPE =
+            ALL.stream().collect(Collectors.toUnmodifiableMap(SystemContract::type, contract -> contract));
 
     private static final Map<ContractId, Bytes> SCHEMAS =
             new ConcurrentHashMap<>(); // only for contracts that a ledger has listed
 
     private BuiltInContracts() {}
 
-    /**
-     * A lazily created, engine-independent contract. Its name is a literal, since reading its {@code ID} would initialise its
-     * class.
-     */
-    private static final class Shared<C extends RecordContract> {
-        private final String name;
-        private final Class<C> type;
-        private final Supplier<C> factory;
-        private final AtomicReference<C> instance = new AtomicReference<>();
-
-        Shared(String name, Class<C> type, Supplier<C> factory) {
-            this.name = name;
-            this.type = type;
-            this.factory = factory;
-        }
-
-        /** Lock-free, because class initialisers call it. Racing threads get the same instance. */
-        C get() {
-            if (instance.get() == null) {
-                instance.compareAndSet(null, factory.get());
-            }
-            return instance.get();
-        }
+    static List<SystemContract<?>> all() {
+        return ALL;
     }
 
-    static AccessContract access() {
-        return ACCESS.get();
+    /** Returns the rules for calls to the named contract, whether or not the ledger has it. */
+    static CallRules rulesOf(String name) {
+        SystemContract<?> contract = BY_NAME.get(name);
+        return contract == null ? CallRules.ORDINARY : contract.rules();
+    }
+
+    static CallRules rulesOf(Transaction body) {
+        return rulesOf(body.contract().name());
+    }
+
+    static boolean isBuiltIn(ContractId id) {
+        return BY_NAME.containsKey(id.name());
+    }
+
+    static boolean hasPrivilege(ContractId id, Privilege privilege) {
+        return isBuiltIn(id) && BY_NAME.get(id.name()).has(privilege);
+    }
+
+    /** Returns the built-in contracts' rows of the genesis state. */
+    public static Map<HashedKey, Optional<Bytes>> genesisState(Genesis genesis) {
+        Map<HashedKey, Optional<Bytes>> rows = new HashMap<>();
+        ALL.forEach(contract -> rows.putAll(contract.genesisState(genesis)));
+        return rows;
+    }
+
+    public static BatchContract batch() {
+        return BATCH.shared();
+    }
+
+static AccessContract access() {
+        return ACCESS.shared();
     }
 
     static AccountsContract accounts() {
-        return ACCOUNTS.get();
+        return ACCOUNTS.shared();
     }
 
     static AttachmentsContract attachments() {
-        return ATTACHMENTS.get();
+        return ATTACHMENTS.shared();
     }
 
     static BridgeContract bridge() {
-        return BRIDGE.get();
+        return BRIDGE.shared();
     }
 
-    static FeesContract fees() {
-        return FEES.get();
+    public static FeesContract fees() {
+        return FEES.shared();
     }
 
-    static MembersContract members() {
-        return MEMBERS.get();
+    public static MembersContract members() {
+        return MEMBERS.shared();
     }
 
     /** Returns an instance for reading state and encoding calls. A node executes with its own engine-specific instance. */
     public static StakingContract staking() {
-        return STAKING.get();
+        return STAKING.shared();
     }
 
     static TokenContract token() {
-        return TOKEN.get();
+        return TOKEN.shared();
     }
 
     /** Returns whether a contract is an instance of a built-in contract that a ledger can list. */
     public static boolean has(Contract<?> contract) {
-        return ALL.stream().anyMatch(shared -> shared.type == contract.getClass());
+        return LISTABLE.stream().anyMatch(listable -> listable.type() == contract.getClass());
     }
 
     /** Returns whether a contract is part of the library, although it may call application contracts. */
     public static boolean isLibraryCode(Contract<?> contract) {
-        return runsOnlyOwnCode(contract)
-                || contract instanceof BatchContract
-                || contract instanceof ApprovalsContract
-                || contract instanceof GovernanceContract;
+        return BY_TYPE.containsKey(contract.getClass());
     }
 
     /** Returns whether a contract runs only library code, and therefore needs no execution limiter. */
     public static boolean runsOnlyOwnCode(Contract<?> contract) {
-        return WITH_ONLY_OWN_CODE.contains(contract.getClass());
+        SystemContract<?> descriptor = BY_TYPE.get(contract.getClass());
+        return descriptor != null && !descriptor.callsOtherContracts();
     }
 
-    /**
+/**
      * Returns a built-in contract's schema as stored in the state; empty for other contracts. It has no labels, because a later
      * library version may reword them and the state must not change.
      */
@@ -159,10 +161,7 @@ public final class BuiltInContracts {
 
     /** Returns the named contract, for its schema only: it is not bound to an engine. */
     public static Optional<RecordContract> named(String name) {
-        return ALL.stream()
-                .filter(shared -> shared.name.equals(name))
-                .findFirst()
-                .map(Shared::get);
+        return LISTABLE.stream().filter(contract -> contract.id().name().equals(name)).findFirst().map(SystemContract::shared);
     }
 
     private static Bytes print(ContractId id) {
@@ -184,8 +183,7 @@ public final class BuiltInContracts {
      * contracts.
      */
     public static List<String> namesFor(Genesis genesis) {
-        return ALL.stream()
-                .map(shared -> shared.name)
+        return LISTABLE.stream().map(contract -> contract.id().name())
                 .filter(name -> genesis.lists(RegistryContract.ID) || genesis.lists(new ContractId(name)))
                 .toList();
     }
@@ -197,28 +195,20 @@ public final class BuiltInContracts {
                         .anyMatch(listed -> listed.codeHash().isPresent())) {
             // Deployed code can reach these even if they are not listed. They must not be initialised under its
             // execution limiter.
-            List.of(ACCESS, ATTACHMENTS, BRIDGE).forEach(Shared::get);
+            List.of(ACCESS, ATTACHMENTS, BRIDGE).forEach(SystemContract::shared);
         }
         return namesFor(genesis).stream()
-                .map(name -> forEngine(name, genesis, engine))
+                .map(name -> BY_NAME.get(name).forEngine(genesis, engine))
                 .toList();
     }
 
-    private static RecordContract forEngine(String name, Genesis genesis, ConsensusEngine engine) {
-        if (name.equals(GOVERNANCE.name)) {
-            return new GovernanceContract(config -> engine.require(config.validators(), config.parameters()));
-        } else if (name.equals(BRIDGE.name)) {
-            return new BridgeContract(engine::finalityVerifier);
-        } else if (name.equals(STAKING.name) && genesis.staking().isPresent()) {
-            return stakingFor(engine);
-        }
-        return named(name).orElseThrow();
+    private static GovernanceContract governanceFor(ConsensusEngine engine) {
+        return new GovernanceContract(config -> engine.require(config.validators(), config.parameters()));
     }
 
-    /** Returns all built-in contracts except {@code batch}, using the given engine-specific governance contract. */
+/** Returns all built-in contracts except {@code batch}, using the given engine-specific governance contract. */
     public static List<RecordContract> with(GovernanceContract governance) {
-        return ALL.stream()
-                .<RecordContract>map(shared -> shared == GOVERNANCE ? governance : shared.get())
+        return LISTABLE.stream().<RecordContract>map(contract -> contract == GOVERNANCE ? governance : contract.shared())
                 .toList();
     }
 

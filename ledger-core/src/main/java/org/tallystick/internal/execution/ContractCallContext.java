@@ -22,21 +22,16 @@ import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
-import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contract.members.MembersContract;
-import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
-import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.internal.contract.Decision;
-import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.execution.SystemContract.Privilege;
 import org.tallystick.internal.governance.GatekeeperRevocations;
 import org.tallystick.internal.governance.StakingConstraints;
 import org.tallystick.internal.limiter.CallTimer;
@@ -55,7 +50,15 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 
-/** The context of one call, with metered access to the contract's own state. Single-use and not thread-safe. */
+/**
+ * A contract's only access to the ledger during one call. It confines reads and writes to the contract's own key space, and
+ * bills each to the transaction's {@link ResourceMeter}. A nested call gets a context of its own, with the same meter.
+ *
+ * <p>The operations of {@link SystemContext} that reach beyond the contract's state need a {@link Privilege}, which only the
+ * descriptor of a built-in contract can grant.
+ *
+ * <p>Single-use, and confined to the thread that runs the call.
+ */
 final class ContractCallContext implements SystemContext {
     private final ContractSet contracts;
     private final Hash id;
@@ -67,9 +70,9 @@ final class ContractCallContext implements SystemContext {
     private final long timestamp;
     private final StateOverlay state;
     private final ResourceMeter meter;
-    private final StateKeys.Hasher keys;
+    private final StateKeys.Hasher hasher;
     private final List<ContractEvent> events;
-    private HashedKey last; // a contract usually writes the key that it just read
+    private HashedKey lastKey; // a contract usually writes the key that it just read
     private Optional<Decision> decision = Optional.empty(); // set in the context that makes the decision's calls
     private boolean isAttachmentCall;
     private Optional<AccountId> dryRunReader = Optional.empty();
@@ -84,8 +87,8 @@ final class ContractCallContext implements SystemContext {
             long timestamp,
             StateOverlay state,
             ResourceMeter meter,
-            StateKeys.Hasher keys) {
-        this.keys = keys;
+            StateKeys.Hasher hasher) {
+        this.hasher = hasher;
         this.id = id;
         this.transaction = transaction;
         this.contract = transaction.contract();
@@ -120,303 +123,18 @@ final class ContractCallContext implements SystemContext {
         this.timestamp = caller.timestamp;
         this.state = state;
         this.meter = caller.meter;
-        this.keys = caller.keys;
+        this.hasher = caller.hasher;
         this.dryRunReader = caller.dryRunReader;
         this.events = events;
     }
 
-    @Override
-    public Optional<Decision> decision() {
-        return caller.flatMap(outer -> outer.decision.or(outer::decision));
-    }
-
-    @Override
-    public List<Bytes> schemaHistory(ContractId of) {
-        return SchemaHistory.texts(
-                key -> {
-                    Bytes value = read(key);
-                    meter.read(value == null ? 0 : value.size());
-                    return value;
-                },
-                of);
-    }
-
-    @Override
-    public void checkProposedCalls(List<EncodedCall> calls) throws ContractRevert {
-        GatekeeperRevocations.requireAlone(calls);
-    }
-
-    @Override
-    public void checkConfigChange(LedgerConfig before, LedgerConfig after) throws ContractRevert {
-        StakingConstraints.check(before, after, this);
-    }
-
-    @Override
-    public void callAll(List<EncodedCall> calls, Decision on) throws ContractRevert {
-        if (!contract.equals(GovernanceContract.ID) || caller.isPresent()) {
-            throw new IllegalStateException("only the contract " + GovernanceContract.ID + " may call other contracts");
-        }
-        decision = Optional.of(on);
-        StateOverlay together = new StateOverlay(state);
-        int announced = events.size();
-        try {
-            for (EncodedCall call : calls) {
-                new ContractCallContext(this, new ContractId(call.contract()), together).run(call.call());
-            }
-            if (contracts.has(MembersContract.ID)) {
-                ContractCallContext members = new ContractCallContext(this, MembersContract.ID, together);
-                LedgerConfig decided = members.decidedConfig();
-                MembersState.requireQuorum(members, decided.validators());
-                MembersState.requireUnambiguousNames(members, members.config(), decided);
-            }
-        } catch (ContractRevert e) {
-            events.subList(announced, events.size()).clear();
-            throw e;
-        }
-        state.merge(together);
-    }
-
-    @Override
-    public boolean approveReleases(Hash proposal) {
-        if (!contract.equals(GovernanceContract.ID)) {
-            throw new IllegalStateException("only the contract " + GovernanceContract.ID + " may record approvals");
-        }
-        return RegistryState.approveLate(new ContractCallContext(this, RegistryContract.ID, state), proposal, sender);
-    }
-
-    @Override
-    public Amount tokenBalance(AccountId account) {
-        meter.read(2 * Hash.SIZE);
-        return TokenBalances.of(this::read).get(this::read, account);
-    }
-
-    @Override
-    public void moveTokens(AccountId from, AccountId to, Amount amount) {
-        if (!ReleaseRules.isBuiltIn(contract.name())) {
-            throw new IllegalStateException("only built-in contracts may transfer the native token");
-        }
-        meter.write(4 * Hash.SIZE);
-        state.merge(TokenBalances.of(this::read).move(this::read, from, to, amount));
-    }
-
-    @Override
-    public CallContext stateOf(ContractId other) {
-        if (!contract.equals(StakingContract.ID)) {
-            throw new IllegalStateException(
-                    "only the contract " + StakingContract.ID + " may change the state of other contracts");
-        }
-        return new ContractCallContext(this, other, state);
-    }
-
-    @Override
-    public boolean isOutermost() {
-        return caller.isEmpty();
-    }
-
-    @Override
-    public Bytes callAs(AccountId from, ContractId called, Bytes call) throws ContractRevert {
-        if (stepOf.isEmpty() && (!contract.equals(BatchContract.ID) || caller.isPresent())) {
-            throw new IllegalStateException("only a batch or an order step may make calls on behalf of a sender");
-        }
-        ContractCallContext inner = new ContractCallContext(this, called, state, from, new ArrayList<>());
-        Bytes result = inner.run(call);
-        events.addAll(inner.events);
-        return result;
-    }
-
-    @Override
-    public List<Bytes> inOrder(ApprovedOrder order, Instant preparedAt, Calls calls) throws ContractRevert {
-        if (!contract.equals(ApprovalsContract.ID) || caller.isPresent()) {
-            throw new IllegalStateException("only the contract " + ApprovalsContract.ID + " may execute orders");
-        }
-        StateOverlay together = new StateOverlay(state);
-        ContractCallContext step = new ContractCallContext(this, contract, together, sender, new ArrayList<>());
-        step.stepOf = Optional.of(order);
-        step.decision = Optional.of(new Decision(order.id(), preparedAt, List.of()));
-        List<Bytes> results = calls.execute(step);
-        state.merge(together);
-        events.addAll(step.events);
-        return results;
-    }
-
-    @Override
-    public Optional<ApprovedOrder> order() {
-        return caller.flatMap(outer -> outer.stepOf);
-    }
-
-    @Override
-    public void requireApproval() throws ContractRevert {
-        if (order().isEmpty() && !sender.equals(GovernanceContract.ACCOUNT)) {
-            throw new ContractRevert(new ApprovalsContract.NeedsApproval()).from(ApprovalsContract.ID);
-        }
-    }
-
-    @Override
-    public int eventCount() {
-        return events.size();
-    }
-
-    @Override
-    public List<Bytes> dueCalls(ContractId of) throws ContractRevert {
-        return reader(of).dueCalls(timestamp());
-    }
-
-    /** Registers an attachment of this call. The register verifies its custody. */
-    void register(Deposit deposit, Class<?> personal) throws ContractRevert {
-        ContractCallContext register = new ContractCallContext(this, AttachmentsContract.ID, state, sender, events);
-        register.isAttachmentCall = true;
-        register.run(BuiltInContracts.registration(deposit, personal));
-    }
-
-    @Override
-    public boolean isAttachmentCall() {
-        return isAttachmentCall;
-    }
-
-    private Bytes run(Bytes call) throws ContractRevert {
-        meter.call(call.size());
-        try {
-            return ContractSet.run(
-                    contracts
-                            .find(contract)
-                            .orElseThrow(() ->
-                                    new ContractRevert("unknown-contract", "the ledger has no contract " + contract)),
-                    call,
-                    this);
-        } catch (ContractRevert e) {
-            throw e.from(contract);
-        }
-    }
-
-    @Override
-    public void charge(long units) {
-        meter.use(units);
-    }
-
-    @Override
-    public boolean hasCall(String name, String call) {
-        return contracts.hasCall(name, call);
-    }
-
-    @Override
-    public LedgerConfig config() {
-        return parent.epochInfo().config();
-    }
-
-    @Override
-    public LedgerConfig decidedConfig() {
-        StateReader free = new ContractStateReader(contracts, GovernanceContract.ID, this::read);
-        return GovernanceState.decided(reader(GovernanceContract.ID), free).orElse(config());
-    }
-
-    @Override
-    public void requireRole(String role, String scope, Amount amount) throws ContractRevert {
-        AccessContract.RequireRole question = new AccessContract.RequireRole(sender, role, scope, amount, timestamp());
-        BuiltInContracts.access().answer(question, reader(AccessContract.ID));
-    }
-
-    @Override
-    public Duration stoppedFor(Instant now) {
-        return reader(contract).stoppedFor(now);
-    }
-
-    @Override
-    public LocalDate dateOf(Instant instant) {
-        return reader(contract).dateOf(instant);
-    }
-
-    @Override
-    public Instant startOf(LocalDate date) {
-        return reader(contract).startOf(date);
-    }
-
-    @Override
-    public Membership membership(AccountId account) {
-        return reader(contract).membership(account);
-    }
-
-    @Override
-    public ContractStateReader reader(ContractId of) {
-        return new ContractStateReader(contracts, of, this::read, meter, 0);
-    }
-
-    /** Reverts a call that is paused by an emergency stop. Not metered. */
-    void requireRunning(Object call) throws ContractRevert {
-        contracts.requireRunning(contract, call, timestamp(), this::read);
-    }
+    // The contract's own state
 
     @Override
     public Optional<Bytes> get(Bytes key) {
         Bytes value = read(hashed(key));
         meter.read(key.size() + (value == null ? 0 : value.size()));
         return Optional.ofNullable(value);
-    }
-
-    private Bytes read(HashedKey key) {
-        try {
-            return state.get(key);
-        } catch (RuntimeException | Error e) {
-            recordLocalFailure(e);
-            throw e;
-        }
-    }
-
-    @Override
-    public <R> R query(Query<R> query) throws ContractRevert {
-        return reader(contract).withReader(reader()).query(query);
-    }
-
-    @Override
-    public <R> R queryWithoutReader(Query<R> query) throws ContractRevert {
-        return reader(contract).query(query);
-    }
-
-    @Override
-    public Optional<AccountId> reader() {
-        return dryRunReader.or(() -> Optional.of(sender));
-    }
-
-    /** Sets the account that requested a dry run, in which no signature proves the sender. */
-    void setDryRunReader(AccountId account) {
-        dryRunReader = Optional.of(account);
-    }
-
-    @Override
-    public Optional<AccountRecord> account(AccountId account) {
-        Bytes value = read(HashedKey.of(StateKey.account(account), keys));
-        meter.read(Hash.SIZE + (value == null ? 0 : value.size()));
-        return Optional.ofNullable(value).map(AccountValidator::decode);
-    }
-
-    @Override
-    public void setAccount(AccountId account, AccountRecord record) {
-        if (!contract.equals(AccountsContract.ID)) {
-            throw new IllegalStateException("only the contract " + AccountsContract.ID + " may change accounts");
-        }
-        if (account.equals(GovernanceContract.ACCOUNT)) {
-            throw new IllegalStateException("the governors' joint account cannot have keys");
-        }
-        Bytes value = AccountCodec.encode(record);
-        meter.write(Hash.SIZE + value.size());
-        state.put(HashedKey.of(StateKey.account(account), keys), value);
-    }
-
-    @Override
-    public <T extends Statement> T accept(Signed<T> signed) throws ContractRevert {
-        return contracts.codecOf(contract).accept(signed, this);
-    }
-
-    @Override
-    public <T extends Event> T accept(Proven<T> proven, String ledger, String emitter) throws ContractRevert {
-        new ContractCallContext(this, BridgeContract.ID, state, AccountCodec.idOf(contract), events)
-                .run(ProvenEvents.acceptance(proven, ledger, emitter, chainId()));
-        return proven.event();
-    }
-
-    @Override
-    public void emit(Event event) {
-        ContractEvent encoded = contracts.codecOf(contract).encode(event);
-        emit(encoded.name(), encoded.data());
     }
 
     @Override
@@ -435,24 +153,26 @@ final class ContractCallContext implements SystemContext {
         state.delete(hashed(key));
     }
 
-    @Override
-    public void emit(String name, Bytes data) {
-        if (events.size() == Receipt.MAX_EVENTS) {
-            throw new IllegalStateException("a call emits at most 64 events");
+    private Bytes read(HashedKey key) {
+        try {
+            return state.get(key);
+        } catch (RuntimeException | Error e) {
+            recordLocalFailure(e);
+            throw e;
         }
-        meter.event(data.size());
-        events.add(new ContractEvent(contract, name, data));
     }
 
     private HashedKey hashed(Bytes key) {
         if (key.size() == 0 || key.size() > MAX_KEY) {
             throw new IllegalArgumentException("a state key has 1 to 256 bytes, not " + key.size());
         }
-        if (last == null || !last.key().key().equals(key)) {
-            last = HashedKey.of(StateKey.of(contract, key), keys);
+        if (lastKey == null || !lastKey.key().key().equals(key)) {
+            lastKey = HashedKey.of(StateKey.of(contract, key), hasher);
         }
-        return last;
+        return lastKey;
     }
+
+    // The transaction and the block
 
     @Override
     public AccountId sender() {
@@ -465,8 +185,18 @@ final class ContractCallContext implements SystemContext {
     }
 
     @Override
+    public List<Hash> attachments() {
+        return transaction.attachments();
+    }
+
+    @Override
     public long height() {
         return parent.height() + 1;
+    }
+
+    @Override
+    public Instant timestamp() {
+        return Instant.ofEpochMilli(timestamp);
     }
 
     @Override
@@ -492,22 +222,42 @@ final class ContractCallContext implements SystemContext {
         }
     }
 
-    /** Records a failure that may not occur on other nodes. The call then has no outcome, even if the contract catches it. */
-    void recordLocalFailure(Throwable e) {
-        localFailure = localFailure == null ? e : localFailure;
-        caller.ifPresent(outer -> outer.recordLocalFailure(e));
+    @Override
+    public LedgerConfig config() {
+        return parent.epochInfo().config();
     }
 
-    /**
-     * Returns the Error that occurred in the call, or null. Throws if the store or the verifier failed, since the result is
-     * then unknown.
-     */
-    Throwable error() {
-        if (localFailure instanceof RuntimeException own) {
-            throw own;
-        }
-        return localFailure;
+    @Override
+    public LedgerConfig decidedConfig() {
+        StateReader unmetered = new ContractStateReader(contracts, GovernanceContract.ID, this::read);
+        return GovernanceState.decided(reader(GovernanceContract.ID), unmetered).orElse(config());
     }
+
+    // Events
+
+    @Override
+    public void emit(Event event) {
+        ContractEvent encoded = contracts.codecOf(contract).encode(event);
+        emit(encoded.name(), encoded.data());
+    }
+
+    @Override
+    public void emit(String name, Bytes data) {
+        require(events.size() != Receipt.MAX_EVENTS, "a call emits at most 64 events");
+        meter.event(data.size());
+        events.add(new ContractEvent(contract, name, data));
+    }
+
+    List<ContractEvent> events() {
+        return events;
+    }
+
+    @Override
+    public int eventCount() {
+        return events.size();
+    }
+
+    // Signatures and metered computation
 
     @Override
     public boolean verify(PublicKey key, Bytes message, Bytes signature) {
@@ -533,16 +283,276 @@ final class ContractCallContext implements SystemContext {
     }
 
     @Override
-    public Instant timestamp() {
-        return Instant.ofEpochMilli(timestamp);
+    public void charge(long units) {
+        meter.use(units);
     }
 
     @Override
-    public List<Hash> attachments() {
-        return transaction.attachments();
+    public <T extends Statement> T accept(Signed<T> signed) throws ContractRevert {
+        return contracts.codecOf(contract).accept(signed, this);
     }
 
-    List<ContractEvent> events() {
-        return events;
+    @Override
+    public <T extends Event> T accept(Proven<T> proven, String ledger, String emitter) throws ContractRevert {
+        new ContractCallContext(this, BridgeContract.ID, state, AccountCodec.idOf(contract), events)
+                .run(ProvenEvents.acceptance(proven, ledger, emitter, chainId()));
+        return proven.event();
+    }
+
+    // Reading other contracts
+
+    @Override
+    public <R> R query(Query<R> query) throws ContractRevert {
+        return reader(contract).withReader(reader()).query(query);
+    }
+
+    @Override
+    public <R> R queryWithoutReader(Query<R> query) throws ContractRevert {
+        return reader(contract).query(query);
+    }
+
+    @Override
+    public ContractStateReader reader(ContractId of) {
+        return new ContractStateReader(contracts, of, this::read, meter, 0);
+    }
+
+    @Override
+    public Optional<AccountId> reader() {
+        return dryRunReader.or(() -> Optional.of(sender));
+    }
+
+    /** Sets the account that requested a dry run, in which no signature proves the sender. */
+    void setDryRunReader(AccountId account) {
+        dryRunReader = Optional.of(account);
+    }
+
+    @Override
+    public Optional<AccountRecord> account(AccountId account) {
+        Bytes value = read(HashedKey.of(StateKey.account(account), hasher));
+        meter.read(Hash.SIZE + (value == null ? 0 : value.size()));
+        return Optional.ofNullable(value).map(AccountValidator::decode);
+    }
+
+    @Override
+    public Membership membership(AccountId account) {
+        return reader(contract).membership(account);
+    }
+
+    @Override
+    public void requireRole(String role, String scope, Amount amount) throws ContractRevert {
+        AccessContract.RequireRole question = new AccessContract.RequireRole(sender, role, scope, amount, timestamp());
+        BuiltInContracts.access().answer(question, reader(AccessContract.ID));
+    }
+
+    /** Reverts a call that is paused by an emergency stop. Not metered. */
+    void requireRunning(Object call) throws ContractRevert {
+        contracts.requireRunning(contract, call, timestamp(), this::read);
+    }
+
+    @Override
+    public Duration stoppedFor(Instant now) {
+        return reader(contract).stoppedFor(now);
+    }
+
+    @Override
+    public LocalDate dateOf(Instant instant) {
+        return reader(contract).dateOf(instant);
+    }
+
+    @Override
+    public Instant startOf(LocalDate date) {
+        return reader(contract).startOf(date);
+    }
+
+    @Override
+    public boolean hasCall(String name, String call) {
+        return contracts.hasCall(name, call);
+    }
+
+    @Override
+    public List<Bytes> dueCalls(ContractId of) throws ContractRevert {
+        return reader(of).dueCalls(timestamp());
+    }
+
+    @Override
+    public List<Bytes> schemaHistory(ContractId of) {
+        return SchemaHistory.texts(
+                key -> {
+                    Bytes value = read(key);
+                    meter.read(value == null ? 0 : value.size());
+                    return value;
+                },
+                of);
+    }
+
+    @Override
+    public Amount tokenBalance(AccountId account) {
+        meter.read(2 * Hash.SIZE);
+        return TokenBalances.of(this::read).get(this::read, account);
+    }
+
+    // Nested calls
+
+    private Bytes run(Bytes call) throws ContractRevert {
+        meter.call(call.size());
+        try {
+            return ContractSet.run(
+                    contracts
+                            .find(contract)
+                            .orElseThrow(() ->
+                                    new ContractRevert("unknown-contract", "the ledger has no contract " + contract)),
+                    call,
+                    this);
+        } catch (ContractRevert e) {
+            throw e.from(contract);
+        }
+    }
+
+    /** Registers an attachment of this call. The register verifies its custody. */
+    void register(Deposit deposit, Class<?> personal) throws ContractRevert {
+        ContractCallContext register = new ContractCallContext(this, AttachmentsContract.ID, state, sender, events);
+        register.isAttachmentCall = true;
+        register.run(BuiltInContracts.registration(deposit, personal));
+    }
+
+    @Override
+    public boolean isAttachmentCall() {
+        return isAttachmentCall;
+    }
+
+    @Override
+    public boolean isOutermost() {
+        return caller.isEmpty();
+    }
+
+    @Override
+    public Optional<Decision> decision() {
+        return caller.flatMap(outer -> outer.decision.or(outer::decision));
+    }
+
+    @Override
+    public Optional<ApprovedOrder> order() {
+        return caller.flatMap(outer -> outer.stepOf);
+    }
+
+    @Override
+    public void requireApproval() throws ContractRevert {
+        if (order().isEmpty() && !sender.equals(GovernanceContract.ACCOUNT)) {
+            throw new ContractRevert(new ApprovalsContract.NeedsApproval()).from(ApprovalsContract.ID);
+        }
+    }
+
+    @Override
+    public void checkProposedCalls(List<EncodedCall> calls) throws ContractRevert {
+        GatekeeperRevocations.requireAlone(calls);
+    }
+
+    @Override
+    public void checkConfigChange(LedgerConfig before, LedgerConfig after) throws ContractRevert {
+        StakingConstraints.check(before, after, this);
+    }
+
+    // Privileged operations
+
+    @Override
+    public void callAll(List<EncodedCall> calls, Decision on) throws ContractRevert {
+        require(isOutermost() && has(Privilege.EXECUTE_DECISIONS), "only the contract governance may call other contracts");
+        decision = Optional.of(on);
+        StateOverlay atomicState = new StateOverlay(state);
+        int eventsBefore = events.size();
+        try {
+            for (EncodedCall call : calls) {
+                new ContractCallContext(this, new ContractId(call.contract()), atomicState).run(call.call());
+            }
+            for (SystemContract<?> builtIn : BuiltInContracts.all()) {
+                if (contracts.has(builtIn.id())) {
+                    builtIn.rules().checkDecision(new ContractCallContext(this, builtIn.id(), atomicState));
+                }
+            }
+        } catch (ContractRevert e) {
+            events.subList(eventsBefore, events.size()).clear();
+            throw e;
+        }
+        state.merge(atomicState);
+    }
+
+    @Override
+    public boolean approveReleases(Hash proposal) {
+        require(has(Privilege.EXECUTE_DECISIONS), "only the contract governance may record approvals");
+        return RegistryState.approveLate(new ContractCallContext(this, RegistryContract.ID, state), proposal, sender);
+    }
+
+    @Override
+    public Bytes callAs(AccountId from, ContractId called, Bytes call) throws ContractRevert {
+        require(stepOf.isPresent() || (isOutermost() && has(Privilege.CALL_FOR_SENDER)), "only a batch or an order step may make calls on behalf of a sender");
+        ContractCallContext inner = new ContractCallContext(this, called, state, from, new ArrayList<>());
+        Bytes result = inner.run(call);
+        events.addAll(inner.events);
+        return result;
+    }
+
+    @Override
+    public List<Bytes> inOrder(ApprovedOrder order, Instant preparedAt, Calls calls) throws ContractRevert {
+        require(isOutermost() && has(Privilege.EXECUTE_ORDERS), "only the contract approvals may execute orders");
+        StateOverlay atomicState = new StateOverlay(state);
+        ContractCallContext step = new ContractCallContext(this, contract, atomicState, sender, new ArrayList<>());
+        step.stepOf = Optional.of(order);
+        step.decision = Optional.of(new Decision(order.id(), preparedAt, List.of()));
+        List<Bytes> results = calls.execute(step);
+        state.merge(atomicState);
+        events.addAll(step.events);
+        return results;
+    }
+
+    @Override
+    public void setAccount(AccountId account, AccountRecord record) {
+        require(has(Privilege.CHANGE_ACCOUNTS), "only the contract accounts may change accounts");
+        require(!account.equals(GovernanceContract.ACCOUNT), "the governors' joint account cannot have keys");
+        Bytes value = AccountCodec.encode(record);
+        meter.write(Hash.SIZE + value.size());
+        state.put(HashedKey.of(StateKey.account(account), hasher), value);
+    }
+
+    @Override
+    public void moveTokens(AccountId from, AccountId to, Amount amount) {
+        require(BuiltInContracts.isBuiltIn(contract), "only built-in contracts may transfer the native token");
+        meter.write(4 * Hash.SIZE);
+        state.merge(TokenBalances.of(this::read).move(this::read, from, to, amount));
+    }
+
+    @Override
+    public CallContext stateOf(ContractId other) {
+        require(has(Privilege.WRITE_OTHER_CONTRACTS), "only the contract staking may change the state of other contracts");
+        return new ContractCallContext(this, other, state);
+    }
+
+    private boolean has(Privilege privilege) {
+        return BuiltInContracts.hasPrivilege(contract, privilege);
+    }
+
+    /** The exception is deterministic, so the call gets a receipt that says that it has failed. */
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalStateException(message);
+        }
+    }
+
+    // Failures of this node
+
+    /** Records a failure that may not occur on other nodes. The call then has no outcome, even if the contract catches it. */
+    void recordLocalFailure(Throwable e) {
+        localFailure = localFailure == null ? e : localFailure;
+        caller.ifPresent(outer -> outer.recordLocalFailure(e));
+    }
+
+    /**
+     * Returns the Error that occurred in the call, or null. Throws if the store or the verifier failed, since the result is
+     * then unknown.
+     */
+    Throwable error() {
+        if (localFailure instanceof RuntimeException own) {
+            throw own;
+        }
+        return localFailure;
     }
 }

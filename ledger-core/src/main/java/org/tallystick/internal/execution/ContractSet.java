@@ -67,7 +67,7 @@ public record ContractSet(
         if (all.stream().anyMatch(contract -> contract.id().equals(BatchContract.ID))) {
             throw new IllegalArgumentException("the contract name batch is reserved; rename your contract");
         }
-        all.add(BuiltInContracts.BATCH);
+        all.add(BuiltInContracts.batch());
         return all;
     }
 
@@ -147,7 +147,7 @@ public record ContractSet(
                 .codec();
     }
 
-    boolean has(ContractId id) {
+    public boolean has(ContractId id) {
         return byId.containsKey(id);
     }
 

@@ -22,9 +22,13 @@ public final class EpochConfigResolver {
 
     private EpochConfigResolver() {}
 
-    /** Returns the epoch information after a block, given that of its parent and the block's post-state. */
-    static EpochInfo after(EpochInfo before, long height, StateOverlay state, boolean governed) {
-        if (!governed || (!before.isEnding() && !state.changes().containsKey(SCHEDULED))) {
+    /** Returns the epoch information after a block whose transactions have been executed. */
+    static EpochInfo after(PendingBlock block) {
+        EpochInfo before = block.parent().epochInfo();
+        StateOverlay state = block.state();
+        long height = block.height();
+        boolean isGoverned = block.contracts().has(GovernanceContract.ID);
+        if (!isGoverned || (!before.isEnding() && !state.changes().containsKey(SCHEDULED))) {
             return before;
         }
         Optional<ScheduledChange> scheduled = GovernanceState.scheduled(reader(state));

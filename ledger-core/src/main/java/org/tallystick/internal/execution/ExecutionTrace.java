@@ -11,7 +11,6 @@ import org.tallystick.api.Health.QuarantinedCall;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.ReceiptCodec;
-import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.Bytes;

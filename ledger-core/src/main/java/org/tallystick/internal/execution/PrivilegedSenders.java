@@ -1,6 +1,5 @@
 package org.tallystick.internal.execution;
 
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,6 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Governor;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
-import org.tallystick.model.Transaction;
 import org.tallystick.model.Validator;
 
 /**
@@ -61,21 +59,17 @@ final class PrivilegedSenders {
         return called.in(state).contains(account);
     }
 
-    /** Returns whether a registry call is a validator's announcement that changes the progress of a pending version. */
-    boolean isNewAnnouncement(Transaction body, StateReads state) {
-        return Optional.ofNullable(validators.in(state).get(body.sender()))
-                .filter(key -> RegistryState.changesProgress(pendingReleases.in(state), key, body.call()))
-                .isPresent();
+    /** Returns the voting key that an account belongs to, if it {@linkplain #isValidator is a validator's}. */
+    Optional<PublicKey> votingKey(AccountId account, StateReads state) {
+        return Optional.ofNullable(validators.in(state).get(account));
     }
 
-    /** Returns whether a transaction tries to end a release's grace period before it has elapsed. */
-    boolean isPremature(Transaction body, StateReads state, long time) {
-        return body.contract().equals(RegistryContract.ID)
-                && !PayerResolver.isUpload(body)
-                && RegistryState.isPremature(pendingReleases.in(state), body.call(), Instant.ofEpochMilli(time));
+    /** Returns the releases that validators may announce. */
+    Map<Release, Progress> pendingReleases(StateReads state) {
+        return pendingReleases.in(state);
     }
 
-    Roster roster(StateReads state) {
+Roster roster(StateReads state) {
         return roster.in(state);
     }
 

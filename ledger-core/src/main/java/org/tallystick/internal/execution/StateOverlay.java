@@ -12,8 +12,9 @@ import org.tallystick.model.Bytes;
  * Uncommitted changes on top of a state; reads see the changes. They are held in a hash map, whose iteration order must never
  * affect a hash. Not thread-safe.
  */
-final class StateOverlay implements StateReads {
-    static final int CHANGE_OVERHEAD = 100;
+public final class StateOverlay implements StateReads {
+    /** The bytes that a state entry counts as, in addition to its key and value. */
+    public static final int CHANGE_OVERHEAD = 100;
 
     private final StateReads below;
     private final Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
@@ -24,7 +25,7 @@ final class StateOverlay implements StateReads {
     record AccessLog(
             List<Map.Entry<HashedKey, Optional<Bytes>>> reads, List<Map.Entry<HashedKey, Optional<Bytes>>> writes) {}
 
-    StateOverlay(StateReads below) {
+    public StateOverlay(StateReads below) {
         this.below = below;
     }
 
@@ -37,7 +38,7 @@ final class StateOverlay implements StateReads {
         return change == null ? below.get(key) : change.orElse(null);
     }
 
-    void put(HashedKey key, Bytes value) {
+    public void put(HashedKey key, Bytes value) {
         change(key, Optional.of(value));
     }
 
@@ -73,7 +74,7 @@ final class StateOverlay implements StateReads {
     }
 
     /** Returns the net growth of the underlying state in bytes, measured as in {@link #sizeInBytes}; negative if it shrinks. */
-    long growth() {
+    public long growth() {
         long growth = 0;
         for (Map.Entry<HashedKey, Optional<Bytes>> change : changes.entrySet()) {
             HashedKey key = change.getKey();
@@ -86,7 +87,7 @@ final class StateOverlay implements StateReads {
         return value == null ? 0 : CHANGE_OVERHEAD + key.key().key().size() + value.size();
     }
 
-    Map<HashedKey, Optional<Bytes>> changes() {
+    public Map<HashedKey, Optional<Bytes>> changes() {
         return changes;
     }
 }

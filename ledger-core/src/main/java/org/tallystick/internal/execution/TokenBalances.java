@@ -2,6 +2,7 @@ package org.tallystick.internal.execution;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.token.TokenContract;
@@ -19,13 +20,21 @@ import org.tallystick.model.Hash;
  * sum overflows.
  */
 public record TokenBalances(Hash asset) {
+    /** The state key of the tariff, which names the native token. */
+    public static final HashedKey TARIFF = HashedKey.of(StateKey.of(FeesContract.ID, BuiltInContracts.fees().tariff().stateKey()));
+
+    /** Reads the tariff. Requires a ledger with an economy. */
+    public static FeesContract.Tariff tariff(StateReads state) {
+        return BuiltInContracts.fees().tariff().get(key -> Optional.ofNullable(state.get(TARIFF))).orElseThrow();
+    }
+
     /** Requires a ledger with an economy. */
     public static TokenBalances of(StateReads state) {
-        return new TokenBalances(FeeRules.tariff(state).asset());
+        return new TokenBalances(tariff(state).asset());
     }
 
     /** Returns the initial state of the {@code token} contract, in which the given positive balances are the entire supply. */
-    public static Map<Bytes, Bytes> initialState(Hash asset, String symbol, Map<AccountId, Amount> balances) {
+    static Map<Bytes, Bytes> initialState(Hash asset, String symbol, Map<AccountId, Amount> balances) {
         TokenContract token = BuiltInContracts.token();
         Map<Bytes, Bytes> rows = new HashMap<>();
         balances.forEach((account, amount) -> rows.put(
@@ -68,11 +77,11 @@ public record TokenBalances(Hash asset) {
         return state;
     }
 
-    static void debit(StateOverlay state, HashedKey key, Amount amount) {
+    public static void debit(StateOverlay state, HashedKey key, Amount amount) {
         set(state, key, get(state, key).minus(amount));
     }
 
-    static void credit(StateOverlay state, HashedKey key, Amount amount) {
+    public static void credit(StateOverlay state, HashedKey key, Amount amount) {
         set(state, key, get(state, key).plus(amount));
     }
 

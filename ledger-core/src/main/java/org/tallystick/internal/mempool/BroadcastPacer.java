@@ -24,7 +24,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * blocks. Payers, and the accounts of each payer, get equal shares of the bytes (self-clocked fair queueing, Golestani 1994), so
  * a burst delays only its own account. Thread-safe.
  */
-final class BroadcastPacer {
+public final class BroadcastPacer {
     /** An account whose oldest transaction has waited this long gets backpressure. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
@@ -54,6 +54,11 @@ final class BroadcastPacer {
     private long backlogSince;
     private long lastReleasedAt;
     private volatile boolean isPolling;
+
+    /** Creates an idle pacer for a broadcaster's links. */
+    public BroadcastPacer(NodeRuntime runtime, Mempool mempool, TransactionBroadcaster broadcaster, Runnable onReleased) {
+        this(runtime, mempool, broadcaster::sendCapacity, broadcaster::broadcastLocal, onReleased);
+    }
 
     /**
      * Creates an idle pacer.

@@ -6,13 +6,13 @@ import java.util.function.LongSupplier;
 /**
  * Load shedder: applies backpressure by comparing the pending transactions with recent throughput. A new transaction is
  * rejected immediately if its expected wait for a block exceeds 0.15 s plus three of the engine's block intervals. The time
- * that a block then needs to become final is not counted.
+ * that a block then needs to become final is not counted. {@link Backpressure} supplies the queue depth.
  *
  * <p>After a second without overload a burst is admitted, since recent throughput may only reflect low demand. The limit also
  * applies while nothing becomes final. Otherwise an overloaded ledger would admit the most when it can process the least, and
  * delay all senders until it recovers.
  *
- * <p>Updated by a single thread; may be queried from any thread.
+ * <p>Thread-safe without locks. The {@code ledger} thread updates the throughput, and submitting threads query it.
  */
 public final class LoadShedder {
     /** Queue size that is always allowed, so that an idle ledger rejects nothing. */
@@ -50,7 +50,8 @@ public final class LoadShedder {
         this.burstStartedAt = lastOverloadedAt;
     }
 
-    void onFinalized(int transactions) {
+    /** Updates the throughput after a commit. */
+    public void onFinalized(int transactions) {
         Rate before = rate;
         long now = nanoTime.getAsLong();
         double seconds = Math.max(1e-3, (now - before.atNanos) / 1e9);
@@ -61,8 +62,8 @@ public final class LoadShedder {
 
     /** Whether a transaction would wait too long at this queue depth. */
     boolean isOverloaded(int waiting) {
-        Rate lately = rate;
-        if (waiting < MIN_QUEUE_SIZE || waiting <= lately.maxQueueSize()) {
+        Rate recent = rate;
+        if (waiting < MIN_QUEUE_SIZE || waiting <= recent.maxQueueSize()) {
             return false;
         }
         long now = nanoTime.getAsLong();
@@ -70,7 +71,7 @@ public final class LoadShedder {
             burstStartedAt = now;
         }
         lastOverloadedAt = now;
-        boolean moving = (now - lately.atNanos) / 1e9 < RATE_WINDOW_SECONDS;
-        return waiting >= BURST_QUEUE_SIZE || (moving && now - burstStartedAt > MAX_BURST_NANOS);
+        boolean isProgressing = (now - recent.atNanos) / 1e9 < RATE_WINDOW_SECONDS;
+        return waiting >= BURST_QUEUE_SIZE || (isProgressing && now - burstStartedAt > MAX_BURST_NANOS);
     }
 }

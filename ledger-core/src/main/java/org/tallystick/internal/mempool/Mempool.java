@@ -15,27 +15,29 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.api.Rejection;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
-import org.tallystick.internal.execution.FeeRules.Prices;
 import org.tallystick.internal.execution.PayerResolver;
-import org.tallystick.internal.mempool.MempoolFairShares.MempoolEntry;
-import org.tallystick.internal.mempool.MempoolPolicy.Verdict;
-import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.mempool.AdmissionPolicy.ChainUpdate;
+import org.tallystick.internal.mempool.AdmissionPolicy.Displaced;
+import org.tallystick.internal.mempool.AdmissionPolicy.Verdict;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 
 /**
- * The mempool: accepted transactions that are not yet final. A transaction is removed when it, or another with its sequence
- * number, is final, or when no block may include it. Bounded by {@link MempoolLimits} and shared fairly among payers
- * ({@link MempoolFairShares}). At a limit, new transactions are rejected unless they outbid others in the {@link FeeMarket}.
- * Thread-safe.
+ * The mempool: verified transactions that are not yet final, by sender, lane and sequence number. A transaction is <em>ready</em>
+ * if no sequence gap precedes it, and <em>parked</em> otherwise. It leaves when it or another with its sequence number is final,
+ * or when no block may include it.
+ *
+ * <p>{@link MempoolFairShares} divides the {@linkplain MempoolLimits capacity} among payers. The ledger's {@link AdmissionPolicy}
+ * has the last word on what enters, and in which order it is proposed.
+ *
+ * <p>Thread-safe, with one lock. Worker threads add transactions; the {@code ledger} thread selects and removes them. Methods
+ * return what they drop, so that callers can notify the senders outside the lock.
  */
 public final class Mempool {
     /** The result of offering a transaction. */
@@ -61,481 +63,143 @@ public final class Mempool {
      */
     public record Dropped(EncodedTransaction transaction, String reason, boolean isPermanent) {}
 
-    private static final int MAX_EXCLUDED = 10_000;
     private static final int MAX_RECENTLY_FINAL = 2_048;
-    private static final long OVERDUE_RETRY_MS = 10_000;
-    private static final long MAX_OVERDUE_RETRY_MS = 120_000;
-    private static final String OVER_QUOTA =
-            "its payer's quota was used up while it was pending; resubmit the same transaction when the quota has refilled";
-    private static final String UNPAYABLE =
-            "the price rose above its offer, or its payer's balance fell, while it was pending";
     private static final String PARKING_LIMIT_EXCEEDED =
             "an earlier transaction of its lane was dropped, and too many transactions are queued"
                     + " behind sequence gaps; resubmit both";
 
-    private final FeeMarket market;
-    private final MempoolPolicy policy;
-    private final AccountValidator rules;
-    private final PayerResolver payers;
     private final MempoolFairShares shares;
+    private final AdmissionPolicy policy;
+    private final MempoolValidator validator;
     private final Map<Hash, MempoolEntry> byId = new HashMap<>();
     private final Map<Hash, MempoolEntry> byLeaf = new HashMap<>();
-    private final Map<PendingLane.Key, PendingLane> lanes = new LinkedHashMap<>(); // in order of arrival
-    private final Map<Hash, String> excluded = new LinkedHashMap<>(); // exclusion reasons by id, oldest first
+    private final Map<PendingLane.Key, PendingLane> lanes = new LinkedHashMap<>(); // none is empty; the next in turn first
     private final Set<MempoolEntry> withheld = new HashSet<>();
     private final Set<Hash> recentlyFinal = new LinkedHashSet<>(); // ids and leaf hashes, oldest first
-    private Set<AccountId> deferred = Set.of(); // senders
-    private int organisations = 1; // as of the last transaction that was offered
+    private Set<AccountId> deferredSenders = Set.of();
     private long earliestExpiry = Long.MAX_VALUE; // a lower bound
 
-    /** Creates a mempool in which all transactions share one payer. */
-    public Mempool(MempoolLimits limits, AccountValidator rules) {
-        this(limits, rules, PayerResolver.NONE);
+    /** Creates a mempool in which transactions are free, and all have the same payer. */
+    public Mempool(MempoolLimits limits, AccountValidator accountValidator) {
+        this(limits, accountValidator, PayerResolver.NONE, (sameLimits, payers, shares) -> new FreeAdmission(payers, shares));
     }
 
-    public Mempool(MempoolLimits limits, AccountValidator rules, PayerResolver payers) {
-        this.rules = rules;
-        this.payers = payers;
-        this.shares = new MempoolFairShares(limits, payers.hasMembers());
-        this.market = new FeeMarket(limits.maxPerSender());
-        this.policy = new MempoolPolicy(limits, rules, payers, shares, market, excluded);
+    public Mempool(MempoolLimits limits, AccountValidator accountValidator, PayerResolver payers, AdmissionPolicy.Factory admission) {
+        this.shares = new MempoolFairShares(limits, payers);
+        this.policy = admission.create(limits, payers, shares);
+        this.validator = new MempoolValidator(limits, accountValidator, payers, shares, policy);
     }
+
+    // Adding transactions
 
     /** Offers a transaction that has come from a peer or a discarded block. */
-    public Admission add(EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long since) {
-        return add(transaction, false, head, now, since);
+    public Admission add(EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long monotonicMillis) {
+        return add(transaction, /* isLocal= */ false, head, now, monotonicMillis);
     }
 
     /**
      * Offers a transaction whose signatures are verified.
      *
-     * @param isOwn whether it comes from this node's application or clients
+     * @param isLocal whether it comes from this node's application or clients
      * @param head supplies the last final state; called under the mempool's lock, so that no commit is missed between reading
      *     the state and updating the mempool
      * @param now the current time, or the last block's timestamp if that is later
-     * @param since monotonic milliseconds, for {@link #overdue} and {@link #heldSince}
      */
     public synchronized Admission add(
-            EncodedTransaction transaction, boolean isOwn, Supplier<? extends StateReads> head, long now, long since) {
+            EncodedTransaction transaction, boolean isLocal, Supplier<? extends StateReads> head, long now, long monotonicMillis) {
         StateReads state = head.get();
         if (byId.containsKey(transaction.id())) {
             return new Admission.Known();
         }
-        Transaction body = transaction.transaction().body();
-        Verdict offer = evaluate(transaction, isOwn, state, now, since);
-        if (offer.rejection() != null) {
-            return new Admission.Rejected(offer.rejection());
-        }
-        List<Dropped> displaced = offer.prices() == null ? List.of() : displace(offer);
-        MempoolEntry held = shares.add(transaction, offer.payer(), since);
-        if (offer.prices() != null) {
-            market.add(held, offer.lane(), offer.prices(), offer.replaced());
-        }
-        lanes.putIfAbsent(PendingLane.Key.of(transaction), offer.lane());
-        offer.lane().put(held);
-        byId.put(transaction.id(), held);
-        byLeaf.put(transaction.leaf(), held);
-        earliestExpiry = Math.min(earliestExpiry, body.validUntil());
-        return new Admission.Added(body.sequence() < offer.lane().readyEnd(), displaced);
+        Verdict verdict = check(transaction, isLocal, state, now, monotonicMillis);
+        return verdict instanceof Verdict.Rejected rejected ? new Admission.Rejected(rejected.rejection()) : insert((Verdict.Accepted) verdict);
     }
 
-    /** Other nodes may still hold the evicted transactions, so they may still become final. */
-    private List<Dropped> displace(Verdict verdict) {
+    private Verdict check(EncodedTransaction transaction, boolean isLocal, StateReads state, long now, long monotonicMillis) {
+        PendingLane lane = lanes.get(PendingLane.Key.of(transaction));
+        return validator.check(transaction, lane, isLocal, state, now, monotonicMillis);
+    }
+
+    private Admission insert(Verdict.Accepted verdict) {
+        EncodedTransaction transaction = verdict.offer().transaction();
+        PendingLane lane = verdict.offer().lane();
+        List<Dropped> displaced = verdict.displaced().isEmpty() ? List.of() : displace(verdict);
+        MempoolEntry entry = shares.add(transaction, verdict.payer(), verdict.offer().monotonicMillis());
+        entry.setReservation(verdict.reserve().apply(entry));
+        lanes.putIfAbsent(PendingLane.Key.of(transaction), lane);
+        lane.put(entry);
+        byId.put(transaction.id(), entry);
+        byLeaf.put(transaction.leaf(), entry);
+        earliestExpiry = Math.min(earliestExpiry, entry.body().validUntil());
+        return new Admission.Added(entry.sequence() < lane.readyEnd(), displaced);
+    }
+
+    /** Other nodes may still hold the displaced transactions, so they may still become final. */
+    private List<Dropped> displace(Verdict.Accepted verdict) {
+        Optional<MempoolEntry> replaced = verdict.offer().replaced();
         List<Dropped> dropped = new ArrayList<>();
-        for (MempoolEntry outbid : verdict.evicted()) {
-            dropped.add(new Dropped(
-                    outbid.transaction, "the mempool was full, and another transaction offered more", false));
+        List<MempoolEntry> evicted = new ArrayList<>();
+        for (Displaced displaced : verdict.displaced()) {
+            dropped.add(new Dropped(displaced.entry().transaction(), displaced.reason(), false));
+            evicted.add(displaced.entry());
         }
-        dropped.addAll(remove(verdict.evicted(), this::discard)); // not counted against their payers
-        MempoolEntry replaced = verdict.replaced();
-        if (replaced != null) {
-            verdict.lane().remove(replaced.sequence());
-            discardUnpaid(replaced);
-            dropped.add(new Dropped(replaced.transaction, "a transaction with a higher tip replaced it", false));
-        }
+        replaced.ifPresent(evicted::remove);
+        dropped.addAll(remove(evicted, this::discard)); // not counted against their payers
+        replaced.ifPresent(entry -> { // its successors stay, since the new transaction closes the gap
+            verdict.offer().lane().remove(entry.sequence());
+            discardUnpaid(entry);
+        });
         return dropped;
     }
 
     /** Returns why {@link #add} would reject a transaction even with valid signatures; also empty if it is already present. */
     synchronized Optional<Rejection> precheck(
-            EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long since) {
-        return byId.containsKey(transaction.id())
-                ? Optional.empty()
-                : Optional.ofNullable(
-                        evaluate(transaction, false, head.get(), now, since).rejection());
+            EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long monotonicMillis) {
+        return !byId.containsKey(transaction.id())
+                        && check(transaction, /* isLocal= */ false, head.get(), now, monotonicMillis) instanceof Verdict.Rejected rejected
+                ? Optional.of(rejected.rejection())
+                : Optional.empty();
     }
 
     /** Returns whether {@link #add} would accept a transaction with valid signatures; far cheaper than verifying them. */
-    synchronized boolean wouldAdd(
-            EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long since) {
-        return !byId.containsKey(transaction.id())
-                && evaluate(transaction, false, head.get(), now, since).rejection() == null;
+    synchronized boolean wouldAdd(EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long monotonicMillis) {
+        return !byId.containsKey(transaction.id()) && precheck(transaction, head, now, monotonicMillis).isEmpty();
     }
 
-    /** Records a transaction that {@link #wouldAdd} passed but {@link #add} rejected: an entire batch can race for one slot. */
-    synchronized void recordWastedVerification(Payer payer, AccountId sender) {
-        shares.recordUnpaid(payer, sender);
+    /** Counts a verified transaction that will not become final against its payer, which limits the unpaid work of a node. */
+    public synchronized void recordWastedVerification(Payer payer, Transaction body) {
+        shares.recordUnpaid(payer, body.sender());
+        policy.onWastedVerification(body);
     }
 
-    /** Overload that also reduces the credit of the account that would have paid the fee. */
-    synchronized void recordWastedVerification(Payer payer, Transaction body) {
-        recordWastedVerification(payer, body.sender());
-        if (body.fee().isPresent()) {
-            market.credit().recordUnpaid(body.feePayer());
-        }
-    }
-
-    private Verdict evaluate(EncodedTransaction transaction, boolean isOwn, StateReads state, long now, long since) {
-        organisations = payers.organisations(state);
-        PendingLane lane = lanes.get(PendingLane.Key.of(transaction));
-        return policy.evaluate(transaction, lane, isOwn, state, organisations, now, since);
-    }
+    // Selecting transactions for a block
 
     /**
-     * Returns the ready transactions as one list per payer, reserved payers first, with at most {@code max} each. Within a
-     * list, accounts are interleaved round-robin, lanes are in arrival order, and each lane is in sequence order. With fees,
-     * higher tips take precedence.
+     * Returns the ready transactions as one list per payer, reserved payers first, with at most {@code max} each. Each lane is in
+     * sequence order. Unless the policy has another order, accounts take turns, and an account's lanes are in arrival order.
      */
     public synchronized List<List<EncodedTransaction>> candidates(int max) {
-        Collection<PendingLane> eligible = deferred.isEmpty() ? lanes.values() : lanesExcept(deferred);
-        if (payers.fees().isEmpty()) {
-            return shares.candidates(eligible, withheld, max);
-        }
-        return shares.candidates(eligible, withheld, Integer.MAX_VALUE).stream()
-                .map(ofPayer -> FeeMarket.byTip(ofPayer).subList(0, Math.min(max, ofPayer.size())))
-                .toList();
+        Collection<PendingLane> eligible = deferredSenders.isEmpty() ? lanes.values() : lanesExcept(deferredSenders);
+        return policy.order(limit -> shares.candidates(eligible, withheld, limit), max);
     }
 
-    /** Returns whether several organisations have sent transactions recently, even if only one has any pending. */
+    /** Returns whether several payers have sent transactions recently, even if only one has any pending. */
     public synchronized boolean isContended() {
         return shares.isContended();
     }
 
-    /** See {@link MempoolFairShares#ahead}. */
-    synchronized int ahead(Payer payer, AccountId sender, int unchecked) {
-        return shares.ahead(payer, sender, unchecked);
-    }
-
-    /** Overload that accounts for the transaction's tip, which puts it ahead of lower tips. */
-    synchronized int ahead(Payer payer, Transaction body, int unchecked) {
-        int aheadAtEqualTip = ahead(payer, body.sender(), unchecked);
-        return body.fee().isPresent() ? market.ahead(body, aheadAtEqualTip) : aheadAtEqualTip;
-    }
-
     /**
-     * Removes finalized transactions, and those that can no longer become final.
+     * Returns the number of ready transactions that would be ordered before a new one.
      *
-     * @param transactions the transactions of newly final blocks, in order
-     * @param time the last block's timestamp
-     * @return the dropped transactions
+     * @param unverified the payer's transactions that are still being admitted
      */
-    public synchronized List<Dropped> onFinalized(Collection<EncodedTransaction> transactions, long time) {
-        List<Dropped> dropped = new ArrayList<>();
-        Set<PendingLane.Key> touched = new HashSet<>();
-        for (EncodedTransaction transaction : transactions) {
-            if (transaction.isLarge()) {
-                rememberFinal(transaction.id());
-                rememberFinal(transaction.leaf());
-            }
-            PendingLane.Key key = PendingLane.Key.of(transaction);
-            PendingLane lane = lanes.get(key);
-            if (lane != null) {
-                long sequence = transaction.transaction().body().sequence();
-                MempoolEntry own = lane.held.get(sequence);
-                if (own != null && !own.transaction.id().equals(transaction.id())) {
-                    dropped.add(new Dropped(own.transaction, "another transaction took its sequence number", true));
-                    recordWastedVerification(own.payer(), own.body());
-                } else if (own != null && own.bid != null) {
-                    market.credit().recordPaid(own.body().feePayer());
-                }
-                lane.markUsed(sequence);
-                discard(own);
-                touched.add(key);
-            }
-        }
-        for (PendingLane.Key key : touched) { // move to the back of the queue; mempool order affects no hashed data
-            PendingLane lane = lanes.remove(key);
-            if (!lane.held.isEmpty()) {
-                lanes.put(key, lane);
-            }
-        }
-        dropped.addAll(dropExpired(time));
-        return dropped;
-    }
-
-    /**
-     * Resumes from a state that was not reached block by block, such as a snapshot. This node cannot determine whether its own
-     * pending transactions or others consumed the used sequence numbers.
-     *
-     * @return the removed transactions with used sequence numbers
-     */
-    public synchronized List<EncodedTransaction> skipTo(StateReads state) {
-        List<EncodedTransaction> passed = new ArrayList<>();
-        for (Iterator<Map.Entry<PendingLane.Key, PendingLane>> all =
-                        lanes.entrySet().iterator();
-                all.hasNext(); ) {
-            Map.Entry<PendingLane.Key, PendingLane> entry = all.next();
-            PendingLane lane = entry.getValue();
-            long next = AccountValidator.nextSequence(
-                    state, entry.getKey().account(), entry.getKey().lane());
-            if (next > lane.expected()) {
-                for (MempoolEntry held : List.copyOf(lane.held.headMap(next).values())) {
-                    lane.remove(held.sequence());
-                    discard(held);
-                    passed.add(held.transaction);
-                }
-                lane.markUsed(next - 1);
-            }
-            if (lane.held.isEmpty()) {
-                all.remove();
-            }
-        }
-        return passed;
-    }
-
-    /** Drops the transactions that have expired at the given time. */
-    public synchronized List<Dropped> dropExpired(long time) {
-        if (earliestExpiry >= time) {
-            return List.of();
-        }
-        earliestExpiry = Long.MAX_VALUE;
-        return retainOnly("it expired before a block included it", true, held -> {
-            long validUntil = held.body().validUntil();
-            earliestExpiry = validUntil < time ? earliestExpiry : Math.min(earliestExpiry, validUntil);
-            return validUntil >= time;
-        });
-    }
-
-    /**
-     * Drops transactions of changed accounts that have replaced their keys or lost write permission. Calls that may rely on an
-     * admission exemption are checked for every sender.
-     */
-    public synchronized List<Dropped> dropUnauthorized(Predicate<AccountId> changed, StateReads state) {
-        return retainOnly(
-                "its account's keys have changed, or the account is no longer admitted",
-                true,
-                held -> !(changed.test(held.body().sender())
-                                || changed.test(held.body().feePayer())
-                                || mayBeExempt(held))
-                        || rules.checkSender(held.transaction.transaction(), state)
-                                .isEmpty());
-    }
-
-    private static boolean mayBeExempt(MempoolEntry held) {
-        ContractId contract = held.body().contract();
-        return held.payer().purpose() != Payer.Purpose.CALLS
-                || contract.equals(RegistryContract.ID)
-                || contract.equals(AttachmentsContract.ID);
-    }
-
-    /** Drops transactions that new parameters no longer allow, so that their senders stop waiting. */
-    public synchronized List<Dropped> dropDisallowed(Predicate<EncodedTransaction> fits) {
-        return retainOnly("the ledger's parameters no longer allow it", true, held -> fits.test(held.transaction));
-    }
-
-    /**
-     * Drops transactions that are valid beyond the given time in milliseconds, and thus exceed the maximum lifetime. They may
-     * fit a later block.
-     */
-    public synchronized List<Dropped> dropValidBeyond(long time) {
-        return retainOnly(
-                "it is valid for longer than the ledger's parameters now allow",
-                false,
-                held -> held.body().validUntil() <= time);
-    }
-
-    /**
-     * Drops transactions that a quota no longer covers, so that the engine does not wait for a block that cannot be built.
-     * Cases that this misses, such as a lowered account limit, are detected when a block is built or the transaction is
-     * overdue.
-     *
-     * @param included the transactions of the blocks that have just become final
-     */
-    public synchronized List<Dropped> dropOverQuota(List<EncodedTransaction> included, StateReads state, long now) {
-        if (!payers.hasMembers() || byId.isEmpty()) {
-            return List.of();
-        }
-        return policy.withinQuota(included, state, now)
-                .map(fits -> retainOnly(OVER_QUOTA, false, fits))
-                .orElse(List.of());
-    }
-
-    /** Drops underpriced and unfunded transactions; {@code changed} tests whether a state key may have changed. */
-    public synchronized List<Dropped> dropUnpayable(
-            Predicate<HashedKey> changed, StateReads state, long now, long steady) {
-        market.credit().advanceTo(steady);
-        Set<MempoolEntry> unpayable = market.unpayable(Prices.of(state, now), state, changed);
-        return unpayable.isEmpty() ? List.of() : retainOnly(UNPAYABLE, false, held -> !unpayable.contains(held));
-    }
-
-    private List<Dropped> retainOnly(String reason, boolean isPermanent, Predicate<MempoolEntry> fits) {
-        List<Dropped> dropped = new ArrayList<>();
-        List<MempoolEntry> unfit = new ArrayList<>();
-        for (PendingLane lane : lanes.values()) {
-            for (MempoolEntry held : lane.held.values()) {
-                if (!fits.test(held)) {
-                    unfit.add(held);
-                    dropped.add(new Dropped(held.transaction, reason, isPermanent));
-                }
-            }
-        }
-        dropped.addAll(remove(unfit, this::discardUnpaid));
-        return dropped;
-    }
-
-    /**
-     * Removes non-final transactions. Their successors become parked, and stay only within their payer's parking capacity;
-     * otherwise a sender could fill the mempool with lanes whose first transaction expires immediately.
-     *
-     * @return the successors that exceeded that capacity
-     */
-    private List<Dropped> remove(List<MempoolEntry> removed, Consumer<MempoolEntry> onRemove) {
-        Set<PendingLane.Key> broken = new LinkedHashSet<>();
-        for (MempoolEntry held : removed) {
-            PendingLane.Key key = PendingLane.Key.of(held.transaction);
-            lanes.get(key).remove(held.sequence());
-            onRemove.accept(held);
-            broken.add(key);
-        }
-        List<Dropped> dropped = new ArrayList<>();
-        for (PendingLane.Key key : broken) {
-            PendingLane lane = lanes.get(key);
-            for (MempoolEntry parked : List.copyOf(
-                    lane.held.tailMap(lane.readyEnd(), true).descendingMap().values())) {
-                if (shares.isOverParked(parked, organisations)) {
-                    lane.remove(parked.sequence());
-                    discardUnpaid(parked);
-                    dropped.add(new Dropped(parked.transaction, PARKING_LIMIT_EXCEEDED, false));
-                }
-            }
-            if (lane.held.isEmpty()) {
-                lanes.remove(key);
-            }
-        }
-        return dropped;
-    }
-
-    /**
-     * Evicts a transaction that no block can currently include.
-     *
-     * @return the later transactions in its lane that were evicted with it
-     */
-    public synchronized List<Dropped> evict(Hash id) {
-        MempoolEntry removed = byId.get(id);
-        return removed == null ? List.of() : remove(List.of(removed), this::discardUnpaid);
-    }
-
-    /** Drops a transaction that this node cannot execute, and rejects it for as long as its id is cached. */
-    public synchronized List<Dropped> exclude(Hash id, String reason) {
-        excluded.put(id, reason);
-        if (excluded.size() > MAX_EXCLUDED) {
-            excluded.remove(excluded.keySet().iterator().next());
-        }
-        return evict(id);
-    }
-
-    /**
-     * Returns, as singleton lists, the first transaction of each lane that has been ready since before the given time. The
-     * result size is limited, and a lane is returned again after a tenth of its waiting time, within fixed bounds.
-     */
-    public synchronized List<List<EncodedTransaction>> overdue(long before, int limit) {
-        List<List<EncodedTransaction>> late = new ArrayList<>();
-        for (PendingLane lane : lanes.values()) {
-            MempoolEntry first = lane.held.firstEntry().getValue();
-            long since = Math.max(lane.notBefore, first.since);
-            if (lane.readyEnd() > lane.expected() && since < before && late.size() < limit) {
-                long backoff = Math.min((before - first.since) / 10, MAX_OVERDUE_RETRY_MS);
-                lane.notBefore = before + Math.max(OVERDUE_RETRY_MS, backoff);
-                late.add(List.of(first.transaction));
-            }
-        }
-        return late;
-    }
-
-    private void discardUnpaid(MempoolEntry removed) {
-        discard(removed);
-        recordWastedVerification(removed.payer(), removed.body());
-    }
-
-    private void discard(MempoolEntry removed) {
-        if (removed != null) {
-            byId.remove(removed.transaction.id());
-            if (!withheld.isEmpty()) {
-                withheld.remove(removed);
-            }
-            byLeaf.remove(removed.transaction.leaf());
-            shares.remove(removed);
-            if (removed.bid != null) {
-                market.remove(removed.bid);
-            }
-        }
-    }
-
-    public synchronized Optional<EncodedTransaction> find(Hash id) {
-        return Optional.ofNullable(byId.get(id)).map(held -> held.transaction);
-    }
-
-    /** Looks up transactions by leaf hash. The returned transactions have verified signatures. */
-    public synchronized Map<Hash, EncodedTransaction> withLeaves(List<Hash> leaves) {
-        Map<Hash, EncodedTransaction> held = new HashMap<>();
-        for (Hash leaf : leaves) {
-            MempoolEntry own = byLeaf.get(leaf);
-            if (own != null) {
-                held.put(leaf, own.transaction);
-            }
-        }
-        return held;
-    }
-
-    /**
-     * Returns the leaf hashes of the given transactions that were added before the given time, on the clock passed to
-     * {@link #add}.
-     */
-    public synchronized Set<Hash> heldSince(long before, List<EncodedTransaction> transactions) {
-        Set<Hash> old = new HashSet<>();
-        for (EncodedTransaction transaction : transactions) {
-            MempoolEntry own = byLeaf.get(transaction.leaf());
-            if (own != null && own.since < before) {
-                old.add(transaction.leaf());
-            }
-        }
-        return old;
-    }
-
-    /** Returns the number of ready transactions, relative to the last final block. */
-    public synchronized int ready() {
-        return shares.ready();
-    }
-
-    /** Returns the number of ready transactions that are neither withheld nor deferred. */
-    synchronized int proposable() {
-        return proposableExcept(deferred);
-    }
-
-    /** Returns the number of ready transactions of all other senders that are not withheld. */
-    synchronized int proposableExcept(Set<AccountId> senders) {
-        long ready = senders.isEmpty()
-                ? shares.ready()
-                : lanesExcept(senders).stream()
-                        .mapToLong(lane -> lane.readyEnd() - lane.expected())
-                        .sum();
-        long readyButWithheld = withheld.stream()
-                .filter(entry ->
-                        entry.isReady() && !senders.contains(entry.body().sender()))
-                .count();
-        return (int) (ready - readyButWithheld);
-    }
-
-    private List<PendingLane> lanesExcept(Set<AccountId> senders) {
-        return lanes.entrySet().stream()
-                .filter(lane -> !senders.contains(lane.getKey().account()))
-                .map(Map.Entry::getValue)
-                .toList();
+    public synchronized int ahead(Payer payer, Transaction body, int unverified) {
+        return policy.ahead(body, shares.ahead(payer, body.sender(), unverified));
     }
 
     /** Sets the senders whose transactions are left out of the {@link #candidates}; see {@link ExpensiveCallPacer}. */
     synchronized void setDeferred(Set<AccountId> senders) {
-        deferred = senders;
+        deferredSenders = senders;
     }
 
     /** Sets whether a transaction is left out of the {@link #candidates}, because the validators have yet to receive it. */
@@ -548,9 +212,87 @@ public final class Mempool {
         }
     }
 
-    /** Whether an id or leaf hash belongs to one of the last large transactions that became final. */
-    public synchronized boolean isRecentlyFinal(Hash idOrLeaf) {
-        return recentlyFinal.contains(idOrLeaf);
+    /** Returns the number of ready transactions that are neither withheld nor deferred. */
+    synchronized int proposable() {
+        return proposableExcept(deferredSenders);
+    }
+
+    /** Returns the number of ready transactions of all other senders that are not withheld. */
+    synchronized int proposableExcept(Set<AccountId> senders) {
+        int ready = senders.isEmpty() ? shares.ready() : lanesExcept(senders).stream().mapToInt(PendingLane::readyCount).sum();
+        long readyButWithheld = withheld.stream()
+                .filter(entry -> entry.isReady() && !senders.contains(entry.body().sender()))
+                .count();
+        return (int) (ready - readyButWithheld);
+    }
+
+    private List<PendingLane> lanesExcept(Set<AccountId> senders) {
+        return lanes.entrySet().stream()
+                .filter(lane -> !senders.contains(lane.getKey().account()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Returns up to {@code limit} transactions that are {@linkplain PendingLane#pollOverdue overdue}, as singleton lists. */
+    public synchronized List<List<EncodedTransaction>> overdue(long beforeMillis, int limit) {
+        List<List<EncodedTransaction>> overdue = new ArrayList<>();
+        for (Iterator<PendingLane> all = lanes.values().iterator(); all.hasNext() && overdue.size() < limit; ) {
+            all.next().pollOverdue(beforeMillis).ifPresent(entry -> overdue.add(List.of(entry.transaction())));
+        }
+        return overdue;
+    }
+
+    // Following the chain
+
+    /**
+     * Removes final transactions, and those that can no longer become final.
+     *
+     * @param transactions the transactions of newly final blocks, in order
+     * @param time the last block's timestamp
+     * @return the dropped transactions
+     */
+    public synchronized List<Dropped> onFinalized(Collection<EncodedTransaction> transactions, long time) {
+        List<Dropped> dropped = new ArrayList<>();
+        Set<PendingLane.Key> served = new HashSet<>();
+        for (EncodedTransaction transaction : transactions) {
+            if (transaction.isLarge()) {
+                rememberFinal(transaction.id());
+                rememberFinal(transaction.leaf());
+            }
+            PendingLane.Key key = PendingLane.Key.of(transaction);
+            PendingLane lane = lanes.get(key);
+            if (lane != null) {
+                useSequence(lane, transaction, dropped);
+                served.add(key);
+            }
+        }
+        served.forEach(this::moveToBack); // the order of the mempool affects no hashed data
+        dropped.addAll(dropExpired(time));
+        return dropped;
+    }
+
+    /** Removes the pending transaction that has a final one's sequence number. It is usually the same transaction. */
+    private void useSequence(PendingLane lane, EncodedTransaction included, List<Dropped> dropped) {
+        long sequence = included.transaction().body().sequence();
+        MempoolEntry entry = lane.get(sequence);
+        lane.markUsed(sequence);
+        if (entry == null) {
+            return;
+        }
+        if (entry.transaction().id().equals(included.id())) {
+            entry.reservation().settle();
+            discard(entry);
+        } else {
+            dropped.add(new Dropped(entry.transaction(), "another transaction took its sequence number", true));
+            discardUnpaid(entry);
+        }
+    }
+
+    private void moveToBack(PendingLane.Key key) {
+        PendingLane lane = lanes.remove(key);
+        if (!lane.isEmpty()) {
+            lanes.put(key, lane);
+        }
     }
 
     private void rememberFinal(Hash idOrLeaf) {
@@ -558,6 +300,192 @@ public final class Mempool {
         if (recentlyFinal.size() > MAX_RECENTLY_FINAL) {
             recentlyFinal.remove(recentlyFinal.iterator().next());
         }
+    }
+
+    /**
+     * Resumes from a state that was not reached block by block, such as a snapshot. This node cannot determine whether its own
+     * pending transactions or others consumed the used sequence numbers.
+     *
+     * @return the removed transactions with used sequence numbers
+     */
+    public synchronized List<EncodedTransaction> skipTo(StateReads state) {
+        List<EncodedTransaction> passed = new ArrayList<>();
+        lanes.forEach((key, lane) -> {
+            long next = AccountValidator.nextSequence(state, key.account(), key.lane());
+            if (next > lane.expected()) {
+                for (MempoolEntry entry : List.copyOf(lane.before(next))) {
+                    lane.remove(entry.sequence());
+                    discard(entry);
+                    passed.add(entry.transaction());
+                }
+                lane.markUsed(next - 1);
+            }
+        });
+        lanes.values().removeIf(PendingLane::isEmpty);
+        return passed;
+    }
+
+    // Dropping transactions
+
+    /** Drops the transactions that have expired at the given time. */
+    public synchronized List<Dropped> dropExpired(long time) {
+        if (earliestExpiry >= time) {
+            return List.of();
+        }
+        earliestExpiry = Long.MAX_VALUE; // recomputed by the same scan
+        return dropIf("it expired before a block included it", true, entry -> {
+            long validUntil = entry.body().validUntil();
+            earliestExpiry = validUntil < time ? earliestExpiry : Math.min(earliestExpiry, validUntil);
+            return validUntil < time;
+        });
+    }
+
+    /** Drops the transactions whose signers may no longer send them, given the accounts that may have changed. */
+    public synchronized List<Dropped> dropUnauthorized(Predicate<AccountId> changed, StateReads state) {
+        return dropIf(
+                "its account's keys have changed, or the account is no longer admitted",
+                true,
+                entry -> !validator.isStillAuthorized(entry, changed, state));
+    }
+
+    /** Drops the transactions that new parameters no longer allow, so that their senders stop waiting. */
+    synchronized List<Dropped> dropDisallowed(Parameters parameters) {
+        return dropIf(
+                "the ledger's parameters no longer allow it",
+                true,
+                entry -> entry.transaction().size() > parameters.maxTransactionBytes()
+                        || entry.body().lane() >= parameters.maxLanes()
+                        || entry.body().resourceLimit() > parameters.maxResourceLimit());
+    }
+
+    /** Drops the transactions that are valid beyond the given time, which exceeds the maximum lifetime. They may fit later. */
+    synchronized List<Dropped> dropValidBeyond(long time) {
+        return dropIf("it is valid for longer than the ledger's parameters now allow", false, entry -> entry.body().validUntil() > time);
+    }
+
+    /** Drops the transactions that can no longer be paid for, so that the engine does not wait for a block with them. */
+    public synchronized List<Dropped> dropUnpayable(ChainUpdate update) {
+        return policy.afterBlocks(update).map(eviction -> dropIf(eviction.reason(), false, eviction.evicts())).orElse(List.of());
+    }
+
+    /**
+     * Evicts a transaction that no block can currently include.
+     *
+     * @return the later transactions in its lane that were evicted with it
+     */
+    public synchronized List<Dropped> evict(Hash id) {
+        MempoolEntry entry = byId.get(id);
+        return entry == null ? List.of() : remove(List.of(entry), this::discardUnpaid);
+    }
+
+    /** Like {@link #evict} for a transaction that this node cannot execute. It is also rejected if it is offered again. */
+    public synchronized List<Dropped> exclude(Hash id, String reason) {
+        validator.exclude(id, reason);
+        return evict(id);
+    }
+
+    private List<Dropped> dropIf(String reason, boolean isPermanent, Predicate<MempoolEntry> condition) {
+        List<Dropped> dropped = new ArrayList<>();
+        List<MempoolEntry> entries = new ArrayList<>();
+        for (PendingLane lane : lanes.values()) {
+            for (MempoolEntry entry : lane.entries()) {
+                if (condition.test(entry)) {
+                    entries.add(entry);
+                    dropped.add(new Dropped(entry.transaction(), reason, isPermanent));
+                }
+            }
+        }
+        dropped.addAll(remove(entries, this::discardUnpaid));
+        return dropped;
+    }
+
+    /**
+     * Removes non-final transactions. Their successors become parked, and stay only within their payer's parking capacity;
+     * otherwise a sender could fill the mempool with lanes whose first transaction expires immediately.
+     *
+     * @return the successors that exceeded that capacity
+     */
+    private List<Dropped> remove(List<MempoolEntry> entries, Consumer<MempoolEntry> onRemove) {
+        Set<PendingLane.Key> withGap = new LinkedHashSet<>();
+        for (MempoolEntry entry : entries) {
+            PendingLane.Key key = PendingLane.Key.of(entry.transaction());
+            lanes.get(key).remove(entry.sequence());
+            onRemove.accept(entry);
+            withGap.add(key);
+        }
+        List<Dropped> dropped = new ArrayList<>();
+        withGap.forEach(key -> trimParked(key, dropped));
+        return dropped;
+    }
+
+    private void trimParked(PendingLane.Key key, List<Dropped> dropped) {
+        PendingLane lane = lanes.get(key);
+        for (MempoolEntry parked : lane.parkedLastFirst()) {
+            if (shares.isOverParked(parked)) {
+                lane.remove(parked.sequence());
+                discardUnpaid(parked);
+                dropped.add(new Dropped(parked.transaction(), PARKING_LIMIT_EXCEEDED, false));
+            }
+        }
+        if (lane.isEmpty()) {
+            lanes.remove(key);
+        }
+    }
+
+    private void discardUnpaid(MempoolEntry entry) {
+        discard(entry);
+        recordWastedVerification(entry.payer(), entry.body());
+    }
+
+    /** Removes an entry from the indexes and the accounts, once it has left its lane. */
+    private void discard(MempoolEntry entry) {
+        byId.remove(entry.transaction().id());
+        byLeaf.remove(entry.transaction().leaf());
+        if (!withheld.isEmpty()) { // avoids computing an identity hash code
+            withheld.remove(entry);
+        }
+        shares.remove(entry);
+        entry.reservation().release();
+    }
+
+    // Lookups
+
+    public synchronized Optional<EncodedTransaction> find(Hash id) {
+        return Optional.ofNullable(byId.get(id)).map(MempoolEntry::transaction);
+    }
+
+    /** Looks up transactions by leaf hash. The returned transactions have verified signatures. */
+    public synchronized Map<Hash, EncodedTransaction> withLeaves(List<Hash> leaves) {
+        Map<Hash, EncodedTransaction> found = new HashMap<>();
+        for (Hash leaf : leaves) {
+            MempoolEntry entry = byLeaf.get(leaf);
+            if (entry != null) {
+                found.put(leaf, entry.transaction());
+            }
+        }
+        return found;
+    }
+
+    /** Returns the leaf hashes of those of the given transactions that were added before a time on the monotonic clock. */
+    public synchronized Set<Hash> heldSince(long beforeMillis, List<EncodedTransaction> transactions) {
+        Set<Hash> leaves = new HashSet<>();
+        for (EncodedTransaction transaction : transactions) {
+            MempoolEntry entry = byLeaf.get(transaction.leaf());
+            if (entry != null && entry.addedAtMillis() < beforeMillis) {
+                leaves.add(transaction.leaf());
+            }
+        }
+        return leaves;
+    }
+
+    /** Returns whether an id or leaf hash belongs to one of the last large transactions that became final. */
+    public synchronized boolean isRecentlyFinal(Hash idOrLeaf) {
+        return recentlyFinal.contains(idOrLeaf);
+    }
+
+    /** Returns the number of ready transactions, relative to the last final block. */
+    public synchronized int ready() {
+        return shares.ready();
     }
 
     public synchronized int size() {

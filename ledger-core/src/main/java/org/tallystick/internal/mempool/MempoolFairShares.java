@@ -2,9 +2,9 @@ package org.tallystick.internal.mempool;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +13,8 @@ import java.util.Set;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.execution.QuotaCharge;
+import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Transaction;
 
@@ -24,7 +23,10 @@ import org.tallystick.model.Transaction;
  * organisations, so each has capacity regardless of the others' load, without eviction. Reserved payers have additional
  * capacity of the same size: half is shared, and the other half guarantees each of them a minimum. Guarded by the mempool.
  */
-final class MempoolFairShares {
+public final class MempoolFairShares {
+    /** Never adjusted. */
+    private static final MempoolUsage NO_USAGE = new MempoolUsage(null);
+
     /** Maximum capacity of one reserved payer. */
     private static final Capacity RESERVED = new Capacity(64, 512 << 10);
 
@@ -43,9 +45,6 @@ final class MempoolFairShares {
      */
     private static final long ACTIVE_MS = 100;
 
-    /** Factor by which a pending transaction's charge is expected to exceed the cost known before execution. */
-    private static final int PENDING_WEIGHT = 4;
-
     /** A limit on the number and total size of transactions. */
     private record Capacity(int count, long bytes) {
         Capacity dividedBy(int parts) {
@@ -62,10 +61,10 @@ final class MempoolFairShares {
     }
 
     /** One payer's usage. */
-    private record Share(Payer payer, MempoolUsage held, Map<AccountId, Sender> senders) {}
+    record Share(Payer payer, MempoolUsage held, Map<AccountId, Sender> senders) {}
 
     /** One account's usage within its payer's share. */
-    private static final class Sender {
+    static final class Sender {
         final Share share;
         final MempoolUsage held;
         List<EncodedTransaction> collected; // only during candidates()
@@ -76,52 +75,6 @@ final class MempoolFairShares {
         }
     }
 
-    /** A transaction in the mempool. */
-    static final class MempoolEntry {
-        final EncodedTransaction transaction;
-        final long since;
-        FeeMarket.Bid bid; // null unless it offers a fee
-        private final Sender sender;
-        private boolean ready;
-
-        private MempoolEntry(EncodedTransaction transaction, long since, Sender sender) {
-            this.transaction = transaction;
-            this.since = since;
-            this.sender = sender;
-        }
-
-        Transaction body() {
-            return transaction.transaction().body();
-        }
-
-        long sequence() {
-            return body().sequence();
-        }
-
-        Payer payer() {
-            return sender.share.payer();
-        }
-
-        boolean isReady() {
-            return ready;
-        }
-
-        void setReady(boolean now) {
-            if (ready != now) {
-                ready = now;
-                sender.held.adjustReady(now ? 1 : -1, transaction.size());
-                if (bid != null) {
-                    bid.setReady(now);
-                }
-            }
-        }
-    }
-
-    /** Supplies a sender's current quotas. */
-    interface QuotaSource {
-        QuotaCharge of(Payer payer, AccountId sender);
-    }
-
     private final Capacity maxCapacity;
     private Capacity capacity; // reduced while the host is short of memory
     private final int maxPerSender;
@@ -130,9 +83,14 @@ final class MempoolFairShares {
     private final MempoolUsage reserved = new MempoolUsage(null);
     private final Map<Payer, Share> shares = new HashMap<>();
     private final UnpaidSlots unpaid = new UnpaidSlots();
+    private int organisations = 1; // as of the last transaction that was offered
     private Payer latest;
     private long latestAt;
     private long activeOtherUntil = Long.MIN_VALUE;
+
+    MempoolFairShares(MempoolLimits limits, PayerResolver payers) {
+        this(limits, payers.hasMembers());
+    }
 
     MempoolFairShares(MempoolLimits limits, boolean hasMembers) {
         this.maxCapacity = new Capacity(limits.maxTransactions(), limits.maxBytes());
@@ -141,39 +99,25 @@ final class MempoolFairShares {
         this.hasMembers = hasMembers;
     }
 
-    /**
-     * Returns a rejection if there is no capacity for a transaction.
-     *
-     * @param parked whether it would wait behind a sequence gap
-     * @param isOwn whether it comes from this node's application or clients
-     * @param organisations the number of organisations on the ledger
-     * @param monotonicMillis the current time in monotonic milliseconds
-     */
-    Optional<Rejection> check(
-            EncodedTransaction transaction,
-            QuotaCharge bill,
-            boolean parked,
-            boolean isOwn,
-            int organisations,
-            long monotonicMillis) {
+    /** Sets the number of organisations on the ledger. */
+    void divideAmong(int count) {
+        organisations = count;
+    }
+
+    /** Returns a rejection if there is no capacity for a transaction under the given payer. */
+    public Optional<Rejection> check(AdmissionPolicy.Offer offer, Payer payer) {
+        return check(offer.transaction(), payer, offer.isParked(), offer.monotonicMillis());
+    }
+
+    /** @param parked whether it would wait behind a sequence gap */
+    Optional<Rejection> check(EncodedTransaction transaction, Payer payer, boolean parked, long monotonicMillis) {
         Transaction body = transaction.transaction().body();
-        Payer payer = bill.payer();
         Share share = shares.containsKey(payer) ? shares.get(payer) : newShare(payer);
         Sender sender = share.senders().get(body.sender());
-        MempoolUsage ofSender = sender == null ? new MempoolUsage(null) : sender.held;
-        for (QuotaUse use : bill.quotas()) {
-            long pending = payer.isReserved() ? 0 : cost(use.payer().equals(payer) ? share.held() : ofSender);
-            if (isRateLimited(use, pending, isOwn)) {
-                return reject(Reason.BUSY, QuotaCharge.rateLimitMessage(use));
-            }
-            Optional<String> shortfall = QuotaCharge.shortfall(use, body, transaction.size(), pending);
-            if (shortfall.isPresent()) {
-                return reject(Reason.QUOTA_EXCEEDED, shortfall.get());
-            }
-        }
+        MempoolUsage ofSender = sender == null ? NO_USAGE : sender.held;
         MempoolUsage held = share.held();
         int size = transaction.size();
-        if (parked && !parkingCapacity(payer, organisations).fits(held.parked() + 1, held.parkedBytes() + size)) {
+        if (parked && !parkingCapacity(payer).fits(held.parked() + 1, held.parkedBytes() + size)) {
             return reject(
                     Reason.POOL_FULL,
                     "the mempool contains " + held.parked() + " transactions" + payerSuffix()
@@ -181,7 +125,7 @@ final class MempoolFairShares {
         }
         if (!(payer.isReserved()
                 ? hasReservedCapacity(share, size, parked)
-                : hasCapacity(share, size, organisations))) {
+                : hasCapacity(share, size))) {
             return reject(
                     Reason.POOL_FULL,
                     "the mempool already contains " + held.count() + " transactions" + payerSuffix() + "; retry later");
@@ -198,18 +142,31 @@ final class MempoolFairShares {
                 : reject(Reason.SENDER_LIMIT, "the mempool already contains " + max + " transactions of this sender");
     }
 
-    /**
-     * Returns whether a payer's per-minute rate limit is reached. A submission must leave half of it free, and pending
-     * transactions are weighted, since their receipts and state are charged later. This ensures that peers and blocks accept
-     * what this node has accepted.
-     */
-    private static boolean isRateLimited(QuotaUse use, long pending, boolean isOwn) {
-        long perMinute = use.quota().bytesPerMinute().orElse(0L);
-        return use.minuteBytesLeft() < (isOwn ? perMinute / 2 + PENDING_WEIGHT * pending : pending);
+    /** Returns the payers that have pending transactions, as a live view. */
+    public Set<Payer> payers() {
+        return Collections.unmodifiableSet(shares.keySet());
     }
 
-    /** Returns whether an account has reached its transaction limit under a payer. */
-    boolean isAtSenderLimit(Payer payer, AccountId account) {
+    /** Returns the senders of a payer's pending transactions, as a live view. The payer must have some. */
+    public Set<AccountId> sendersOf(Payer payer) {
+        return Collections.unmodifiableSet(shares.get(payer).senders().keySet());
+    }
+
+    /** Returns a payer's pending transactions in numbers. */
+    public MempoolUsage usageOf(Payer payer) {
+        Share share = shares.get(payer);
+        return share == null ? NO_USAGE : share.held();
+    }
+
+    /** Returns the part of a payer's usage that one account has sent. */
+    public MempoolUsage usageOf(Payer payer, AccountId account) {
+        Share share = shares.get(payer);
+        Sender sender = share == null ? null : share.senders().get(account);
+        return sender == null ? NO_USAGE : sender.held;
+    }
+
+/** Returns whether an account has reached its transaction limit under a payer. */
+    public boolean isAtSenderLimit(Payer payer, AccountId account) {
         Share share = shares.get(payer);
         Sender sender = share == null ? null : share.senders().get(account);
         return sender != null && sender.held.count() >= maxPerSender(payer);
@@ -255,11 +212,6 @@ final class MempoolFairShares {
         return Optional.of(new Rejection(reason, message));
     }
 
-    /** Returns the minimum charge for the ready transactions. Parked ones are excluded, since they may never be charged. */
-    private static long cost(MempoolUsage held) {
-        return held.readyBytes() + (long) held.ready() * QuotaCharge.OVERHEAD;
-    }
-
     /** Parked transactions cannot use guaranteed capacity; otherwise payers could retain it after losing their role. */
     private boolean hasReservedCapacity(Share share, int size, boolean parked) {
         MempoolUsage held = share.held();
@@ -270,9 +222,9 @@ final class MempoolFairShares {
         return maxCapacity.dividedBy(2).canAdd(reserved, size) && (held.count() == 0 || RESERVED.canAdd(held, size));
     }
 
-    private boolean hasCapacity(Share share, int size, int organisations) {
+    private boolean hasCapacity(Share share, int size) {
         MempoolUsage held = share.held();
-        if (ownCapacity(share.payer(), organisations).canAdd(held, size)) {
+        if (ownCapacity(share.payer()).canAdd(held, size)) {
             // Others may exceed the total after it has shrunk. An organisation still gets its own share.
             return (hasMembers ? maxCapacity : capacity).canAdd(ordinary, size);
         }
@@ -280,7 +232,7 @@ final class MempoolFairShares {
                 && (held.count() == 0 || capacity.dividedBy(2).canAdd(ordinary, size));
     }
 
-    private Capacity ownCapacity(Payer payer, int organisations) {
+    private Capacity ownCapacity(Payer payer) {
         if (payer.isReserved()) {
             return RESERVED;
         }
@@ -288,15 +240,15 @@ final class MempoolFairShares {
     }
 
     /** Parked transactions are free and may stay for their entire lifetime, so they get at most half of the capacity. */
-    private Capacity parkingCapacity(Payer payer, int organisations) {
-        Capacity own = ownCapacity(payer, organisations);
+    private Capacity parkingCapacity(Payer payer) {
+        Capacity own = ownCapacity(payer);
         return own.dividedBy(payer.isReserved() ? 4 : 2); // one sender gets half of a reserved payer's capacity
     }
 
     /** Returns whether a transaction's payer exceeds its parking capacity because predecessors were removed. */
-    boolean isOverParked(MempoolEntry transaction, int organisations) {
-        MempoolUsage held = transaction.sender.share.held();
-        return !parkingCapacity(transaction.payer(), organisations).fits(held.parked(), held.parkedBytes());
+    boolean isOverParked(MempoolEntry transaction) {
+        MempoolUsage held = transaction.sender().share.held();
+        return !parkingCapacity(transaction.payer()).fits(held.parked(), held.parkedBytes());
     }
 
     private Share newShare(Payer payer) {
@@ -321,9 +273,9 @@ final class MempoolFairShares {
 
     void remove(MempoolEntry removed) {
         removed.setReady(false);
-        removed.sender.held.adjust(-1, removed.transaction.size());
-        Share share = removed.sender.share;
-        if (removed.sender.held.count() == 0) {
+        removed.sender().held.adjust(-1, removed.transaction().size());
+        Share share = removed.sender().share;
+        if (removed.sender().held.count() == 0) {
             share.senders().remove(removed.body().sender());
         }
         if (share.senders().isEmpty()) {
@@ -376,37 +328,6 @@ final class MempoolFairShares {
         return (int) ahead;
     }
 
-    /**
-     * Returns the quotas that may no longer cover a pending transaction, by owner.
-     *
-     * @param charged the recently charged accounts. Only their quotas are read, since a payer can have any number of accounts
-     *     with pending transactions
-     */
-    Map<Payer, QuotaUse> lowQuotas(QuotaSource quotaSource, Set<AccountId> charged) {
-        Map<Payer, QuotaUse> found = new HashMap<>();
-        for (Share share : shares.values()) {
-            Set<AccountId> senders = new HashSet<>(charged);
-            senders.retainAll(share.senders().keySet());
-            senders.add(share.senders().keySet().iterator().next()); // any sender yields the payer's quota
-            for (AccountId sender : senders) {
-                for (QuotaUse use : quotaSource.of(share.payer(), sender).quotas()) {
-                    boolean ofShare = use.payer().equals(share.payer());
-                    MempoolUsage held = ofShare ? share.held() : share.senders().get(sender).held;
-                    if ((ofShare || charged.contains(sender)) && !covers(use, held)) {
-                        found.put(use.payer(), use);
-                    }
-                }
-            }
-        }
-        return found;
-    }
-
-    private static boolean covers(QuotaUse use, MempoolUsage held) {
-        return use.bytesLeft() >= held.bytes() + QuotaCharge.OVERHEAD
-                && use.minuteBytesLeft() >= 0
-                && use.stateLeft() >= QuotaCharge.LANE_BYTES;
-    }
-
     /** See {@link Mempool#candidates}. The result order depends only on the lane order. */
     List<List<EncodedTransaction>> candidates(Collection<PendingLane> lanes, Set<MempoolEntry> withheld, int max) {
         Map<Payer, List<Sender>> byPayer = new LinkedHashMap<>();
@@ -415,13 +336,13 @@ final class MempoolFairShares {
                 if (!withheld.isEmpty() && withheld.contains(held)) {
                     break;
                 }
-                Sender sender = held.sender;
+                Sender sender = held.sender();
                 if (sender.collected == null) {
                     sender.collected = new ArrayList<>(sender.held.ready());
                     byPayer.computeIfAbsent(held.payer(), none -> new ArrayList<>())
                             .add(sender);
                 }
-                sender.collected.add(held.transaction);
+                sender.collected.add(held.transaction());
             }
         }
         return byPayer.entrySet().stream()

@@ -1,7 +1,7 @@
 package org.tallystick.internal.mempool;
 
 /** Hierarchical counters of one party's mempool usage. Updates propagate to the parent counters. */
-final class MempoolUsage {
+public final class MempoolUsage {
     /** Heap overhead of a pending transaction in addition to its encoding: its decoded objects and map entries. */
     static final int HEAP_OVERHEAD = 800;
 
@@ -38,16 +38,16 @@ final class MempoolUsage {
         return count;
     }
 
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 
     /** Returns the number of transactions that could be ordered now. */
-    int ready() {
+    public int ready() {
         return ready;
     }
 
-    long readyBytes() {
+    public long readyBytes() {
         return readyBytes;
     }
 

@@ -1,15 +1,16 @@
 package org.tallystick.internal.mempool;
 
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.mempool.MempoolFairShares.MempoolEntry;
 import org.tallystick.model.AccountId;
 
 /** The pending transactions of one account lane, by sequence number. Tracks which are ready. Guarded by the mempool. */
-final class PendingLane {
+public final class PendingLane {
     /** Comparable, so that hash maps stay fast when a sender chooses lanes with colliding hash codes. */
-    record Key(AccountId account, int lane) implements Comparable<Key> {
+    public record Key(AccountId account, int lane) implements Comparable<Key> {
         // Hand-written: the generated version uses method handles, which are slow until the JVM has warmed up.
         @Override
         public boolean equals(Object other) {
@@ -27,15 +28,18 @@ final class PendingLane {
             return order == 0 ? Integer.compare(lane, other.lane) : order;
         }
 
-        static Key of(EncodedTransaction transaction) {
+        public static Key of(EncodedTransaction transaction) {
             return new Key(
                     transaction.transaction().body().sender(),
                     transaction.transaction().body().lane());
         }
     }
 
-    final TreeMap<Long, MempoolEntry> held = new TreeMap<>();
-    long notBefore = Long.MIN_VALUE; // not reported as overdue again before this time
+    private static final long OVERDUE_RETRY_MS = 10_000;
+    private static final long MAX_OVERDUE_RETRY_MS = 120_000;
+
+    private final TreeMap<Long, MempoolEntry> held = new TreeMap<>();
+    private long notBefore = Long.MIN_VALUE; // not reported as overdue again before this time
     private long expected;
     private long readyEnd;
 
@@ -50,8 +54,49 @@ final class PendingLane {
     }
 
     /** Returns the first missing sequence number; all earlier transactions are ready for ordering. */
-    long readyEnd() {
+    public long readyEnd() {
         return readyEnd;
+    }
+
+    /** Returns the pending transaction with a sequence number, or null. */
+    public MempoolEntry get(long sequence) {
+        return held.get(sequence);
+    }
+
+    /** Returns the pending transactions below a sequence number, as a view that must not be changed. */
+    public Collection<MempoolEntry> before(long sequence) {
+        return held.headMap(sequence).values();
+    }
+
+    /** Returns the transactions behind a sequence gap, last first. */
+    List<MempoolEntry> parkedLastFirst() {
+        return List.copyOf(held.tailMap(readyEnd, true).descendingMap().values());
+    }
+
+    Collection<MempoolEntry> entries() {
+        return held.values();
+    }
+
+    boolean isEmpty() {
+        return held.isEmpty();
+    }
+
+    int readyCount() {
+        return (int) (readyEnd - expected);
+    }
+
+    /**
+     * Returns the first transaction if it has been ready since before the given time. It is returned again after a tenth of its
+     * waiting time, within fixed bounds. The lane must not be empty.
+     */
+    Optional<MempoolEntry> pollOverdue(long beforeMillis) {
+        MempoolEntry first = held.firstEntry().getValue();
+        if (readyCount() == 0 || Math.max(notBefore, first.addedAtMillis()) >= beforeMillis) {
+            return Optional.empty();
+        }
+        long delay = Math.min((beforeMillis - first.addedAtMillis()) / 10, MAX_OVERDUE_RETRY_MS);
+        notBefore = beforeMillis + Math.max(OVERDUE_RETRY_MS, delay);
+        return Optional.of(first);
     }
 
     /** Returns the transactions that could be ordered now. */

@@ -11,8 +11,12 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
 
 /**
- * Bounded registry of the futures of submissions that await an outcome. Also caches the reasons for recently dropped
- * transactions. Thread-safe.
+ * Bounded registry of the futures of submissions that await an outcome, by transaction id. Each completes once: with a receipt,
+ * a rejection, a drop, or as indeterminate if another node may still include the transaction. The reasons for recent drops are
+ * cached for later queries.
+ *
+ * <p>Thread-safe. Futures complete outside the lock, on the thread that reports the outcome; for a receipt, the {@code ledger}
+ * thread.
  */
 public final class PendingSubmissions {
     private static final int MAX_WAITING = 100_000;
@@ -35,14 +39,14 @@ public final class PendingSubmissions {
 
     /** Adds a waiter; false when there are too many. */
     synchronized boolean add(Hash id, long validUntil, CompletableFuture<SubmitResult> future, boolean isOwnReserved) {
-        int spare = isOwnReserved ? RESERVED_HEADROOM : 0;
+        int headroom = isOwnReserved ? RESERVED_HEADROOM : 0;
         Waiting known = waiting.get(id);
-        if (known == null && waiting.size() >= MAX_WAITING + spare) {
+        if (known == null && waiting.size() >= MAX_WAITING + headroom) {
             return false;
         } else if (known == null) {
             known = new Waiting(validUntil, new ArrayList<>(1));
             waiting.put(id, known);
-        } else if (known.futures().size() >= (waiters < MAX_WAITING ? MAX_COPIES : MAX_COPIES_WHEN_FULL) + spare) {
+        } else if (known.futures().size() >= (waiters < MAX_WAITING ? MAX_COPIES : MAX_COPIES_WHEN_FULL) + headroom) {
             return false;
         }
         known.futures().add(future);
@@ -51,15 +55,16 @@ public final class PendingSubmissions {
     }
 
     /** Completes the submissions of a transaction that the mempool has dropped. */
-    public void drop(Mempool.Dropped gone) {
-        Hash id = gone.transaction().id();
-        if (gone.isPermanent()) {
-            drop(id, gone.reason());
+    public void drop(Mempool.Dropped removed) {
+        Hash id = removed.transaction().id();
+        if (removed.isPermanent()) {
+            drop(id, removed.reason());
         } else {
-            complete(id, new SubmitResult.Indeterminate(id, gone.reason()));
+            complete(id, new SubmitResult.Indeterminate(id, removed.reason()));
         }
     }
 
+    /** Completes the submissions of a final transaction. */
     public void complete(Receipt receipt) {
         complete(receipt.transactionId(), new SubmitResult.Final(receipt));
     }
@@ -77,13 +82,13 @@ public final class PendingSubmissions {
 
     /** Completes all submissions of a transaction. */
     public void complete(Hash id, SubmitResult result) {
-        Waiting ended;
+        Waiting completed;
         synchronized (this) {
-            ended = waiting.remove(id);
-            waiters -= ended == null ? 0 : ended.futures().size();
+            completed = waiting.remove(id);
+            waiters -= completed == null ? 0 : completed.futures().size();
         }
-        if (ended != null) {
-            ended.futures().forEach(future -> future.complete(result));
+        if (completed != null) {
+            completed.futures().forEach(future -> future.complete(result));
         }
     }
 
@@ -116,15 +121,15 @@ public final class PendingSubmissions {
     }
 
     private void abandonExpiringBefore(long time, String reason) {
-        List<Hash> late = new ArrayList<>();
+        List<Hash> expired = new ArrayList<>();
         synchronized (this) {
             for (Map.Entry<Hash, Waiting> entry : waiting.entrySet()) {
                 if (entry.getValue().validUntil() < time) {
-                    late.add(entry.getKey());
+                    expired.add(entry.getKey());
                 }
             }
         }
-        for (Hash id : late) {
+        for (Hash id : expired) {
             complete(id, new SubmitResult.Indeterminate(id, reason));
         }
     }

@@ -13,13 +13,19 @@ import org.tallystick.model.Hash;
 import org.tallystick.support.FairQueue;
 
 /**
- * Queues transactions for batch signature verification on worker threads. A free worker takes its share of the queue as one
- * batch, and never waits for a batch to fill. More workers join only when each has enough for its own batch, since single
- * verification costs twice as much. Workers yield to other tasks between batches. Callers bound the queue size. The application
- * and the peers are served alternately, and the sources within each round-robin, so a flooding source cannot delay the others.
+ * Verifies signatures in batches on the worker threads, since a single verification costs twice as much (natural batching).
+ *
+ * <ul>
+ *   <li>A free worker takes its share of the queue as one batch, and never waits for a batch to fill.
+ *   <li>Another worker joins only when each has enough for a batch. Workers yield to other tasks between batches.
+ *   <li>The application and the peers are served alternately, and the sources of each round-robin, so a flood delays only its
+ *       own source.
+ * </ul>
+ *
+ * <p>Thread-safe. The {@link VerificationQueue} bounds the number of entries.
  */
 final class SignatureBatcher {
-    private static final int MAX_CONCURRENT = 64;
+    private static final int MAX_BATCH_SIZE = 64;
 
     /** Smaller backlogs are left to the active workers. */
     private static final int MIN_BATCH_PER_WORKER = 16;
@@ -47,7 +53,7 @@ final class SignatureBatcher {
         void onVerified(EncodedTransaction transaction, boolean valid);
 
         /** Always called last, regardless of the outcome. */
-        void close();
+        default void close() {}
     }
 
     SignatureBatcher(Executor workers, int parallelism, TransactionValidator validator) {
@@ -95,7 +101,7 @@ final class SignatureBatcher {
 
     private void processBatch() {
         try {
-            check(nextBatch());
+            verify(nextBatch());
         } finally {
             activeWorkers.decrementAndGet();
             if (waiting.get() > 0) { // rechecked on exit, so that concurrently added entries are not delayed
@@ -107,13 +113,13 @@ final class SignatureBatcher {
     private List<Entry> nextBatch() {
         int all = Math.max(0, waiting.get()); // briefly negative if an entry is dequeued before it is counted
         int threads = usefulThreads(all);
-        int maxBatchSize = Math.min(MAX_CONCURRENT, (all + threads - 1) / threads);
+        int maxBatchSize = Math.min(MAX_BATCH_SIZE, (all + threads - 1) / threads);
         List<Entry> batch = new ArrayList<>(maxBatchSize);
-        boolean mayBeFirst = true;
+        boolean hasPriorityEntries = true;
         while (batch.size() < maxBatchSize) {
-            Entry entry = mayBeFirst ? poll(priorityQueue) : null;
+            Entry entry = hasPriorityEntries ? poll(priorityQueue) : null;
             if (entry == null) {
-                mayBeFirst = false;
+                hasPriorityEntries = false;
                 entry = next(batch.size() % 2 == 0);
             }
             if (entry == null) {
@@ -136,7 +142,7 @@ final class SignatureBatcher {
         }
     }
 
-    private void check(List<Entry> batch) {
+    private void verify(List<Entry> batch) {
         try {
             List<Entry> opened = new ArrayList<>(batch.size());
             List<EncodedTransaction> transactions = new ArrayList<>(batch.size());
@@ -147,19 +153,24 @@ final class SignatureBatcher {
                     transactions.add(transaction);
                 });
             }
-            Map<Hash, Rejection> rejections = validator.checkApplicationCalls(transactions);
-            for (int i = transactions.size() - 1; i >= 0; i--) {
-                Rejection rejection = rejections.get(transactions.get(i).id());
-                if (rejection != null) {
-                    opened.remove(i).onBadCall(transactions.remove(i), rejection);
-                }
-            }
+            removeBadCalls(opened, transactions);
             boolean[] valid = validator.verifySignatures(transactions);
             for (int i = 0; i < valid.length; i++) {
                 opened.get(i).onVerified(transactions.get(i), valid[i]);
             }
         } finally {
             batch.forEach(Entry::close);
+        }
+    }
+
+    /** Rejects the calls that application contracts cannot decode, and removes them from both parallel lists. */
+    private void removeBadCalls(List<Entry> entries, List<EncodedTransaction> transactions) {
+        Map<Hash, Rejection> rejections = validator.checkApplicationCalls(transactions);
+        for (int i = transactions.size() - 1; i >= 0; i--) {
+            Rejection rejection = rejections.get(transactions.get(i).id());
+            if (rejection != null) {
+                entries.remove(i).onBadCall(transactions.remove(i), rejection);
+            }
         }
     }
 }

@@ -20,8 +20,10 @@ import org.tallystick.spi.transport.LinkStatus;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * Gossips transactions. A transaction is pushed immediately to the next leaders, or to all validators if the set is small, and
- * announced to all other peers. Thread-safe.
+ * The sending side of transaction gossip, with eager push and lazy pull. A transaction is pushed immediately to the next leaders,
+ * or to all validators if the set is small. All other peers get only its id, and fetch the transaction if they lack it.
+ *
+ * <p>Thread-safe, and called mostly by worker threads.
  */
 public final class TransactionBroadcaster {
     private static final int SMALL_VALIDATOR_SET = 8;
@@ -91,13 +93,13 @@ public final class TransactionBroadcaster {
     /** Gossips a locally submitted transaction. */
     void broadcastLocal(EncodedTransaction transaction) {
         List<NodeId> validators = otherValidators();
-        boolean few = validators.size() <= SMALL_VALIDATOR_SET;
+        boolean isPushedToAll = validators.size() <= SMALL_VALIDATOR_SET;
         peerNetwork.push(
-                few ? validators : leaders,
+                isPushedToAll ? validators : leaders,
                 Topic.TRANSACTIONS,
                 transaction.id(),
                 transaction.bytes().toArray());
-        announce(transaction, few);
+        announce(transaction, isPushedToAll);
     }
 
     /** Relays a peer's transaction. A non-validator may have no other route to the validators. */

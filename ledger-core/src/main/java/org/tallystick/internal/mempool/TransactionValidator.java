@@ -28,51 +28,59 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 
 /**
- * Stateless transaction checks: chain id, size, contract, call and signatures. A bounded cache of verified transactions avoids
- * verifying a signature twice. Thread-safe.
+ * Stateless transaction validation: the checks that need no account state.
+ *
+ * <ul>
+ *   <li>The envelope: chain id, size, and calls to built-in contracts. These are cheap enough for the submitting thread.
+ *   <li>Calls to application contracts, whose code decodes them under an execution limiter and a deadline.
+ *   <li>The signatures. A bounded cache avoids verifying them again when the transaction arrives in a block.
+ * </ul>
+ *
+ * <p>Thread-safe.
  */
 public final class TransactionValidator {
     /** Enough for a full mempool, plus some recently removed transactions. */
     private static final int SIGNATURE_CACHE_SIZE = 32_768;
 
     private final Hash chainId;
-    private final Supplier<Parameters> settings;
+    private final Supplier<Parameters> activeParameters;
     private final Supplier<ContractSet> contracts;
     private final SignatureVerifier verifier;
-    private final SignatureCache verified;
+    private final SignatureCache signatureCache;
     private final CallWatchdog watchdog;
 
     /**
-     * @param settings the active parameters for the next block
+     * @param activeParameters the active parameters for the next block
      * @param salt see {@link org.tallystick.internal.index.HashIndex}
      */
     public TransactionValidator(
             Hash chainId,
-            Supplier<Parameters> settings,
+            Supplier<Parameters> activeParameters,
             Supplier<ContractSet> contracts,
             SignatureVerifier verifier,
             int salt) {
-        this(chainId, settings, contracts, verifier, salt, CallWatchdog.disabled());
+        this(chainId, activeParameters, contracts, verifier, salt, CallWatchdog.disabled());
     }
 
     /** Creates a validator that decodes calls under a deadline. */
     public TransactionValidator(
             Hash chainId,
-            Supplier<Parameters> settings,
+            Supplier<Parameters> activeParameters,
             Supplier<ContractSet> contracts,
             SignatureVerifier verifier,
             int salt,
             CallWatchdog watchdog) {
         this.watchdog = watchdog;
         this.chainId = chainId;
-        this.settings = settings;
+        this.activeParameters = activeParameters;
         this.contracts = contracts;
         this.verifier = verifier;
-        this.verified = new SignatureCache(SIGNATURE_CACHE_SIZE, salt);
+        this.signatureCache = new SignatureCache(SIGNATURE_CACHE_SIZE, salt);
     }
 
     /** Checks everything except the signatures, cheapest first; empty if all checks pass. */
@@ -86,13 +94,13 @@ public final class TransactionValidator {
     }
 
     /** The part of {@link #checkStructure} that runs no application code. */
-    Optional<Rejection> checkEnvelope(EncodedTransaction transaction) {
+    public Optional<Rejection> checkEnvelope(EncodedTransaction transaction) {
         Transaction body = transaction.transaction().body();
         if (!body.chainId().equals(chainId)) {
             return reject(
                     Reason.WRONG_CHAIN, "the transaction is for chain " + body.chainId() + ", this is " + chainId);
         }
-        int maxBytes = settings.get().maxTransactionBytes();
+        int maxBytes = activeParameters.get().maxTransactionBytes();
         if (transaction.bytes().size() > maxBytes) {
             return reject(
                     Reason.TOO_LARGE,
@@ -115,22 +123,24 @@ public final class TransactionValidator {
                 transaction -> !runsApplicationCode(transaction.transaction().body()));
         Map<Hash, Rejection> rejections = new HashMap<>();
         while (!remaining.isEmpty()) {
-            CallTimer timer = watchdog.leaderTimer(contracts.get(), settings.get(), Set.of());
-            Optional<Map<Hash, Rejection>> completed = watchdog.run(contracts.get(), timer, () -> {
-                while (!remaining.isEmpty()) {
-                    timer.startCall(contract -> true);
-                    Optional<Rejection> rejection =
-                            checkCalls(remaining.element().transaction().body());
-                    timer.requireNotExpired(); // an abandoned thread must not change the collections
-                    Hash id = remaining.remove().id();
-                    rejection.ifPresent(found -> rejections.put(id, found));
-                }
-                return rejections;
-            });
+            CallTimer timer = watchdog.leaderTimer(contracts.get(), activeParameters.get(), Set.of());
+            Optional<Map<Hash, Rejection>> completed = watchdog.run(contracts.get(), timer, () -> checkEach(remaining, timer, rejections));
             if (completed.isEmpty() && timer.isStoppedBy(CallTimer.Stop.CALL_TIMEOUT)) {
                 String message = "contract " + timer.contracts().get(0) + " took too long to read the call";
                 rejections.put(remaining.remove().id(), new Rejection(Reason.BAD_CALL, message));
             }
+        }
+        return rejections;
+    }
+
+    /** Drains the queue. After a timeout, its head is the transaction that has caused it. */
+    private Map<Hash, Rejection> checkEach(Queue<EncodedTransaction> remaining, CallTimer timer, Map<Hash, Rejection> rejections) {
+        while (!remaining.isEmpty()) {
+            timer.startCall(contract -> true);
+            Optional<Rejection> rejection = checkCalls(remaining.element().transaction().body());
+            timer.requireNotExpired(); // an abandoned thread must not change the collections
+            Hash id = remaining.remove().id();
+            rejection.ifPresent(found -> rejections.put(id, found));
         }
         return rejections;
     }
@@ -156,8 +166,8 @@ public final class TransactionValidator {
         return Optional.empty();
     }
 
-    /** @param common the batch's execution limiter; a single call gets one only if needed, which is not the case for a transfer */
-    private Optional<Rejection> checkCall(ContractId id, Bytes call, Optional<ExecutionLimiter> common) {
+    /** @param batchLimiter the batch's execution limiter; a single call gets one only if needed, which is not the case for a transfer */
+    private Optional<Rejection> checkCall(ContractId id, Bytes call, Optional<ExecutionLimiter> batchLimiter) {
         Contract<?> contract = contracts.get().byId().get(id);
         if (contract == null) {
             return reject(Reason.UNKNOWN_CONTRACT, "the ledger lists no contract " + id);
@@ -166,7 +176,7 @@ public final class TransactionValidator {
             if (BuiltInContracts.runsOnlyOwnCode(contract)) {
                 contract.decode(call);
             } else if (!watchdog.isOnProbation(id)) { // otherwise unsigned calls could occupy the workers
-                common.orElseGet(() -> limiterFor(call))
+                batchLimiter.orElseGet(() -> limiterFor(call))
                         .run(() -> ContractSet.timed(contract, () -> contract.decode(call)));
             }
         } catch (ContractRevert e) {
@@ -211,20 +221,8 @@ public final class TransactionValidator {
         for (int i = 0; i < valid.length; i++) {
             EncodedTransaction transaction = transactions.get(i);
             valid[i] = true; // until a signature fails
-            if (!verified.contains(transaction.leaf())) {
-                Bytes message = Bytes.wrap(TransactionCodec.signingMessage(chainId, transaction.id()));
-                List<TransactionSignature> signatures =
-                        transaction.transaction().signatures();
-                for (int j = 0; j < signatures.size(); j++) {
-                    TransactionSignature signature = signatures.get(j);
-                    checks.add(new SignatureCheck(signature.key(), message, signature.signature()));
-                }
-                List<TransactionSignature> ofSponsor = transaction.transaction().sponsorSignatures();
-                for (int j = 0; j < ofSponsor.size(); j++) {
-                    Bytes consent = Bytes.wrap(TransactionCodec.sponsorMessage(chainId, transaction.id()));
-                    checks.add(new SignatureCheck(
-                            ofSponsor.get(j).key(), consent, ofSponsor.get(j).signature()));
-                }
+            if (!signatureCache.contains(transaction.leaf())) {
+                addChecks(transaction, checks);
             }
             ends[i] = checks.size();
         }
@@ -236,10 +234,27 @@ public final class TransactionValidator {
                 valid[i] &= verdicts[next++];
             }
             if (checked && valid[i]) {
-                verified.add(transactions.get(i).leaf());
+                signatureCache.add(transactions.get(i).leaf());
             }
         }
         return valid;
+    }
+
+    /** The sender and the sponsor sign different messages, so neither signature can be used in the other role. */
+    private void addChecks(EncodedTransaction transaction, List<SignatureCheck> checks) {
+        SignedTransaction signed = transaction.transaction();
+        addChecks(signed.signatures(), TransactionCodec.signingMessage(chainId, transaction.id()), checks);
+        if (!signed.sponsorSignatures().isEmpty()) {
+            addChecks(signed.sponsorSignatures(), TransactionCodec.sponsorMessage(chainId, transaction.id()), checks);
+        }
+    }
+
+    private static void addChecks(List<TransactionSignature> signatures, byte[] message, List<SignatureCheck> checks) {
+        Bytes signedMessage = Bytes.wrap(message);
+        for (int i = 0; i < signatures.size(); i++) {
+            TransactionSignature signature = signatures.get(i);
+            checks.add(new SignatureCheck(signature.key(), signedMessage, signature.signature()));
+        }
     }
 
     private static Optional<Rejection> reject(Reason reason, String message) {
@@ -248,6 +263,6 @@ public final class TransactionValidator {
 
     /** Clears the signature cache. */
     public void clearSignatureCache() {
-        verified.clear();
+        signatureCache.clear();
     }
 }

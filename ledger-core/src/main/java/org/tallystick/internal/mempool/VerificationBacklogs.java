@@ -26,7 +26,7 @@ final class VerificationBacklogs {
     /** Queue key for a peer's calls without a fee, so that they do not wait behind the fee-paying transactions that it relays. */
     private record FreeCalls(Object peer) {}
 
-    private final boolean hasFees;
+    private final boolean isPermissionless;
 
     /** Keyed by client, or by payer for the application's own transactions, which are trusted. */
     private final VerificationBacklog ofApplication = new VerificationBacklog(16_384, 128L << 20);
@@ -40,8 +40,8 @@ final class VerificationBacklogs {
     /** Has slots for several times the maximum number of connected peers. */
     private final VerificationBacklog freeOfPeers = new VerificationBacklog(4_096, 8L << 20, FREE_CALLS_PER_PEER);
 
-    VerificationBacklogs(boolean hasFees) {
-        this.hasFees = hasFees;
+    VerificationBacklogs(boolean isPermissionless) {
+        this.isPermissionless = isPermissionless;
     }
 
     /** Returns whether a source represents reserved calls of the node or its application, rather than of a client. */
@@ -58,7 +58,7 @@ final class VerificationBacklogs {
     /** Reserves a slot for a peer's encoded transaction; empty if none is free. */
     Optional<Slot> forPeer(Object source, byte[] payload) {
         int size = payload.length;
-        boolean isFree = hasFees && size <= MAX_FREE_BYTES && !TransactionCodec.offersFee(payload);
+        boolean isFree = isPermissionless && size <= MAX_FREE_BYTES && !TransactionCodec.offersFee(payload);
         Optional<Slot> place = isFree ? take(freeOfPeers, new FreeCalls(source), size) : Optional.empty();
         return place.isPresent() ? place : take(ofPeers, source, size);
     }

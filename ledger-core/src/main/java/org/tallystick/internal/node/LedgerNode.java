@@ -26,7 +26,6 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.mempool.DryRun;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.FeePolicy;
 import org.tallystick.internal.query.PollingKeeper;
@@ -108,8 +107,7 @@ final class LedgerNode implements Ledger {
         if (supervisor.isClosed()) {
             throw new LedgerClosedException();
         }
-        NodeParts parts = node();
-        return new DryRun(parts.lifecycle(), parts.admission(), supervisor.meters().rejections).check(transaction);
+        return node().admission().dryRun(transaction);
     }
 
     @Override

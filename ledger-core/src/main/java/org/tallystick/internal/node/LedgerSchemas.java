@@ -37,7 +37,7 @@ final class LedgerSchemas {
     private final Versions first;
     /** This contract is implicitly present on every ledger. */
     private final SchemaDecoder batch =
-            new SchemaDecoder(BuiltInContracts.BATCH.codec().schema());
+            new SchemaDecoder(BuiltInContracts.batch().codec().schema());
 
     private volatile SchemaSet last = schemaSet(List.of(), Map.of());
 

@@ -19,6 +19,7 @@ import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.LoadedVersions;
+import org.tallystick.internal.execution.Violation;
 import org.tallystick.internal.mempool.TransactionValidator;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.ContractCode;
@@ -123,7 +124,7 @@ final class NodeCode {
                     && validator.fitsBlock(encoded, parameters)
                     && new AccountValidator(parameters)
                             .check(signed, state, node.clock().now())
-                            .filter(violation -> !(violation instanceof AccountValidator.Violation.SequenceGap))
+                            .filter(violation -> !(violation instanceof Violation.SequenceGap))
                             .isEmpty()
                     && validator.allSignaturesValid(List.of(encoded));
             if (!isAuthentic) {

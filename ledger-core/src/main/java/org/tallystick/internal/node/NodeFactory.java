@@ -25,6 +25,7 @@ import org.tallystick.internal.block.BlockValidator;
 import org.tallystick.internal.block.CallQuarantine;
 import org.tallystick.internal.block.CertifiedBlockImporter;
 import org.tallystick.internal.block.DisputeResolver;
+import org.tallystick.internal.block.ExecutionFailureHandler;
 import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.block.ParallelSignatureVerifier;
 import org.tallystick.internal.block.RejoinPolicy;
@@ -47,15 +48,24 @@ import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
+import org.tallystick.internal.mempool.AdmissionFilter;
+import org.tallystick.internal.mempool.Backpressure;
+import org.tallystick.internal.mempool.BroadcastPacer;
 import org.tallystick.internal.mempool.ExpensiveCallPacer;
 import org.tallystick.internal.mempool.LoadShedder;
 import org.tallystick.internal.mempool.Mempool;
+import org.tallystick.internal.mempool.MempoolCoordinator;
 import org.tallystick.internal.mempool.PendingSubmissions;
+import org.tallystick.internal.mempool.SubmissionTracker;
 import org.tallystick.internal.mempool.TransactionAdmission;
 import org.tallystick.internal.mempool.TransactionBroadcaster;
+import org.tallystick.internal.mempool.TransactionGossip;
+import org.tallystick.internal.mempool.TransactionReannouncer;
 import org.tallystick.internal.mempool.TransactionValidator;
+import org.tallystick.internal.mempool.VerificationQueue;
 import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.peers.PeerNetwork;
+import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.QueryService;
 import org.tallystick.internal.repair.BackupService;
@@ -109,13 +119,18 @@ public final class NodeFactory {
     private BlockTree tree;
     private ConsensusDriver driver;
     private NodePermissioning permissioning;
+    private PayerResolver payers;
     private Mempool mempool;
     private PendingSubmissions submissions;
     private PeerNetwork peers;
     private CallWatchdog watchdog;
     private TransactionValidator validator;
     private TransactionBroadcaster broadcaster;
+    private MempoolCoordinator coordinator;
+    private LoadShedder loadShedder;
     private TransactionAdmission admission;
+    private TransactionGossip gossip;
+    private TransactionReannouncer reannouncer;
     private LedgerThread ledgerThread;
     private BlockProcessor processor;
     private BlockCommitter committer;
@@ -163,6 +178,7 @@ public final class NodeFactory {
 
     private NodeParts assemble() {
         openStore();
+        createMempool();
         admitTransactions();
         processBlocks();
         enforceCheckpoint();
@@ -210,11 +226,11 @@ public final class NodeFactory {
                 new CheckpointConsensusFilter(config.engine().create(context), height), runtime, lifecycle);
     }
 
-    private void admitTransactions() {
+    private void createMempool() {
         Supplier<Parameters> settings = () -> chain.head().epochInfo().config().parameters();
         permissioning = new NodePermissioning(genesis, chain, clock::now);
-        PayerResolver payers = new PayerResolver(() -> contracts.reading(chain.head()), genesis);
-        mempool = new Mempool(config.limits(), new AccountValidator(settings, payers.hasMembers()), payers);
+        payers = new PayerResolver(() -> contracts.reading(chain.head()), genesis);
+        mempool = new Mempool(config.limits(), new AccountValidator(settings, payers.hasMembers()), payers, LedgerPolicies::admission);
         submissions = new PendingSubmissions();
         peers = new PeerNetwork();
         watchdog = new CallWatchdog(runtime::supervise, runtime::nanoTime);
@@ -227,41 +243,40 @@ public final class NodeFactory {
                 watchdog);
         broadcaster = new TransactionBroadcaster(
                 self, runtime, chain, peers, id -> mempool.find(id).isPresent());
-        admission = new TransactionAdmission(
-                self,
-                runtime,
-                clock,
-                lifecycle,
-                chain,
-                tree,
-                mempool,
-                validator,
-                submissions,
-                driver::post,
-                peers,
-                broadcaster,
-                new LoadShedder(runtime::nanoTime, () -> config.engine().blockIntervalMillis(settings.get())),
-                payers,
-                supervisor.meters().rejections);
+        reannouncer = new TransactionReannouncer(mempool, broadcaster);
+        coordinator = new MempoolCoordinator(mempool, payers, chain, clock, submissions, driver::post);
+        loadShedder = new LoadShedder(runtime::nanoTime, () -> config.engine().blockIntervalMillis(settings.get()));
     }
 
-    private void processBlocks() {
+    private void admitTransactions() {
+        AdmissionFilter filter = LedgerPolicies.filter(payers, chain, clock, peers, coordinator, validator);
+        VerificationQueue queue = new VerificationQueue(runtime, validator, filter.isPermissionless());
+        admission = new TransactionAdmission(
+                lifecycle,
+                filter,
+                new Backpressure(chain, tree, mempool, submissions, queue, loadShedder),
+                validator,
+                queue,
+                coordinator,
+                new BroadcastPacer(runtime, mempool, broadcaster, coordinator::notifyEngine),
+                new SubmissionTracker(self, payers, chain, submissions, supervisor.meters().rejections));
+        gossip = new TransactionGossip(lifecycle, payers, filter, queue, coordinator, peers, broadcaster);
+    }
+
+private void processBlocks() {
         ledgerThread = new LedgerThread(runtime.serial("ledger"), runtime.serial("writer"), lifecycle);
+        DisputeResolver disputes = newDisputeResolver();
         processor = new BlockProcessor(
                 clock,
                 ledgerThread,
                 lifecycle,
                 tree,
                 mempool,
-                new BlockValidator(chainId, contracts, validator, watchdog),
-                validator,
-                new ParallelSignatureVerifier(runtime.parallel(), runtime.parallelism()),
+                new BlockValidator(chainId, contracts, validator, watchdog), new ParallelSignatureVerifier(runtime.parallel(), runtime.parallelism()),
                 new BlockBuilder(
                         chainId,
                         contracts,
-                        mempool,
-                        newDisputeResolver(),
-                        watchdog,
+                        mempool, disputes, watchdog,
                         self,
                         config.validatorKeys().stream().map(Signer::publicKey).collect(Collectors.toSet()),
                         runtime::nanoTime,
@@ -272,13 +287,12 @@ public final class NodeFactory {
                         runtime::nanoTime,
                         (delay, task) ->
                                 runtime.schedule(delay, () -> runtime.parallel().execute(task)),
-                        admission::notifyEngine),
+                        coordinator::notifyEngine),
                 config.engine()::headerRule,
                 config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),
-                rejoinPolicy(),
-                supervisor.meters().execution);
+                new ExecutionFailureHandler(clock, ledgerThread, lifecycle, disputes, watchdog, rejoinPolicy()), supervisor.meters().execution);
         committer = new BlockCommitter(
-                chain, tree, mempool, submissions, admission, driver::post, supervisor.meters().sync);
+                chain, tree, coordinator, loadShedder, driver::post, supervisor.meters().sync);
         committer.addListener(step -> watermarkTracker.onFinalized(step.last()));
     }
 
@@ -311,7 +325,7 @@ public final class NodeFactory {
         CallQuarantine quarantine = new CallQuarantine(
                 chainId,
                 config.nodeKey(),
-                admission::exclude,
+                coordinator::exclude,
                 broadcast,
                 runtime::nanoTime,
                 supervisor.meters().quarantined);
@@ -434,10 +448,7 @@ public final class NodeFactory {
                 lifecycle,
                 chain,
                 tree,
-                mempool,
-                driver,
-                admission,
-                synchronizer,
+                mempool, driver, gossip, reannouncer, synchronizer,
                 server,
                 fetcher,
                 peers,
@@ -486,9 +497,7 @@ public final class NodeFactory {
                 driver,
                 processor,
                 committer,
-                synchronizer,
-                admission,
-                broadcaster,
+                synchronizer, coordinator, reannouncer, broadcaster,
                 new ParallelSignatureVerifier(runtime.serial("votes"), 1), // never behind transactions
                 evidence,
                 runtime.parallel());
@@ -541,9 +550,7 @@ public final class NodeFactory {
                 store,
                 chain,
                 mempool,
-                submissions,
-                admission,
-                processor,
+                submissions, admission, coordinator, reannouncer, processor,
                 contracts,
                 new QueryService(runtime, chain, contracts, mempool, submissions, repairer::scheduleFullCheck),
                 new BackupService(runtime, lifecycle, chain, repairer::repair),

@@ -14,8 +14,10 @@ import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool;
+import org.tallystick.internal.mempool.MempoolCoordinator;
 import org.tallystick.internal.mempool.PendingSubmissions;
 import org.tallystick.internal.mempool.TransactionAdmission;
+import org.tallystick.internal.mempool.TransactionReannouncer;
 import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.query.CallbackDispatcher;
@@ -42,6 +44,8 @@ record NodeParts(
         Mempool mempool,
         PendingSubmissions submissions,
         TransactionAdmission admission,
+        MempoolCoordinator coordinator,
+        TransactionReannouncer reannouncer,
         BlockProcessor processor,
         ContractResolver contracts,
         QueryService queries,
@@ -87,7 +91,7 @@ record NodeParts(
     private void runMaintenance(boolean isIdle) {
         long now = clock.now();
         if (!mempool.dropExpired(now).isEmpty()) {
-            admission.notifyEngine();
+            coordinator.notifyEngine();
         }
         Optional<String> suspension = health.reportWatermarkSuspension();
         if (suspension.isPresent() && isOnlyNode()) {
@@ -99,12 +103,12 @@ record NodeParts(
         processor.disputes().maintain();
         ValidatorSet validators = chain.head().epochInfo().config().validators();
         if (mempool.size() == 0) {
-            admission.rebroadcastIfDue(List.of()); // the common case, which needs no validator lookup
+            reannouncer.reannounceIfDue(List.of()); // the common case, which needs no validator lookup
             return;
         }
         processor.dryRunPending(chain::head);
         if (validators.indexOf(self).isEmpty()) {
-            admission.rebroadcastIfDue(
+            reannouncer.reannounceIfDue(
                     validators.validators().stream().map(Validator::node).toList());
         }
     }

@@ -21,7 +21,8 @@ import org.tallystick.internal.engine.ForkDetector;
 import org.tallystick.internal.engine.ForkInquiry;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool;
-import org.tallystick.internal.mempool.TransactionAdmission;
+import org.tallystick.internal.mempool.TransactionGossip;
+import org.tallystick.internal.mempool.TransactionReannouncer;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.sync.BlockFetcher;
 import org.tallystick.internal.sync.BlockServer;
@@ -43,7 +44,8 @@ final class PeerMessageRouter implements NetworkListener {
     private final BlockTree tree;
     private final Mempool mempool;
     private final ConsensusDriver driver;
-    private final TransactionAdmission admission;
+    private final TransactionGossip gossip;
+    private final TransactionReannouncer reannouncer;
     private final ChainSynchronizer synchronizer;
     private final BlockServer server;
     private final BlockFetcher fetcher;
@@ -65,7 +67,8 @@ final class PeerMessageRouter implements NetworkListener {
             BlockTree tree,
             Mempool mempool,
             ConsensusDriver driver,
-            TransactionAdmission admission,
+            TransactionGossip gossip,
+            TransactionReannouncer reannouncer,
             ChainSynchronizer synchronizer,
             BlockServer server,
             BlockFetcher fetcher,
@@ -85,7 +88,8 @@ final class PeerMessageRouter implements NetworkListener {
         this.tree = tree;
         this.mempool = mempool;
         this.driver = driver;
-        this.admission = admission;
+        this.gossip = gossip;
+        this.reannouncer = reannouncer;
         this.synchronizer = synchronizer;
         this.server = server;
         this.fetcher = fetcher;
@@ -100,7 +104,7 @@ final class PeerMessageRouter implements NetworkListener {
                 runtime,
                 () -> chain.head().epochInfo().config().parameters().viewTimeoutMs(),
                 this::toEngine,
-                (from, transaction) -> admission.onPeerTransaction(
+                (from, transaction) -> gossip.onTransaction(
                         from, transaction.id(), transaction.bytes().toArray()));
         this.messages = new ConsensusMessageReceiver(chain, compactor, receiver, peerNetwork, this::toEngine);
     }
@@ -137,7 +141,7 @@ final class PeerMessageRouter implements NetworkListener {
         forkDetector.connected(peer);
         disputes.onConnected(peer);
         if (mempool.size() > 0) {
-            admission.reannouncePending(List.of(peer));
+            reannouncer.reannounce(List.of(peer));
         }
     }
 
@@ -175,7 +179,7 @@ final class PeerMessageRouter implements NetworkListener {
             }
             case ATTACHMENT -> attachments.accept(from, payload);
             case STATUS -> synchronizer.status(from, payload, forkDetector::compare);
-            case SYNC_REQUEST -> server.request(from, admission.sourceOf(from), payload);
+            case SYNC_REQUEST -> server.request(from, gossip.sourceOf(from), payload);
             case SYNC_RESPONSE -> fetcher.response(from, payload, () -> synchronizer.response(from, payload));
         }
     }
@@ -233,7 +237,7 @@ final class PeerMessageRouter implements NetworkListener {
                 case TRANSACTIONS -> {
                     disputes.onGossip(from, claimedId);
                     messages.receiver().onTransaction(payload.length);
-                    admission.onPeerTransaction(from, claimedId, payload);
+                    gossip.onTransaction(from, claimedId, payload);
                 }
                 case BLOCKS -> synchronizer.gossip(from, payload);
                 case EVIDENCE -> evidence.onReceived(from, claimedId, payload);

@@ -23,8 +23,8 @@ import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.internal.execution.CallSimulator;
 import org.tallystick.internal.execution.ContractSet;
-import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
@@ -65,8 +65,8 @@ final class PreviewGenerator {
             validators = Optional.of(proposal.changes())
                     .filter(all -> !all.isEmpty())
                     .map(all -> MembershipPreview.of(config, all));
-            for (var change : Execution.dryRun(contracts, view.head(), view::state, time, proposal)
-                    .entrySet()) {
+            CallSimulator simulator = new CallSimulator(contracts, view.head(), view::state, time.toEpochMilli());
+            for (var change : simulator.changesOf(proposal).entrySet()) {
                 describe(change.getKey(), change.getValue(), changes);
             }
         } catch (ContractRevert e) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.merkle.KeyProofs;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -61,7 +61,7 @@ class GoldenKeyProofsTest {
         HashedKey schema = HashedKey.of(new StateKey(StateKeys.LEDGER, StateKeys.schema(new ContractId("token"))));
         content.put(salt, Optional.of(Bytes.utf8("salt")));
         content.put(schema, Optional.of(Bytes.utf8("schema")));
-        StateTree tree = BucketTrie.inMemory().with(Execution.treeChanges(content));
+        StateTree tree = BucketTrie.inMemory().with(TreeChanges.of(content));
         assertThat(tree.root().toBytes()).isEqualTo(expected.get("root"));
         assertThat(saltKey).isEqualTo(expected.get("salt.key"));
         assertThat(KeyProofCodec.encode(tree.prove(salt.hash(), null))).isEqualTo(expected.get("salt"));

@@ -21,11 +21,13 @@ import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.Execution;
-import org.tallystick.internal.execution.FeeQuoter;
+import org.tallystick.internal.execution.TreeChanges;
+import org.tallystick.internal.fees.FeeQuoter;
 import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.mempool.TransactionValidator;
 import org.tallystick.internal.merkle.MerkleFrontier;
+import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.trie.BucketTrie;
@@ -196,12 +198,12 @@ final class HarnessChain {
 
     /** Executes a transaction on a synthetic parent block, without changing the state. */
     private HarnessRun run(ContractSet executing, EncodedTransaction transaction, OptionalLong knownSteps) {
-        Execution execution = new Execution(executing, parent(), now().toEpochMilli());
+        Execution execution = new Execution(executing, LedgerPolicies::charging, parent(), now().toEpochMilli());
         // Twins may include loaded code, which runs only under a limiter.
         var violation = knownSteps.isEmpty()
                 ? execution.add(transaction)
                 : ExecutionLimiter.forQuery().run(() -> execution.add(transaction, knownSteps));
-        return new HarnessRun(violation, execution.finish(), execution.lastThrown(), execution.stepsUsed());
+        return new HarnessRun(violation, execution.finish(), execution.lastThrown(), execution.usage().steps());
     }
 
     private BlockState parent() {
@@ -281,7 +283,7 @@ final class HarnessChain {
 
     /** Changes the state without a call. */
     void write(Map<HashedKey, Optional<Bytes>> changes) {
-        tree = tree.with(Execution.treeChanges(changes));
+        tree = tree.with(TreeChanges.of(changes));
         store(changes);
     }
 

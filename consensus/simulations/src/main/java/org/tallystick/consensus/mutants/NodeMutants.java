@@ -27,9 +27,8 @@ final class NodeMutants {
             Mutant.of(
                     "bulk data resent by timer",
                     new Edit(
-                            CORE + "internal/mempool/TransactionAdmission.java",
-                            "pacer.add(transaction, payer);",
-                            "broadcaster.broadcastLocal(transaction);"),
+                            CORE + "internal/mempool/BroadcastPacer.java",
+                            "if (!isPolling && hasCapacity()) { send(transaction);", "if (true) { broadcast.accept(transaction);"),
                     new Edit(
                             CORE + "internal/mempool/TransactionBroadcaster.java",
                             "peerNetwork.reannounce(",
@@ -51,14 +50,14 @@ final class NodeMutants {
                     "sequence numbers not spent by rejected transactions",
                     new Edit(
                             CORE + "internal/execution/Execution.java",
-                            "block.put(lane, AccountValidator.encodeSequence(body.sequence() + 1)); boolean succeeded = outcome instanceof Outcome.Succeeded;",
-                            "boolean succeeded = outcome instanceof Outcome.Succeeded; if (succeeded) { block.put(lane, AccountValidator.encodeSequence(body.sequence() + 1)); }")),
+                            "block.state().put(lane, AccountValidator.encodeSequence(body.sequence() + 1));",
+                            "if (succeeded) { block.state().put(lane, AccountValidator.encodeSequence(body.sequence() + 1)); }")),
             Mutant.of(
                     "final transactions stay in the pool",
                     new Edit(
                             CORE + "internal/mempool/Mempool.java",
-                            "lane.markUsed(sequence); discard(own); touched.add(key);",
-                            "touched.add(key);")),
+                            "useSequence(lane, transaction, dropped);",
+                            "")),
             Mutant.of(
                     "signatures of transactions not checked",
                     new Edit(
@@ -97,8 +96,8 @@ final class NodeMutants {
                     "effects of a rejected call kept",
                     new Edit(
                             CORE + "internal/execution/Execution.java",
-                            "if (succeeded) { block.merge(own);",
-                            "block.merge(own); if (succeeded) {")));
+                            "succeeded ? merge(callState) : 0;",
+                            "merge(callState);")));
 
     private NodeMutants() {}
 }

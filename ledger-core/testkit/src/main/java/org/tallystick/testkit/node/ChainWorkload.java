@@ -14,7 +14,7 @@ import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.BlockHeader;
@@ -55,7 +55,7 @@ public final class ChainWorkload {
         BlockState.Executed executed = new BlockState.Executed(
                 EncodedReceipts.of(receipts),
                 changes,
-                parent.tree().with(Execution.treeChanges(changes)),
+                parent.tree().with(TreeChanges.of(changes)),
                 parent.epochInfo());
         BlockHeader before = parent.header();
         BlockHeader header = new BlockHeader(
@@ -88,7 +88,7 @@ public final class ChainWorkload {
         BlockState.Executed executed = new BlockState.Executed(
                 EncodedReceipts.NONE,
                 changes,
-                parent.tree().with(Execution.treeChanges(changes)),
+                parent.tree().with(TreeChanges.of(changes)),
                 new EpochInfo(next, parent.epochInfo().boundary()));
         BlockHeader header = new BlockHeader(
                 before.chainId(),

@@ -51,6 +51,7 @@ import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.TokenBalances;
 import org.tallystick.internal.merkle.MerkleFrontier;
+import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
@@ -195,7 +196,7 @@ public final class StakedChain {
 
     /** Returns whether the next block could include a node's call without a fee. */
     boolean isFree(int candidate, Call<?> call) {
-        return new Execution(CONTRACTS, head(), now.toEpochMilli())
+        return new Execution(CONTRACTS, LedgerPolicies::charging, head(), now.toEpochMilli())
                 .add(transaction(votingKey(candidate), call, Optional.empty()))
                 .isEmpty();
     }
@@ -213,7 +214,7 @@ public final class StakedChain {
 
     private String execute(Signer key, Call<?> call, Optional<Fee> fee) {
         now = now.plusMillis(1);
-        Execution execution = new Execution(CONTRACTS, head(), now.toEpochMilli());
+        Execution execution = new Execution(CONTRACTS, LedgerPolicies::charging, head(), now.toEpochMilli());
         assertThat(execution.add(transaction(key, call, fee))).isEmpty();
         receipt = finish(execution).receipts().receipts().get(0);
         if (receipt.outcome() instanceof Outcome.Failed) {
@@ -258,7 +259,7 @@ public final class StakedChain {
     /** Adds empty blocks. */
     public void addBlocks(int count) {
         for (int i = 0; i < count; i++) {
-            finish(new Execution(CONTRACTS, head(), now.toEpochMilli()));
+            finish(new Execution(CONTRACTS, LedgerPolicies::charging, head(), now.toEpochMilli()));
         }
     }
 

@@ -27,6 +27,7 @@ import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.NodeConfig;
+import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
@@ -95,7 +96,7 @@ class BlockBuilderTest {
         Mempool mempool = new Mempool(
                 new MempoolLimits(1_000, 1 << 20, 200, 200),
                 new AccountValidator(parameters),
-                new PayerResolver(() -> ContractSet.NONE, true));
+                new PayerResolver(() -> ContractSet.NONE, true), LedgerPolicies::admission);
         StateReads state = twoOrganisations();
         for (int i = 0; i <= 100; i++) {
             Signer sender = MockSigner.numbered(i < 100 ? 1 : 2);

@@ -28,6 +28,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.LoadedVersions;
+import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -85,7 +86,7 @@ class BlockExecutionLimitTest {
     }
 
     private static Execution execution() {
-        return new Execution(CONTRACTS.executing(PARENT), PARENT, TIME);
+        return new Execution(CONTRACTS.executing(PARENT), LedgerPolicies::charging, PARENT, TIME);
     }
 
     private static Receipt receiptOf(Call<?> call, long limit) {
@@ -151,7 +152,7 @@ class BlockExecutionLimitTest {
         assertThat(execution.add(transaction(1, new Hazards.Spin(Long.MAX_VALUE), 1_100)))
                 .isEmpty();
 
-        assertThat(execution.stepsUsed()).isEqualTo(20_000);
+        assertThat(execution.usage().steps()).isEqualTo(20_000);
     }
 
     @Test

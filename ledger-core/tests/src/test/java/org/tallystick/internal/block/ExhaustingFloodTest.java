@@ -31,6 +31,8 @@ import org.tallystick.internal.execution.LoadedVersions;
 import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.MempoolLimits;
+import org.tallystick.internal.policy.LedgerPolicies;
+import org.tallystick.internal.quota.QuotaResolver;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Amount;
@@ -102,7 +104,7 @@ class ExhaustingFloodTest {
             Mempool mempool = new Mempool(
                     MempoolLimits.DEFAULT,
                     new AccountValidator(genesis.parameters()),
-                    new PayerResolver(() -> contracts.executing(parent), genesis));
+                    new PayerResolver(() -> contracts.executing(parent), genesis), LedgerPolicies::admission);
             for (int i = 0; i < FLOOD_CALLS; i++) {
                 Signer flooder = MockSigner.numbered(FIRST_FLOODER + i % flooders);
                 mempool.add(sign(genesis, flooder, i / flooders, Long.MAX_VALUE, LIMIT), () -> parent, NOW, NOW);
@@ -182,8 +184,7 @@ class ExhaustingFloodTest {
 
         flood(genesis.build(), flooders, (block, exhausted) -> {
             assertThat(exhausted).extracting(Receipt::resourcesUsed).containsExactly(LIMIT);
-            assertThat(new PayerResolver(() -> ContractSet.NONE, true)
-                            .quotaCharge(next, 0, block, NOW)
+            assertThat(new QuotaResolver(new PayerResolver(() -> ContractSet.NONE, true)).chargeOf(next, 0, block, NOW)
                             .quotas())
                     .anyMatch(use -> use.bytesLeft() <= use.quota().bytesPerDay() - LIMIT);
         });

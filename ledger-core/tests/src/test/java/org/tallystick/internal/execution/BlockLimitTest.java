@@ -33,12 +33,12 @@ class BlockLimitTest {
                 key -> null,
                 height -> Hash.ZERO,
                 new MockVerifier());
-        for (int i = 0; i < Execution.BLOCK_LIMIT_FACTOR; i++) {
+        for (int i = 0; i < BlockUsage.BLOCK_LIMIT_FACTOR; i++) {
             assertThat(execution.add(ExecutionFixture.call(i, HUNGRY))).isEmpty();
         }
-        Optional<AccountValidator.Violation> next = execution.add(ExecutionFixture.call(99, HUNGRY));
-        assertThat(next).containsInstanceOf(AccountValidator.Violation.BlockFull.class);
-        assertThat(execution.finish().receipts().receipts()).hasSize(Execution.BLOCK_LIMIT_FACTOR);
+        Optional<Violation> next = execution.add(ExecutionFixture.call(99, HUNGRY));
+        assertThat(next).containsInstanceOf(Violation.BlockFull.class);
+        assertThat(execution.finish().receipts().receipts()).hasSize(BlockUsage.BLOCK_LIMIT_FACTOR);
     }
 
     /** How many calls of a contract fit in a block, each of which may use 10,000 units of 4,000,000. */

@@ -18,10 +18,10 @@ import org.tallystick.internal.chain.GenesisState;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.ReceiptCodec;
-import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.merkle.MerkleFrontier;
+import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.trie.BucketTrie;
@@ -101,7 +101,7 @@ final class ChainReplay {
         head = new BlockState(
                 header,
                 hash,
-                BucketTrie.inMemory().with(Execution.treeChanges(rows)),
+                BucketTrie.inMemory().with(TreeChanges.of(rows)),
                 MerkleFrontier.EMPTY.append(BlockState.historyLeaf(hash)),
                 state,
                 new EpochInfo(genesis.config(), 0),
@@ -116,9 +116,9 @@ final class ChainReplay {
         LedgerConfig config = head.epochInfo().config();
         timestamp = time;
         proposer = config.validators().get(proposerIndex).key();
-        execution = new Execution(contracts.executing(head), head, time);
+        execution = new Execution(contracts.executing(head), LedgerPolicies::charging, head, time);
         mempool = new Mempool(
-                MempoolLimits.DEFAULT, new AccountValidator(config::parameters, payers.hasMembers()), payers);
+                MempoolLimits.DEFAULT, new AccountValidator(config::parameters, payers.hasMembers()), payers, LedgerPolicies::admission);
         included.clear();
     }
 

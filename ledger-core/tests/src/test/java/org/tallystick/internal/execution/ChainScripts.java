@@ -224,7 +224,7 @@ final class ChainScripts {
 
     private void fullBlock() {
         chain.block(() -> {
-            for (int i = 0; i < Execution.BLOCK_LIMIT_FACTOR; i++) {
+            for (int i = 0; i < BlockUsage.BLOCK_LIMIT_FACTOR; i++) {
                 chain.call(CLERK, new Burn(MAX_UNITS), "failed OUT_OF_RESOURCES");
             }
             chain.call(CLERK, new Burn(1), "invalid BlockFull");

@@ -11,6 +11,7 @@ import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.merkle.MerkleFrontier;
+import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.trie.BucketTrie;
 import org.tallystick.model.BlockHeader;
@@ -47,7 +48,7 @@ final class ExecutionFixture {
                 Versions.NONE,
                 hashes);
 
-        return new Execution(ContractSet.of(List.of(contract), verifier), parent, NOW);
+        return new Execution(ContractSet.of(List.of(contract), verifier), LedgerPolicies::charging, parent, NOW);
     }
 
     /** An account's first call. */

@@ -22,6 +22,7 @@ import org.tallystick.contract.members.QuotaState;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.chain.GenesisState;
+import org.tallystick.internal.quota.QuotaResolver;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
@@ -87,7 +88,7 @@ class PayerResolverTest {
 
     private void exhaustReserveOf(Transaction body) {
         QuotaRecords.QuotaUse reserve =
-                payers.quotaCharge(body, SIZE, state, 0).quotas().get(0);
+                new QuotaResolver(payers).chargeOf(body, SIZE, state, 0).quotas().get(0);
         Map.Entry<Bytes, Bytes> row = QuotaState.charge(reserve, reserve.bytesLeft(), 0);
         rows.put(
                 HashedKey.of(StateKey.of(MembersContract.ID, row.getKey()), new StateKeys.Hasher()),
@@ -126,8 +127,8 @@ class PayerResolverTest {
         Transaction proposal = call(GOVERNOR, GovernanceContract.ID, "Propose");
         exhaustReserveOf(proposal);
 
-        assertThat(payers.quotaCharge(proposal, SIZE, state, 0).payer()).isEqualTo(ASSEN);
-        assertThat(payers.quotaCharge(
+        assertThat(new QuotaResolver(payers).chargeOf(proposal, SIZE, state, 0).payer()).isEqualTo(ASSEN);
+        assertThat(new QuotaResolver(payers).chargeOf(
                                 proposal, SIZE, state, Duration.ofMinutes(1).toMillis())
                         .payer())
                 .isEqualTo(ownReserve(Purpose.GOVERNANCE, GOVERNOR));
@@ -138,7 +139,7 @@ class PayerResolverTest {
         Transaction announcement = call(VALIDATOR, RegistryContract.ID, "Announce");
         exhaustReserveOf(announcement);
 
-        assertThat(payers.quotaCharge(announcement, SIZE, state, 0).shortfall(announcement, SIZE))
+        assertThat(new QuotaResolver(payers).chargeOf(announcement, SIZE, state, 0).shortfall(announcement, SIZE))
                 .hasValueSatisfying(message -> assertThat(message).contains("the reserved capacity for nodes"));
     }
 
@@ -148,8 +149,7 @@ class PayerResolverTest {
             throw new AssertionError("read " + key);
         };
 
-        assertThat(PayerResolver.NONE
-                        .quotaCharge(call(NON_MEMBER, TokenContract.ID, "Issue"), SIZE, unreadable, 0)
+        assertThat(new QuotaResolver(PayerResolver.NONE).chargeOf(call(NON_MEMBER, TokenContract.ID, "Issue"), SIZE, unreadable, 0)
                         .quotas())
                 .isEmpty();
     }

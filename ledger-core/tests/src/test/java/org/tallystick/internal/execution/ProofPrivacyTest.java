@@ -47,8 +47,8 @@ class ProofPrivacyTest {
     /** All hashes in proofs of rows of the public contract, present and absent, beside some other rows. */
     private static Set<Hash> shownBeside(Map<HashedKey, Optional<Bytes>> others) {
         StateTree tree = BucketTrie.inMemory()
-                .with(Execution.treeChanges(rows(PUBLIC, ROWS, "public")))
-                .with(Execution.treeChanges(others));
+                .with(TreeChanges.of(rows(PUBLIC, ROWS, "public")))
+                .with(TreeChanges.of(others));
         Set<Hash> shown = new HashSet<>();
         for (int row = 0; row < PROOFS; row++) {
             KeyProof proof = tree.prove(key(PUBLIC, row).hash(), null);

@@ -13,7 +13,6 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.members.Payer;
 import org.tallystick.contract.members.Payer.Purpose;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.execution.QuotaCharge;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Governance;
@@ -28,6 +27,10 @@ class MempoolFairSharesTest {
 
     private final MempoolFairShares shares = new MempoolFairShares(MempoolLimits.DEFAULT, true);
     private final Map<String, EncodedTransaction> transactions = new HashMap<>();
+
+    MempoolFairSharesTest() {
+        shares.divideAmong(400);
+    }
 
     private static Payer payer(Purpose purpose, int number) {
         return new Payer(purpose, "member " + number, Optional.empty());
@@ -44,7 +47,7 @@ class MempoolFairSharesTest {
                     .build();
             return EncodedTransaction.of(TransactionCodec.sign(body, List.of(key)));
         });
-        boolean hasCapacity = shares.check(transaction, new QuotaCharge(payer, List.of()), parked, false, 400, 0)
+        boolean hasCapacity = shares.check(transaction, payer, parked, 0)
                 .isEmpty();
         if (hasCapacity) {
             shares.add(transaction, payer, 0).setReady(!parked);

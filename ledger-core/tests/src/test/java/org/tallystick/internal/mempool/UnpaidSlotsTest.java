@@ -18,6 +18,7 @@ import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.mempool.Mempool.Admission;
+import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
@@ -49,7 +50,7 @@ class UnpaidSlotsTest {
     private final Mempool pool = new Mempool(
             new MempoolLimits(2 * SLOTS_PER_PAYER, 1 << 20, SLOTS_PER_SENDER, 100),
             new AccountValidator(() -> Parameters.DEFAULT, true),
-            new PayerResolver(() -> ContractSet.NONE, true));
+            new PayerResolver(() -> ContractSet.NONE, true), LedgerPolicies::admission);
     private long now = 1_000_000;
 
     private static PublicKey key(int number) {
@@ -141,7 +142,7 @@ class UnpaidSlotsTest {
     void transactionsThatLostARaceForAPlaceCountToo() {
         assertThat(pool.wouldAdd(transaction(0, 0), () -> reads, now, now)).isTrue();
         for (int lost = 0; lost < 30; lost++) {
-            pool.recordWastedVerification(Payer.of(""), id(0));
+            pool.recordWastedVerification(Payer.of(""), transaction(0, 0).transaction().body());
         }
 
         assertThat(fill(0)).isEqualTo(SLOTS_PER_SENDER - 30);

@@ -62,7 +62,7 @@ class StaticFilesTest {
     @Test
     void theClientKnowsTheLabelsOfEachBuiltInContract() throws MalformedException {
         List<RecordContract> contracts = new ArrayList<>(BuiltInContracts.with(new GovernanceContract()));
-        contracts.add(BuiltInContracts.BATCH);
+        contracts.add(BuiltInContracts.batch());
         List<String> entries = new ArrayList<>();
         for (RecordContract contract : contracts) {
             ContractSchema schema = contract.codec().schema();

@@ -1,0 +1,140 @@
+package org.tallystick.internal.block;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
+import org.tallystick.api.Health.QuarantinedCall;
+import org.tallystick.internal.block.BlockSpaceScheduler.Resources;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.execution.BlockUsage;
+import org.tallystick.internal.execution.CallWatchdog;
+import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.ExecutionTrace;
+import org.tallystick.internal.execution.Violation;
+import org.tallystick.internal.limiter.CallTimer;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
+
+/**
+ * One attempt to fill a block. It runs under the {@link CallWatchdog}, which may abandon its thread, so it changes nothing
+ * outside itself: the transactions to drop are only collected. Unusable once its timer has expired. Not thread-safe.
+ */
+final class BlockDraft {
+    /**
+     * A transaction that this node cannot include.
+     *
+     * @param quarantined present if its call has thrown an Error
+     */
+    private record Exclusion(Hash id, Violation violation, Optional<QuarantinedCall> quarantined) {}
+
+    private final Execution execution;
+    private final ExecutionTrace trace;
+    private final BiPredicate<EncodedTransaction, ContractId> mayReach;
+    private final List<EncodedTransaction> included = new ArrayList<>();
+    private final List<Exclusion> exclusions = new ArrayList<>();
+    private long bytes;
+    private long smallBytes; // of the transactions that are not large
+
+    /** @param mayReach whether a transaction may run an application contract */
+    BlockDraft(Execution execution, ExecutionTrace trace, BiPredicate<EncodedTransaction, ContractId> mayReach) {
+        this.execution = execution;
+        this.trace = trace;
+        this.mayReach = mayReach;
+    }
+
+    /** Returns the capacity of an empty block. */
+    Resources capacity(Parameters parameters, BlockTimeBudget budget) {
+        BlockUsage usage = execution.usage();
+        return new Resources(parameters.maxBlockTransactions(), parameters.maxBlockBytes(), usage.maxUnits(), usage.maxSteps(), budget.nanos());
+    }
+
+    /** Executes transactions in the scheduler's order, until the block is full or the time is up. Tries at least one. */
+    void fill(BlockSpaceScheduler scheduler, Resources capacity, BlockSizeLimit sizeLimit, BlockTimeBudget budget, LongSupplier nanoTime) {
+        BlockUsage usage = execution.usage();
+        long now = nanoTime.getAsLong();
+        for (EncodedTransaction next = scheduler.next(); next != null && hasRoom(capacity, budget); next = scheduler.next()) {
+            if (!sizeLimit.admits(next.isLarge(), bytes, smallBytes)) {
+                continue;
+            }
+            if (bytes + next.size() > capacity.bytes()) {
+                scheduler.skipPayer();
+                continue;
+            }
+            long unitsBefore = usage.units();
+            long stepsBefore = usage.steps();
+            long before = now;
+            Violation violation = add(next, budget).orElse(null);
+            now = nanoTime.getAsLong();
+            budget.charge(trace.timer().contracts(), now - before);
+            if (violation == null) {
+                scheduler.charge(new Resources(1, next.size(), usage.units() - unitsBefore, usage.steps() - stepsBefore, now - before));
+            } else if (violation instanceof Violation.BlockFull) {
+                return;
+            } else if (!(violation instanceof Violation.SequenceUsed)) { // which is already in a non-final block
+                scheduler.charge(new Resources(0, 0, 0, 0, now - before));
+            }
+        }
+    }
+
+    private boolean hasRoom(Resources capacity, BlockTimeBudget budget) {
+        boolean hasProgressed = !included.isEmpty() || !exclusions.isEmpty();
+        return included.size() != capacity.transactions() && (!hasProgressed || budget.tryContinue());
+    }
+
+    private Optional<Violation> add(EncodedTransaction transaction, BlockTimeBudget budget) {
+        Optional<Violation> violation =
+                trace.add(execution, transaction, contract -> budget.admits(contract) && mayReach.test(transaction, contract));
+        if (violation.isPresent()) {
+            leaveOut(transaction, violation.get());
+        } else {
+            included.add(transaction);
+            bytes += transaction.size();
+            smallBytes += transaction.isLarge() ? 0 : transaction.size();
+        }
+        return violation;
+    }
+
+    /** A transaction stays in the mempool, unless its call has failed on this node or its payer cannot pay. */
+    private void leaveOut(EncodedTransaction transaction, Violation violation) {
+        boolean hasFailed = violation instanceof Violation.ContractError
+                && !trace.timer().isStoppedBy(CallTimer.Stop.SKIPPED)
+                && !trace.timer().isStoppedBy(CallTimer.Stop.SUSPENDED);
+        if (hasFailed && execution.hasThrownError()) {
+            QuarantinedCall call = trace.describe(trace.size() - 1, QuarantinedCall.Cause.ERROR);
+            exclusions.add(new Exclusion(transaction.id(), violation, Optional.of(call)));
+        } else if (hasFailed || violation instanceof Violation.OverQuota || violation instanceof Violation.Unpaid) {
+            exclusions.add(new Exclusion(transaction.id(), violation, Optional.empty()));
+        }
+        trace.removeLast();
+    }
+
+    /** Drops the transactions that could not be included. Call it after the watchdog has returned. */
+    void applyExclusions(CallQuarantine quarantine) {
+        for (Exclusion exclusion : exclusions) {
+            if (exclusion.quarantined().isPresent()) {
+                quarantine.add(exclusion.quarantined().get(), exclusion.violation().message());
+            } else {
+                quarantine.exclude(exclusion.id(), exclusion.violation());
+            }
+        }
+    }
+
+    Execution execution() {
+        return execution;
+    }
+
+    ExecutionTrace trace() {
+        return trace;
+    }
+
+    List<EncodedTransaction> included() {
+        return included;
+    }
+
+    boolean hasTimedOut() {
+        return trace.timer().isExpired();
+    }
+}

@@ -1,0 +1,40 @@
+package org.tallystick.internal.execution;
+
+import java.util.Optional;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.members.Payer.Purpose;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.Transaction;
+
+/** A stopper's calls that pause or resume a contract have reserved capacity. */
+final class AccessCallRules implements CallRules {
+    private static final CallNames PAUSE_CALLS = CallNames.of(AccessContract.Stop.class, AccessContract.Resume.class);
+
+    @Override
+    public Optional<Payer> reservedPayer(Transaction body, StateReads state, long time, PayerResolver payers) {
+        if (!PAUSE_CALLS.contains(body)) {
+            return Optional.empty();
+        }
+        if (payers.hasMembers()) {
+            return payers.byRole(Purpose.STOP, AccessContract.STOPPER, body, state, time);
+        }
+        return namedOrganisation(body)
+                .filter(name -> !name.contains("/")) // a role covers any number of sub-scopes
+                .filter(name -> payers.hasRole(body.sender(), AccessContract.STOPPER, name, state, time))
+                .map(name -> new Payer(Purpose.STOP, name, Optional.empty()));
+    }
+
+    /** Without members, only the call identifies the organisation that its sender represents. */
+    private static Optional<String> namedOrganisation(Transaction body) {
+        Object call;
+        try {
+            call = BuiltInContracts.access().decode(body.call());
+        } catch (ContractRevert malformed) {
+            return Optional.empty();
+        }
+        AccessContract.Veto veto = call instanceof AccessContract.Stop stop ? stop.veto() : ((AccessContract.Resume) call).veto();
+        return Optional.of(veto.organisation());
+    }
+}

@@ -1,0 +1,109 @@
+package org.tallystick.internal.execution;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.internal.limiter.ExecutionLimitError;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.SafeText;
+import org.tallystick.model.SignedTransaction;
+
+/**
+ * Runs a transaction's call, and translates what the contract throws into an {@link Outcome}. Exceptions are deterministic, and
+ * become part of the receipt. An Error may not occur on other nodes, so that call has no outcome. Not thread-safe.
+ */
+final class CallRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(CallRunner.class);
+
+    private final ContractSet contracts;
+    private final boolean billsExtraSignatures;
+    private Throwable lastThrown;
+
+    CallRunner(ContractSet contracts, Parameters parameters) {
+        this.contracts = contracts;
+        this.billsExtraSignatures = parameters.protocol() >= 2;
+    }
+
+    /**
+     * Runs a call. The outcome is meaningless if the context has an {@linkplain ContractCallContext#error error} afterwards.
+     *
+     * @param knownSteps if present, these steps are billed, and none are counted
+     */
+    Outcome run(SignedTransaction signed, ContractCallContext context, ResourceMeter meter, OptionalLong knownSteps) {
+        Optional<Contract<?>> contract = contracts.find(signed.body().contract());
+        if (contract.isEmpty()) {
+            return new Outcome.Failed(Outcome.Cause.UNKNOWN_CONTRACT);
+        }
+        lastThrown = null;
+        Outcome outcome;
+        try {
+            billEnvelope(signed, meter);
+            outcome = new Outcome.Succeeded(invoke(contract.get(), signed.body().call(), context, meter, knownSteps));
+        } catch (Throwable thrown) { // includes checked exceptions, which not every compiler enforces
+            lastThrown = thrown;
+            outcome = outcomeOf(thrown, signed.body().contract(), context, meter);
+        }
+        return meter.exhausted() ? new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES) : outcome;
+    }
+
+    private void billEnvelope(SignedTransaction signed, ResourceMeter meter) {
+        meter.call(signed.body().call().size());
+        for (int i = 1; billsExtraSignatures && i < signed.signatures().size(); i++) {
+            meter.verification(0);
+        }
+    }
+
+    private static Bytes invoke(
+            Contract<?> contract, Bytes call, ContractCallContext context, ResourceMeter meter, OptionalLong knownSteps)
+            throws ContractRevert {
+        meter.use(ResourceMeter.unitsOf(knownSteps.orElse(0)));
+        return knownSteps.isPresent() || BuiltInContracts.runsOnlyOwnCode(contract)
+                ? ContractSet.run(contract, call, context)
+                : meter.run(() -> ContractSet.run(contract, call, context));
+    }
+
+    private Outcome outcomeOf(Throwable thrown, ContractId called, ContractCallContext context, ResourceMeter meter) {
+        if (thrown instanceof ContractRevert revert) {
+            return reverted(called, revert);
+        }
+        if (thrown instanceof ResourceMeter.Exhausted) {
+            return new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES);
+        }
+        if (thrown instanceof Exception || (thrown instanceof ExecutionLimitError && meter.isAborted())) {
+            log(called, context.transactionId(), thrown);
+        } else {
+            context.recordLocalFailure(thrown);
+        }
+        return new Outcome.Failed(Outcome.Cause.EXCEPTION);
+    }
+
+    private Outcome reverted(ContractId called, ContractRevert revert) {
+        try {
+            OptionalInt call = called.equals(BatchContract.ID) ? revert.call() : OptionalInt.empty();
+            return new Outcome.Reverted(revert.contract().orElse(called), revert.code(), revert.values(), call);
+        } catch (RuntimeException e) { // null or out-of-bounds code or values: as deterministic as a revert
+            lastThrown = e;
+            return new Outcome.Failed(Outcome.Cause.EXCEPTION);
+        }
+    }
+
+    static void log(ContractId contract, Hash transaction, Throwable thrown) {
+        if (LOG.isDebugEnabled()) {
+            LOG.debug("contract {} failed on transaction {}", contract, transaction, SafeText.thrown(thrown));
+        }
+    }
+
+    /** Returns what the last contract that ran has thrown, if anything. */
+    Optional<Throwable> lastThrown() {
+        return Optional.ofNullable(lastThrown);
+    }
+}

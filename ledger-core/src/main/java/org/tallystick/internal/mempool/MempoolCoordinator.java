@@ -1,0 +1,206 @@
+package org.tallystick.internal.mempool;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.Rejection.Reason;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.contract.members.Payer;
+import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.PayerResolver;
+import org.tallystick.internal.execution.Violation;
+import org.tallystick.internal.execution.WritePermissions;
+import org.tallystick.internal.lifecycle.LedgerClock;
+import org.tallystick.internal.mempool.Mempool.Admission;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.Transaction;
+import org.tallystick.spi.consensus.EngineEvent;
+
+/**
+ * Mediator between the {@link Mempool} and the rest of the node. It supplies the mempool with the final state and the time,
+ * reports dropped transactions to their submitters, and tells the consensus engine how many transactions are pending.
+ *
+ * <p>Thread-safe. The methods that follow the chain run on the {@code ledger} thread.
+ */
+public final class MempoolCoordinator {
+    private static final Logger LOG = LoggerFactory.getLogger(MempoolCoordinator.class);
+    private static final long WARNING_INTERVAL_MS = 1_000;
+
+    private final Mempool mempool;
+    private final PayerResolver payers;
+    private final FinalChain chain;
+    private final LedgerClock clock;
+    private final PendingSubmissions submissions;
+    private final Consumer<Supplier<EngineEvent>> engine;
+    private final AtomicBoolean notificationPending = new AtomicBoolean();
+    private volatile long lastWarningMillis;
+
+    /** @param engine queues an event, which it computes on the {@code consensus} thread */
+    public MempoolCoordinator(
+            Mempool mempool,
+            PayerResolver payers,
+            FinalChain chain,
+            LedgerClock clock,
+            PendingSubmissions submissions,
+            Consumer<Supplier<EngineEvent>> engine) {
+        this.mempool = mempool;
+        this.payers = payers;
+        this.chain = chain;
+        this.clock = clock;
+        this.submissions = submissions;
+        this.engine = engine;
+        this.lastWarningMillis = clock.monotonicMillis() - 2 * WARNING_INTERVAL_MS;
+    }
+
+    /** Returns the current payer of a transaction, assuming that its signatures are valid. May read the store. */
+    Payer payerOf(Transaction body) {
+        return payers.of(body, chain.head(), clock.now());
+    }
+
+    boolean contains(Hash id) {
+        return mempool.find(id).isPresent();
+    }
+
+    /** See {@link Mempool#precheck}. */
+    public Optional<Rejection> precheck(EncodedTransaction transaction) {
+        return mempool.precheck(transaction, chain::head, clock.now(), clock.monotonicMillis());
+    }
+
+    /** See {@link Mempool#wouldAdd}. */
+    public boolean wouldAdd(EncodedTransaction transaction) {
+        return mempool.wouldAdd(transaction, chain::head, clock.now(), clock.monotonicMillis());
+    }
+
+    /** Offers a verified submission. The caller notifies the engine, once it has arranged the broadcast. */
+    Admission addLocal(EncodedTransaction transaction) {
+        return add(transaction, /* isLocal= */ true);
+    }
+
+    /** Offers a peer's verified transaction, and returns whether it was added. */
+    boolean addRemote(EncodedTransaction transaction) {
+        Admission admission = addAndNotify(transaction);
+        if (admission instanceof Admission.Rejected rejected
+                && rejected.rejection().reason() != Reason.SEQUENCE_USED) { // that may just be a race with a block
+            Transaction body = transaction.transaction().body();
+            mempool.recordWastedVerification(payerOf(body), body);
+        }
+        return admission instanceof Admission.Added;
+    }
+
+    /** Returns the already verified transactions of a discarded block to the mempool. */
+    public void requeue(List<EncodedTransaction> transactions) {
+        transactions.forEach(this::addAndNotify);
+    }
+
+    private Admission addAndNotify(EncodedTransaction transaction) {
+        Admission admission = add(transaction, /* isLocal= */ false);
+        if (admission instanceof Admission.Added added && added.ready()) {
+            notifyEngine();
+        }
+        return admission;
+    }
+
+    private Admission add(EncodedTransaction transaction, boolean isLocal) {
+        Admission admission = mempool.add(transaction, isLocal, chain::head, clock.now(), clock.monotonicMillis());
+        if (admission instanceof Admission.Added added) {
+            report(added.displaced());
+        }
+        return admission;
+    }
+
+    /**
+     * Drops a transaction that this node cannot execute or whose payer cannot pay, and notifies its sender. Other nodes may
+     * decide differently, so it may still become final.
+     */
+    public void exclude(Hash id, Violation violation) {
+        String reason = violation.message();
+        if (violation instanceof Violation.ContractError) {
+            warnExcluded(id, reason);
+            report(mempool.exclude(id, reason));
+        } else {
+            report(mempool.evict(id));
+        }
+        submissions.complete(id, new SubmitResult.Indeterminate(id, reason));
+        notifyEngine(); // fewer are pending, and others may be retried
+    }
+
+    private void warnExcluded(Hash id, String reason) {
+        long now = clock.monotonicMillis();
+        if (now - lastWarningMillis > WARNING_INTERVAL_MS) { // rate-limited, since any client can trigger this
+            lastWarningMillis = now;
+            LOG.warn("transaction {} is excluded from blocks built by this node: {}", id, reason);
+        }
+    }
+
+    /**
+     * Removes the transactions of final blocks, and completes their submissions.
+     *
+     * @param discarded discards the competing blocks, and returns them
+     */
+    public void onFinalized(List<BlockState> blocks, Supplier<List<BlockState>> discarded) {
+        BlockState last = blocks.get(blocks.size() - 1);
+        List<EncodedTransaction> included = blocks.stream().flatMap(block -> block.transactions().stream()).toList();
+        report(mempool.onFinalized(included, last.header().timestamp()));
+        blocks.forEach(block -> block.receipts().forEach(submissions::complete));
+        discarded.get().forEach(block -> requeue(block.transactions()));
+
+        WritePermissions.changedBy(blocks).ifPresent(changed -> report(mempool.dropUnauthorized(changed, last)));
+        if (!last.header().configHash().equals(last.header().nextConfigHash())) { // an epoch has ended
+            dropDisallowed();
+        }
+        dropUnpayable(included, key -> blocks.stream().anyMatch(block -> block.changes().containsKey(key)));
+        notifyEngine();
+    }
+
+    /** Like {@link #onFinalized} for a snapshot, after which anything may have changed. */
+    public void onSnapshot(BlockState head, Supplier<List<BlockState>> discarded) {
+        for (EncodedTransaction passed : mempool.skipTo(head)) {
+            String reason = "its sequence number was used in blocks that this node skipped; query a node that stores"
+                    + " them for the outcome of this transaction";
+            submissions.complete(passed.id(), new SubmitResult.Indeterminate(passed.id(), reason));
+        }
+        report(mempool.dropExpired(head.header().timestamp()));
+        dropDisallowed();
+        report(mempool.dropUnauthorized(account -> true, head));
+        dropUnpayable(List.of(), key -> true);
+        discarded.get().forEach(block -> requeue(block.transactions()));
+        notifyEngine();
+    }
+
+    private void dropDisallowed() {
+        Parameters parameters = chain.head().epochInfo().config().parameters();
+        report(mempool.dropDisallowed(parameters));
+        report(mempool.dropValidBeyond(clock.networkTime() + parameters.maxTransactionLifetimeMs()));
+    }
+
+    private void dropUnpayable(List<EncodedTransaction> included, Predicate<HashedKey> changed) {
+        report(mempool.dropUnpayable(
+                new AdmissionPolicy.ChainUpdate(included, changed, chain.head(), clock.now(), clock.monotonicMillis())));
+    }
+
+    private void report(List<Mempool.Dropped> dropped) {
+        if (!dropped.isEmpty()) {
+            dropped.forEach(submissions::drop);
+        }
+    }
+
+    /** Notifies the engine of the number of pending transactions. Notifications are coalesced until the engine reads one. */
+    public void notifyEngine() {
+        if (notificationPending.compareAndSet(false, true)) {
+            engine.accept(() -> {
+                notificationPending.set(false); // clear before reading, so that later arrivals notify again
+                return new EngineEvent.PendingTransactions(mempool.proposable());
+            });
+        }
+    }
+}

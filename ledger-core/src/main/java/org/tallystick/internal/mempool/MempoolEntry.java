@@ -1,0 +1,67 @@
+package org.tallystick.internal.mempool;
+
+import org.tallystick.contract.members.Payer;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.mempool.AdmissionPolicy.Reservation;
+import org.tallystick.model.Transaction;
+
+/** A transaction in the mempool. Guarded by the mempool. */
+public final class MempoolEntry {
+    private final EncodedTransaction transaction;
+    private final long addedAtMillis;
+    private final MempoolFairShares.Sender sender;
+    private Reservation reservation = Reservation.NONE;
+    private boolean isReady;
+
+    MempoolEntry(EncodedTransaction transaction, long addedAtMillis, MempoolFairShares.Sender sender) {
+        this.transaction = transaction;
+        this.addedAtMillis = addedAtMillis;
+        this.sender = sender;
+    }
+
+    public EncodedTransaction transaction() {
+        return transaction;
+    }
+
+    public Transaction body() {
+        return transaction.transaction().body();
+    }
+
+    long sequence() {
+        return body().sequence();
+    }
+
+    /** Returns when it was added, on the monotonic clock. */
+    long addedAtMillis() {
+        return addedAtMillis;
+    }
+
+    public Payer payer() {
+        return sender.share.payer();
+    }
+
+    MempoolFairShares.Sender sender() {
+        return sender;
+    }
+
+    public Reservation reservation() {
+        return reservation;
+    }
+
+    void setReservation(Reservation value) {
+        reservation = value;
+    }
+
+    /** Returns whether no sequence gap precedes it, so that a block could include it. */
+    boolean isReady() {
+        return isReady;
+    }
+
+    void setReady(boolean value) {
+        if (isReady != value) {
+            isReady = value;
+            sender.held.adjustReady(value ? 1 : -1, transaction.size());
+            reservation.setReady(value);
+        }
+    }
+}
