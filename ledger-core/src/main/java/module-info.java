@@ -91,6 +91,8 @@ module org.tallystick.core {
     exports org.tallystick.internal.execution to
             org.tallystick.cli,
             org.tallystick.testkit;
+    exports org.tallystick.internal.fees to
+            org.tallystick.testkit;
     exports org.tallystick.internal.files to
             org.tallystick.ballot,
             org.tallystick.cli,
@@ -109,6 +111,8 @@ module org.tallystick.core {
             org.tallystick.attachments,
             org.tallystick.testkit;
     exports org.tallystick.internal.node to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.policy to
             org.tallystick.testkit;
     exports org.tallystick.internal.runtime to
             org.tallystick.anchor,

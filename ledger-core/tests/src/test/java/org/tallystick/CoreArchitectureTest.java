@@ -96,11 +96,16 @@ class CoreArchitectureTest extends ArchitectureContract {
         "chain,     state trie execution",
         "peers,     state chain execution",
         "mempool,   state execution lifecycle chain peers",
+        "quota,     state execution mempool",
+        "staking,   state execution lifecycle chain mempool",
+        "fees,      state execution lifecycle chain peers mempool staking",
+        "policy,    execution lifecycle chain peers mempool quota fees",
         "sync,      state trie execution chain peers",
-        "block,     state trie execution lifecycle chain mempool sync",
+        "block,     state trie execution lifecycle chain mempool sync policy",
         "engine,    state execution lifecycle chain peers mempool sync block",
         "repair,    execution lifecycle chain sync",
-        "query,     state execution lifecycle chain mempool code",
+        "query,     state execution lifecycle chain mempool code fees",
+        "tenant,    execution chain peers mempool sync engine code",
     })
     void partOfTheNodeDependsOnlyOnThoseBelowIt(String name, String below) {
         String published =

@@ -29,13 +29,14 @@ import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.DueCallKeeper;
 import org.tallystick.internal.node.FileWatermarkStore;
-import org.tallystick.internal.node.HostResources;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
 import org.tallystick.internal.node.WatermarkConfig;
 import org.tallystick.internal.runtime.DedicatedThread;
+import org.tallystick.internal.runtime.RuntimeFactory;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.sync.SyncLimits;
+import org.tallystick.internal.tenant.HostResources;
 import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
@@ -417,7 +418,7 @@ public final class LedgerBuilder {
         WatermarkConfig watermarks = new WatermarkConfig(
                 watermarkStore.orElseGet(() -> WatermarkConfig.defaultStore(identity, storage)), declaredLosses);
         HostResources shared = host.map(LedgerHost::resources).orElseGet(HostResources::unshared);
-        Function<NodeConfig.RuntimeFactory, Ledger> opener = runtimes -> NodeSupervisor.open(
+        Function<RuntimeFactory, Ledger> opener = runtimes -> NodeSupervisor.open(
                 NodeConfig.production(
                         genesis,
                         identity,

@@ -2,8 +2,8 @@ package org.tallystick.api.bootstrap;
 
 import java.util.Objects;
 import org.tallystick.internal.lifecycle.HostEnvironment;
-import org.tallystick.internal.node.HostResources;
 import org.tallystick.internal.runtime.HostBudget;
+import org.tallystick.internal.tenant.HostResources;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**

@@ -40,6 +40,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.spi.consensus.EpochInfo;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**

@@ -40,7 +40,7 @@ import org.tallystick.support.TaskWarnings;
 /**
  * Derives a node's health from its components, and sends its status to peers. Thread-safe; never blocks.
  *
- * @param stakeWarnings the latest warnings from {@link StakingMaintenanceTask}
+ * @param stakeWarnings the latest warnings about this validator's stake
  * @param taskWarnings the warnings of background tasks that end with this node, not with its supervisor
  * @param lastSentStatus the last status sent to peers
  */

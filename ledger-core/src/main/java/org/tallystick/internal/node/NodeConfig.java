@@ -1,8 +1,6 @@
 package org.tallystick.internal.node;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Identity;
@@ -12,15 +10,14 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.mempool.MempoolLimits;
-import org.tallystick.internal.runtime.SystemRuntime;
-import org.tallystick.internal.runtime.Tenant;
+import org.tallystick.internal.runtime.RuntimeFactory;
 import org.tallystick.internal.sync.SyncLimits;
+import org.tallystick.internal.tenant.HostResources;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.ConsensusEngine;
-import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.Transport;
 
@@ -120,32 +117,6 @@ public record NodeConfig(
                 runtimes,
                 code,
                 watermarks);
-    }
-
-    /** Creates the runtime of one node. */
-    @FunctionalInterface
-    public interface RuntimeFactory {
-        /**
-         * Creates a runtime that the node owns and closes.
-         *
-         * @param name the node name, used in thread names
-         * @param uncaught the handler for anything thrown by a task
-         */
-        NodeRuntime create(String name, Thread.UncaughtExceptionHandler uncaught);
-
-        /** Returns the ledger's tenant on a multi-tenant host. */
-        default Optional<Tenant> tenant() {
-            return Optional.empty();
-        }
-
-        /** Called when the ledger has been closed. Idempotent. */
-        default void release() {}
-
-        /** See {@code LedgerOperations.newRuntime}. */
-        default NodeRuntime forService(String name, Duration drain, Thread.UncaughtExceptionHandler uncaught) {
-            return tenant().map(shared -> shared.serviceRuntime(name, drain, uncaught))
-                    .orElseGet(() -> new SystemRuntime(name, uncaught, SystemRuntime.CLOCK, drain));
-        }
     }
 
     /** Checks that the components match the genesis. */

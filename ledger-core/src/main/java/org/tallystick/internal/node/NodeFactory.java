@@ -72,6 +72,9 @@ import org.tallystick.internal.repair.BackupService;
 import org.tallystick.internal.repair.BlockRepairTask;
 import org.tallystick.internal.repair.PastCertificateVerifier;
 import org.tallystick.internal.repair.StoreRepairer;
+import org.tallystick.internal.staking.StakingCallPlanner;
+import org.tallystick.internal.staking.StakingCallSender;
+import org.tallystick.internal.staking.StakingMaintenanceTask;
 import org.tallystick.internal.sync.BlockAnnouncer;
 import org.tallystick.internal.sync.BlockFetcher;
 import org.tallystick.internal.sync.BlockServer;
@@ -563,11 +566,26 @@ private void processBlocks() {
                 new CallbackDispatcher(supervisor.callbacks()),
                 changes);
         parts.scheduleMaintenance();
-        StakingMaintenanceTask.start(parts);
+        if (genesis.staking().isPresent() && !config.validatorKeys().isEmpty()) {
+            maintainStake();
+        }
         if (head.height() > 0 && !skipsHistory) {
             processor.requireVersions(head);
         }
         return parts;
+    }
+
+    private void maintainStake() {
+        StakingCallSender sender = new StakingCallSender(
+                new StakingCallPlanner(self, evidence::config),
+                config.validatorKeys(),
+                chain,
+                clock,
+                admission,
+                driver::status,
+                evidence::all,
+                health.stakeWarnings()::set);
+        StakingMaintenanceTask.start(runtime, lifecycle::isAlive, health.taskWarnings(), sender::sendNext);
     }
 
     private EngineEvent.Start startEvent(BlockState head) {

@@ -13,6 +13,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerOperations;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.RepairReport;
+import org.tallystick.internal.tenant.TenantMemory;
 import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.PeerInfo;

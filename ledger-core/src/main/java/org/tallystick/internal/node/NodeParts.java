@@ -24,6 +24,7 @@ import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.QueryService;
 import org.tallystick.internal.repair.BackupService;
 import org.tallystick.internal.repair.StoreRepairer;
+import org.tallystick.internal.tenant.TenantMemory;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
@@ -64,6 +65,10 @@ record NodeParts(
     CompletableFuture<Optional<FinalBlock>> block(long height) {
         return repairer.readWithRepair(
                 height, () -> queries.read(() -> chain.reader().block(height)));
+    }
+
+    TenantMemory.Components memoryUsers() {
+        return new TenantMemory.Components(chain, mempool, admission, peerNetwork, health.driver(), health.synchronizer());
     }
 
     /** Runs the periodic tasks, as long as the node is alive. */

@@ -31,7 +31,9 @@ import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.repair.StoreCorruptionTracker;
 import org.tallystick.internal.runtime.NodeResumingException;
+import org.tallystick.internal.runtime.RuntimeFactory;
 import org.tallystick.internal.runtime.Tenant;
+import org.tallystick.internal.tenant.TenantMemory;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
@@ -162,7 +164,7 @@ public final class NodeSupervisor {
     }
 
     private void limitMemory(Tenant tenant) {
-        new TenantMemory(tenant, runtime, this::node, recent).rebalancePeriodically(taskWarnings);
+        new TenantMemory(tenant, runtime, () -> node().memoryUsers(), recent::limit).rebalancePeriodically(taskWarnings);
     }
 
     /** Attachments start last and close first, so the projection is available for as long as they confirm erasures. */
@@ -429,7 +431,7 @@ public final class NodeSupervisor {
                                 .isPresent());
     }
 
-    NodeConfig.RuntimeFactory runtimes() {
+    RuntimeFactory runtimes() {
         return config.runtime();
     }
 

@@ -32,6 +32,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.mempool.TransactionAdmission;
+import org.tallystick.internal.mempool.ValidatorCalls;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;

@@ -17,6 +17,7 @@ import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
+import org.tallystick.internal.runtime.RuntimeFactory;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.model.Bytes;
@@ -51,7 +52,7 @@ public final class SoloLedger {
     private MempoolLimits limits = MempoolLimits.DEFAULT;
     private SyncLimits syncLimits = SyncLimits.DEFAULT;
     private Transport transport = new NoTransport();
-    private NodeConfig.RuntimeFactory runtime = SystemRuntime::new;
+    private RuntimeFactory runtime = SystemRuntime::new;
     private final List<Consumer<StoreCorruption>> onStoreDamage = new ArrayList<>();
     private boolean hasAbsentValidator;
     private Optional<Economy> economy = Optional.empty();
@@ -144,7 +145,7 @@ public final class SoloLedger {
     }
 
     /** Sets the source of time and threads. */
-    public SoloLedger runtime(NodeConfig.RuntimeFactory value) {
+    public SoloLedger runtime(RuntimeFactory value) {
         runtime = value;
         return this;
     }

@@ -17,6 +17,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.runtime.HostBudget;
 import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.tenant.HostResources;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.node.SoloLedger;

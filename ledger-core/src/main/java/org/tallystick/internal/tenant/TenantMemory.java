@@ -1,11 +1,18 @@
-package org.tallystick.internal.node;
+package org.tallystick.internal.tenant;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.tallystick.api.Metrics;
+import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.engine.ConsensusDriver;
+import org.tallystick.internal.mempool.Mempool;
+import org.tallystick.internal.mempool.TransactionAdmission;
+import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.runtime.Tenant;
+import org.tallystick.internal.sync.ChainSynchronizer;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -17,8 +24,14 @@ import org.tallystick.support.TaskWarnings;
 /**
  * Limits a tenant's pending transactions and caches to its fair share of the host's memory, which changes as other tenants
  * become active or idle. The limits of a single ledger still apply. An idle tenant clears its caches.
+ *
+ * @param node supplies the components of the running node, which is replaced after a transient failure
+ * @param recentChanges limits the cache of recent changes to the given bytes, and returns its usage
  */
-record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node, RecentChanges recent) {
+public record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<Components> node, LongUnaryOperator recentChanges) {
+    /** The components of a node whose memory is limited. */
+    public record Components(FinalChain chain, Mempool mempool, TransactionAdmission admission, PeerNetwork peerNetwork, ConsensusDriver driver, ChainSynchronizer synchronizer) {}
+
     private static final Duration REBALANCE_INTERVAL = Duration.ofSeconds(1);
 
     /** The mempool gets two parts; unverified transactions, peer messages, each of the two caches and recent changes get one each. */
@@ -33,7 +46,7 @@ record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node
     private static final long RECENT_BYTES_WHILE_IDLE = 32 << 10;
 
     /** Applies the limits now, and periodically until the runtime is closed. */
-    void rebalancePeriodically(TaskWarnings warnings) {
+    public void rebalancePeriodically(TaskWarnings warnings) {
         rebalance();
         RetryPolicy policy = RetryPolicy.of(Backoff.fixed(REBALANCE_INTERVAL), "limits this tenant's memory")
                 .withSanitizer(SafeText::thrown);
@@ -43,7 +56,7 @@ record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node
     }
 
     private void rebalance() {
-        NodeParts parts = node.get();
+        Components parts = node.get();
         long part = tenant.allowedBytes() / PARTS;
         boolean isIdle = runtime.isIdle();
         if (isIdle) {
@@ -53,17 +66,17 @@ record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node
         int peers = Math.max(1, parts.peerNetwork().peers().size());
         long ofAPeer = Math.max(
                 MIN_BLOCKS_PER_PEER * (long) parameters.maxBlockBytes() + VOTE_BYTES_PER_PEER, part / 2 / peers);
-        parts.health().driver().limitBytesPerPeer(ofAPeer);
-        parts.health().synchronizer().limitBytesPerPeer(ofAPeer);
+        parts.driver().limitBytesPerPeer(ofAPeer);
+        parts.synchronizer().limitBytesPerPeer(ofAPeer);
         int largest = parameters.maxTransactionBytes();
         long pending = parts.mempool().limitMemory(2 * part, largest)
                 + parts.admission().limitMemory(part);
         long cached = parts.chain().limitCaches(isIdle ? 0 : part);
-        tenant.reportMemory(pending + cached + recent.limit(isIdle ? RECENT_BYTES_WHILE_IDLE : part));
+        tenant.reportMemory(pending + cached + recentChanges.applyAsLong(isIdle ? RECENT_BYTES_WHILE_IDLE : part));
     }
 
     /** Returns a tenant's resource usage metrics. */
-    static List<Metrics.Series> metrics(Tenant tenant) {
+    public static List<Metrics.Series> metrics(Tenant tenant) {
         return List.of(
                 seconds("tallystick_tenant_processor_seconds_total", "CPU time used", tenant.cpuNanos()),
                 seconds(

@@ -1,4 +1,4 @@
-package org.tallystick.internal.node;
+package org.tallystick.internal.mempool;
 
 import java.time.Instant;
 import org.tallystick.codec.AccountCodec;
@@ -12,13 +12,13 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
 
 /** Builds the transactions that a node sends automatically from a voting key's account. They offer no fee. */
-final class ValidatorCalls {
+public final class ValidatorCalls {
     private static final long VALID_MS = 30_000;
 
     private ValidatorCalls() {}
 
     /** Builds the next transaction for the key's account; {@code now} is the ledger time in milliseconds. */
-    static Transaction of(ChainView view, PublicKey key, ContractId contract, Bytes call, long now) {
+    public static Transaction of(ChainView view, PublicKey key, ContractId contract, Bytes call, long now) {
         AccountId account = AccountCodec.idOf(key);
         Parameters limits = view.head().epochInfo().config().parameters();
         return Transaction.builder(view.head().header().chainId(), account)

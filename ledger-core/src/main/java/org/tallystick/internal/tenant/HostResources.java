@@ -1,4 +1,4 @@
-package org.tallystick.internal.node;
+package org.tallystick.internal.tenant;
 
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
@@ -19,6 +19,7 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.runtime.HostBudget;
+import org.tallystick.internal.runtime.RuntimeFactory;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.runtime.Tenant;
 import org.tallystick.model.ContractCode;
@@ -57,14 +58,16 @@ public final class HostResources implements AutoCloseable {
         return new HostResources(Optional.empty());
     }
 
-    SignatureVerifier verifier(SignatureProvider provider) {
+    /** Returns the verifier that all ledgers with this provider share. */
+    public SignatureVerifier verifier(SignatureProvider provider) {
         return verifiers.computeIfAbsent(provider, SignatureProvider::verifier);
     }
 
     /** Cache key for the built-in contracts. An engine's verdicts determine outcomes, so all its instances give the same ones. */
     private record Rules(Class<?> engine, String name, boolean hasStaking, List<String> contracts) {}
 
-    List<Contract<?>> builtInContracts(Genesis genesis, ConsensusEngine engine) {
+    /** Returns the built-in contracts, which ledgers with the same engine and contracts share. */
+    public List<Contract<?>> builtInContracts(Genesis genesis, ConsensusEngine engine) {
         Rules rules = new Rules(
                 engine.getClass(), engine.name(), genesis.staking().isPresent(), BuiltInContracts.namesFor(genesis));
         return builtIn.computeIfAbsent(rules, same -> List.copyOf(BuiltInContracts.of(genesis, engine)));
@@ -92,7 +95,7 @@ public final class HostResources implements AutoCloseable {
      * @param clock the node's wall clock
      * @throws LedgerException when the host is closed
      */
-    public Ledger open(Clock clock, Function<NodeConfig.RuntimeFactory, Ledger> opener) {
+    public Ledger open(Clock clock, Function<RuntimeFactory, Ledger> opener) {
         if (budget.isEmpty()) {
             return opener.apply(
                     (name, uncaught) -> new SystemRuntime(name, uncaught, clock, SystemRuntime.DRAIN_TIMEOUT));
@@ -133,7 +136,7 @@ public final class HostResources implements AutoCloseable {
         return tenant;
     }
 
-    private final class TenantRuntimes implements NodeConfig.RuntimeFactory {
+    private final class TenantRuntimes implements RuntimeFactory {
         private final Tenant tenant;
         private final Clock clock;
 

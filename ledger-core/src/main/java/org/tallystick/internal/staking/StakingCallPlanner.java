@@ -1,4 +1,4 @@
-package org.tallystick.internal.node;
+package org.tallystick.internal.staking;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.consensus.EngineStatus.Role;
 
 /** Determines which {@code staking} call a node should send next, and which operator actions are required. Not thread-safe. */
-final class StakingCallPlanner {
+public final class StakingCallPlanner {
     /** Evidence that proves no new offence is rechecked after this time, since a recovery may not be recorded yet. */
     static final long REVIEW_MS = 60_000;
 
@@ -67,7 +67,7 @@ final class StakingCallPlanner {
     private final Set<Evidence> settled = new HashSet<>();
     private long settledSince;
 
-    StakingCallPlanner(NodeId self, LongFunction<Optional<LedgerConfig>> configOfEpoch) {
+    public StakingCallPlanner(NodeId self, LongFunction<Optional<LedgerConfig>> configOfEpoch) {
         this.self = self;
         this.configOfEpoch = configOfEpoch;
     }

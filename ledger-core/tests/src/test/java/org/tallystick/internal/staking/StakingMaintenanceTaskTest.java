@@ -1,4 +1,4 @@
-package org.tallystick.internal.node;
+package org.tallystick.internal.staking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,31 @@
+package org.tallystick.internal.runtime;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/** Creates the runtime of one node. */
+@FunctionalInterface
+public interface RuntimeFactory {
+    /**
+     * Creates a runtime that the node owns and closes.
+     *
+     * @param name the node name, used in thread names
+     * @param uncaught the handler for anything thrown by a task
+     */
+    NodeRuntime create(String name, Thread.UncaughtExceptionHandler uncaught);
+
+    /** Returns the ledger's tenant on a multi-tenant host. */
+    default Optional<Tenant> tenant() {
+        return Optional.empty();
+    }
+
+    /** Called when the ledger has been closed. Idempotent. */
+    default void release() {}
+
+    /** See {@code LedgerOperations.newRuntime}. */
+    default NodeRuntime forService(String name, Duration drain, Thread.UncaughtExceptionHandler uncaught) {
+        return tenant().map(shared -> shared.serviceRuntime(name, drain, uncaught))
+                .orElseGet(() -> new SystemRuntime(name, uncaught, SystemRuntime.CLOCK, drain));
+    }
+}
