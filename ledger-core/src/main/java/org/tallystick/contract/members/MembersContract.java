@@ -11,6 +11,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Label;
 import org.tallystick.contract.Membership;
+import org.tallystick.contract.Payer;
 import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Label;
+import org.tallystick.contract.Payer;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.model.AccountId;

@@ -128,18 +128,24 @@ public record BlockBuilder(
         Parameters parameters = parent.epochInfo().config().parameters();
         List<List<EncodedTransaction>> byPayer = request.omitsTransactions() ? List.of() : candidates(parameters);
         double lead = leadAfter(timestamp - parent.header().timestamp(), intervalMillis.applyAsInt(parameters));
-        List<BlockFilter> filters = disputes.filtersFor(parent, request.evenIfEmpty(), id -> mempool.find(id).isPresent());
+        List<BlockFilter> filters = disputes.filtersFor(
+                parent, request.evenIfEmpty(), id -> mempool.find(id).isPresent());
         Set<AccountId> demoted = disputes.quarantine().demotedSenders();
-        return draftWithRetries(parent, timestamp, filters, (draft, filter) -> fill(
-                draft,
-                parameters,
-                filter.apply(byPayer, demoted, timestamp),
-                BlockTimeBudget.forBlock(parameters.viewTimeoutMs()),
-                byPayer.size() > 1 || mempool.isContended() ? lead : UNLIMITED_LEAD));
+        return draftWithRetries(
+                parent,
+                timestamp,
+                filters,
+                (draft, filter) -> fill(
+                        draft,
+                        parameters,
+                        filter.apply(byPayer, demoted, timestamp),
+                        BlockTimeBudget.forBlock(parameters.viewTimeoutMs()),
+                        byPayer.size() > 1 || mempool.isContended() ? lead : UNLIMITED_LEAD));
     }
 
     /** Ends the execution, and commits to its results in the header. */
-    private BlockState seal(BlockState parent, long timestamp, PublicKey proposer, Bytes engineFields, BlockDraft draft) {
+    private BlockState seal(
+            BlockState parent, long timestamp, PublicKey proposer, Bytes engineFields, BlockDraft draft) {
         List<EncodedTransaction> transactions = draft.included();
         BlockState.Executed executed = draft.execution().finish();
         BlockHeader header = new BlockHeader(
@@ -165,7 +171,7 @@ public record BlockBuilder(
         return new BlockState(parent, header, hash, body, transactions, executed);
     }
 
-private List<List<EncodedTransaction>> candidates(Parameters parameters) {
+    private List<List<EncodedTransaction>> candidates(Parameters parameters) {
         int max = LOOK_AHEAD * parameters.maxBlockTransactions();
         CallTimeShares timeShares = disputes.timeShares();
         return timeShares.isContended()
@@ -178,7 +184,10 @@ private List<List<EncodedTransaction>> candidates(Parameters parameters) {
      * the others get one more attempt under the reduced limit.
      */
     private BlockDraft draftWithRetries(
-            BlockState parent, long timestamp, List<BlockFilter> allFilters, BiConsumer<BlockDraft, BlockFilter> filler) {
+            BlockState parent,
+            long timestamp,
+            List<BlockFilter> allFilters,
+            BiConsumer<BlockDraft, BlockFilter> filler) {
         Deque<BlockFilter> filters = new ArrayDeque<>(allFilters);
         BiPredicate<EncodedTransaction, ContractId> hasTime = (transaction, contract) -> true;
         Set<ContractId> throttled = watchdog.throttled();
@@ -186,7 +195,8 @@ private List<List<EncodedTransaction>> candidates(Parameters parameters) {
         int timeouts = 0;
         while (true) {
             BlockFilter filter = filters.element();
-            BiPredicate<EncodedTransaction, ContractId> mayReach = hasTime.and((transaction, contract) -> filter.contracts().test(contract));
+            BiPredicate<EncodedTransaction, ContractId> mayReach =
+                    hasTime.and((transaction, contract) -> filter.contracts().test(contract));
             BlockDraft draft = attempt(parent, timestamp, throttled, mayReach, empty -> filler.accept(empty, filter));
             if (draft.hasTimedOut() && draft.included().isEmpty() && !hasRetried) {
                 throttled = watchdog.throttled();
@@ -207,7 +217,8 @@ private List<List<EncodedTransaction>> candidates(Parameters parameters) {
      */
     private static BiPredicate<EncodedTransaction, ContractId> restrictionAfter(BlockDraft timedOut, int timeouts) {
         List<ContractId> slow = timedOut.trace().timer().contracts();
-        Set<Hash> completed = timedOut.included().stream().map(EncodedTransaction::id).collect(Collectors.toSet());
+        Set<Hash> completed =
+                timedOut.included().stream().map(EncodedTransaction::id).collect(Collectors.toSet());
         return switch (timeouts) {
             case 1 -> (transaction, contract) -> !slow.contains(contract) || completed.contains(transaction.id());
             case 2 -> (transaction, contract) -> completed.contains(transaction.id());
@@ -229,7 +240,8 @@ private List<List<EncodedTransaction>> candidates(Parameters parameters) {
         BlockDraft draft = new BlockDraft(
                 new Execution(active, LedgerPolicies::charging, parent, timestamp),
                 trace,
-                mayReach.and((transaction, contract) -> !throttled.contains(contract) || !quarantine.isSlow(transaction.id(), contract)));
+                mayReach.and((transaction, contract) ->
+                        !throttled.contains(contract) || !quarantine.isSlow(transaction.id(), contract)));
         Optional<BlockDraft> filled = watchdog.run(active, trace.timer(), () -> {
             filler.accept(draft);
             return draft;
@@ -254,12 +266,17 @@ private List<List<EncodedTransaction>> candidates(Parameters parameters) {
     }
 
     /** @param maxLead see {@link #leadAfter} */
-    private void fill(BlockDraft draft, Parameters parameters, List<List<EncodedTransaction>> byPayer, BlockTimeBudget budget, double maxLead) {
+    private void fill(
+            BlockDraft draft,
+            Parameters parameters,
+            List<List<EncodedTransaction>> byPayer,
+            BlockTimeBudget budget,
+            double maxLead) {
         Resources capacity = draft.capacity(parameters, budget);
         draft.fill(new BlockSpaceScheduler(byPayer, capacity, maxLead), capacity, sizeLimit, budget, nanoTime);
     }
 
-/** Returns the fraction of a block by which one payer may exceed the others, given the time since the parent. */
+    /** Returns the fraction of a block by which one payer may exceed the others, given the time since the parent. */
     static double leadAfter(long millis, int intervalMillis) {
         long inFull = Math.max(QUICK_BLOCK_MS, intervalMillis);
         double counted = millis <= inFull ? millis : inFull + (millis - inFull) * SLOW_WEIGHT;
@@ -286,5 +303,4 @@ private List<List<EncodedTransaction>> candidates(Parameters parameters) {
                 (transaction, contract) -> true,
                 draft -> fill(draft, parameters, lanes, BlockTimeBudget.fixed(MAX_DRY_RUN_MS), UNLIMITED_LEAD));
     }
-
 }

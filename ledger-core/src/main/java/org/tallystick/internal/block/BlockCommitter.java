@@ -27,7 +27,7 @@ import org.tallystick.spi.consensus.EngineEvent;
 public final class BlockCommitter {
     private static final Logger LOG = LoggerFactory.getLogger(BlockCommitter.class);
 
-/** Newly finalized blocks, oldest first, and the last block's certificate. */
+    /** Newly finalized blocks, oldest first, and the last block's certificate. */
     public record Step(List<BlockState> blocks, Bytes certificate) {
         public BlockState last() {
             return blocks.get(blocks.size() - 1);
@@ -44,7 +44,12 @@ public final class BlockCommitter {
     private final List<Runnable> snapshotListeners = new ArrayList<>();
 
     public BlockCommitter(
-            FinalChain chain, BlockTree tree, MempoolCoordinator coordinator, LoadShedder loadShedder, Consumer<EngineEvent> engine, DurationMeter commits) {
+            FinalChain chain,
+            BlockTree tree,
+            MempoolCoordinator coordinator,
+            LoadShedder loadShedder,
+            Consumer<EngineEvent> engine,
+            DurationMeter commits) {
         this.chain = chain;
         this.tree = tree;
         this.coordinator = coordinator;
@@ -53,7 +58,7 @@ public final class BlockCommitter {
         this.commits = commits;
     }
 
-/** Adds a listener that is called on the ledger thread after each commit. Must be called before the node starts. */
+    /** Adds a listener that is called on the ledger thread after each commit. Must be called before the node starts. */
     public void addListener(Consumer<Step> listener) {
         listeners.add(listener);
     }
@@ -84,7 +89,9 @@ public final class BlockCommitter {
 
     /** Notifies everybody of a commit. The mempool is first, or the engine would request a block for final transactions. */
     void notifyListeners(Step step) {
-        loadShedder.onFinalized(step.blocks().stream().mapToInt(block -> block.transactions().size()).sum());
+        loadShedder.onFinalized(step.blocks().stream()
+                .mapToInt(block -> block.transactions().size())
+                .sum());
         coordinator.onFinalized(step.blocks(), () -> tree.prune(step.last()));
         notifyEngine(step.last(), step.certificate());
         listeners.forEach(listener -> listener.accept(step));
@@ -102,5 +109,4 @@ public final class BlockCommitter {
     private void notifyEngine(BlockState head, Bytes certificate) {
         engine.accept(new EngineEvent.Finalized(head.header(), head.hash(), certificate, head.epochInfo()));
     }
-
 }

@@ -48,14 +48,26 @@ final class BlockDraft {
     /** Returns the capacity of an empty block. */
     Resources capacity(Parameters parameters, BlockTimeBudget budget) {
         BlockUsage usage = execution.usage();
-        return new Resources(parameters.maxBlockTransactions(), parameters.maxBlockBytes(), usage.maxUnits(), usage.maxSteps(), budget.nanos());
+        return new Resources(
+                parameters.maxBlockTransactions(),
+                parameters.maxBlockBytes(),
+                usage.maxUnits(),
+                usage.maxSteps(),
+                budget.nanos());
     }
 
     /** Executes transactions in the scheduler's order, until the block is full or the time is up. Tries at least one. */
-    void fill(BlockSpaceScheduler scheduler, Resources capacity, BlockSizeLimit sizeLimit, BlockTimeBudget budget, LongSupplier nanoTime) {
+    void fill(
+            BlockSpaceScheduler scheduler,
+            Resources capacity,
+            BlockSizeLimit sizeLimit,
+            BlockTimeBudget budget,
+            LongSupplier nanoTime) {
         BlockUsage usage = execution.usage();
         long now = nanoTime.getAsLong();
-        for (EncodedTransaction next = scheduler.next(); next != null && hasRoom(capacity, budget); next = scheduler.next()) {
+        for (EncodedTransaction next = scheduler.next();
+                next != null && hasRoom(capacity, budget);
+                next = scheduler.next()) {
             if (!sizeLimit.admits(next.isLarge(), bytes, smallBytes)) {
                 continue;
             }
@@ -70,7 +82,8 @@ final class BlockDraft {
             now = nanoTime.getAsLong();
             budget.charge(trace.timer().contracts(), now - before);
             if (violation == null) {
-                scheduler.charge(new Resources(1, next.size(), usage.units() - unitsBefore, usage.steps() - stepsBefore, now - before));
+                scheduler.charge(new Resources(
+                        1, next.size(), usage.units() - unitsBefore, usage.steps() - stepsBefore, now - before));
             } else if (violation instanceof Violation.BlockFull) {
                 return;
             } else if (!(violation instanceof Violation.SequenceUsed)) { // which is already in a non-final block
@@ -85,8 +98,8 @@ final class BlockDraft {
     }
 
     private Optional<Violation> add(EncodedTransaction transaction, BlockTimeBudget budget) {
-        Optional<Violation> violation =
-                trace.add(execution, transaction, contract -> budget.admits(contract) && mayReach.test(transaction, contract));
+        Optional<Violation> violation = trace.add(
+                execution, transaction, contract -> budget.admits(contract) && mayReach.test(transaction, contract));
         if (violation.isPresent()) {
             leaveOut(transaction, violation.get());
         } else {
@@ -115,7 +128,8 @@ final class BlockDraft {
     void applyExclusions(CallQuarantine quarantine) {
         for (Exclusion exclusion : exclusions) {
             if (exclusion.quarantined().isPresent()) {
-                quarantine.add(exclusion.quarantined().get(), exclusion.violation().message());
+                quarantine.add(
+                        exclusion.quarantined().get(), exclusion.violation().message());
             } else {
                 quarantine.exclude(exclusion.id(), exclusion.violation());
             }

@@ -152,7 +152,8 @@ public final class BlockProcessor {
 
     /** Validates a block. The node fails if a certified block has a different result, unless the {@link RejoinPolicy} applies. */
     public void check(ProposedBlock block, boolean isCertified, Consumer<CheckResult> callback) {
-        Attestation attestation = (isCertified && certificatesAttestExecution) ? Attestation.CERTIFIED : Attestation.NONE;
+        Attestation attestation =
+                (isCertified && certificatesAttestExecution) ? Attestation.CERTIFIED : Attestation.NONE;
         start(new BlockCheck(block, attestation, ledgerThread::execute, callback));
     }
 
@@ -186,13 +187,16 @@ public final class BlockProcessor {
             // A parent that requires a missing version may still be discarded; the node stops once it is final.
             parentOf(check)
                     .filter(this::hasVersionsAfter)
-                    .ifPresentOrElse(parent -> checkHeader(check, parent), () -> check.complete(new CheckResult.UnknownParent()));
+                    .ifPresentOrElse(
+                            parent -> checkHeader(check, parent),
+                            () -> check.complete(new CheckResult.UnknownParent()));
         });
     }
 
     /** The hash covers only the header, so a copy with a different body is fully validated, and rejected. */
     private boolean completeIfKnown(BlockCheck check) {
-        Optional<BlockState> known = tree.find(check.block().hash()).filter(state -> state.body().equals(check.block().body()));
+        Optional<BlockState> known = tree.find(check.block().hash())
+                .filter(state -> state.body().equals(check.block().body()));
         known.ifPresent(state -> check.complete(checkTimestamp(check, state)));
         return known.isPresent();
     }
@@ -208,7 +212,8 @@ public final class BlockProcessor {
         headerRules
                 .apply(config.parameters())
                 .violation(config.validators(), parent.header(), block.header(), block.hash())
-                .ifPresentOrElse(reason -> check.complete(new CheckResult.Invalid(reason)), () -> checkStructure(check, parent));
+                .ifPresentOrElse(
+                        reason -> check.complete(new CheckResult.Invalid(reason)), () -> checkStructure(check, parent));
     }
 
     private void checkStructure(BlockCheck check, BlockState parent) {
@@ -221,7 +226,8 @@ public final class BlockProcessor {
             return;
         }
         Structure.Read read = (Structure.Read) structure;
-        Consumer<Boolean> next = areValid -> check.executor().execute(() -> afterSignatures(check, read.transactions(), areValid));
+        Consumer<Boolean> next =
+                areValid -> check.executor().execute(() -> afterSignatures(check, read.transactions(), areValid));
         if (ahead.isPresent()) {
             var unused = ahead.get().signaturesValid().thenAccept(next);
         } else if (read.unverified().isEmpty()) {
@@ -232,14 +238,15 @@ public final class BlockProcessor {
     }
 
     private void verifySignatures(List<EncodedTransaction> transactions, Consumer<Boolean> callback) {
-        signatureVerifier.checkAll(transactions, validator.transactionValidator()::allSignaturesValid, callback::accept);
+        signatureVerifier.checkAll(transactions, validator.transactionValidator()::allSignaturesValid, callback);
     }
 
     private void afterSignatures(BlockCheck check, List<EncodedTransaction> transactions, boolean areValid) {
         if (areValid) {
             execute(check, transactions);
         } else {
-            Hash parentRoot = parentOf(check).map(parent -> parent.tree().root()).orElse(Hash.ZERO);
+            Hash parentRoot =
+                    parentOf(check).map(parent -> parent.tree().root()).orElse(Hash.ZERO);
             failureHandler.rejectInvalid(check, parentRoot, "a transaction has a bad signature");
         }
     }
@@ -277,7 +284,8 @@ public final class BlockProcessor {
 
     /** This is the only check whose result can change, so it is last, and repeated for a known block. */
     private CheckResult checkTimestamp(BlockCheck check, BlockState state) {
-        long parentTime = parentOf(check).map(parent -> parent.header().timestamp()).orElse(0L);
+        long parentTime =
+                parentOf(check).map(parent -> parent.header().timestamp()).orElse(0L);
         long early = clock.tooEarly(state.header(), parentTime, check.isCertified());
         return early <= 0 ? new CheckResult.Valid(state.epochInfo()) : new CheckResult.Untimely(early);
     }
@@ -299,7 +307,10 @@ public final class BlockProcessor {
 
     /** Stops the node if it lacks the versions needed to execute the successor of a final block. */
     public void requireVersions(BlockState block) {
-        validator.contracts().missingAfter(block).ifPresent(missing -> lifecycle.fail(new Failure.VersionMissing(missing)));
+        validator
+                .contracts()
+                .missingAfter(block)
+                .ifPresent(missing -> lifecycle.fail(new Failure.VersionMissing(missing)));
     }
 
     // Health

@@ -100,12 +100,13 @@ public record BlockValidator(
         return new Structure.Read(transactions, unverified);
     }
 
-/** Validates a pre-decoded block, given the result of {@link #transactionsOf} for the same body. */
+    /** Validates a pre-decoded block, given the result of {@link #transactionsOf} for the same body. */
     public Structure checkStructure(ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions) {
         Parameters parameters = parent.epochInfo().config().parameters();
         Optional<String> violation = checkHeader(block, parent.header(), parameters)
                 .or(() -> checkTransactions(block, parameters, transactions));
-        return violation.<Structure>map(Structure.Invalid::new)
+        return violation
+                .<Structure>map(Structure.Invalid::new)
                 .orElseGet(() -> new Structure.Read(transactions, transactions));
     }
 
@@ -195,17 +196,22 @@ public record BlockValidator(
         }
         BlockState.Executed executed = execution.finish();
         return compareRoots(header, parent, executed)
-                .orElseGet(() -> new Verdict.Valid(new BlockState(parent, header, block.hash(), block.body(), transactions, executed)));
+                .orElseGet(() -> new Verdict.Valid(
+                        new BlockState(parent, header, block.hash(), block.body(), transactions, executed)));
     }
 
     private static Optional<Verdict> compareRoots(BlockHeader header, BlockState parent, BlockState.Executed executed) {
         return compare("receipt root", header.receiptRoot(), executed.receipts().root())
-                .or(() -> compare("state root", header.stateRoot(), executed.tree().root()))
-                .or(() -> compare("next configuration", header.nextConfigHash(), parent.configHashOf(executed.epochInfo())));
+                .or(() -> compare(
+                        "state root", header.stateRoot(), executed.tree().root()))
+                .or(() -> compare(
+                        "next configuration", header.nextConfigHash(), parent.configHashOf(executed.epochInfo())));
     }
 
     private static Optional<Verdict> compare(String what, Hash stated, Hash computed) {
-        return stated.equals(computed) ? Optional.empty() : Optional.of(new Verdict.ResultMismatch(what, stated, computed));
+        return stated.equals(computed)
+                ? Optional.empty()
+                : Optional.of(new Verdict.ResultMismatch(what, stated, computed));
     }
 
     /** Returns an empty trace, with a voter's deadline unless the block is certified. */

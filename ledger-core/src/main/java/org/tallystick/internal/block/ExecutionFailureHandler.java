@@ -47,11 +47,17 @@ public final class ExecutionFailureHandler {
     private final DisputeResolver disputes;
     private final CallWatchdog watchdog;
     private final RejoinPolicy rejoinPolicy;
-    private final Map<Hash, TimedOutBlock> timedOutBlocks = new ConcurrentSkipListMap<>(); // until their height is final
+    private final Map<Hash, TimedOutBlock> timedOutBlocks =
+            new ConcurrentSkipListMap<>(); // until their height is final
     private volatile Optional<DivergedResults> diverged = Optional.empty();
 
     public ExecutionFailureHandler(
-            LedgerClock clock, LedgerThread ledgerThread, NodeLifecycle lifecycle, DisputeResolver disputes, CallWatchdog watchdog, RejoinPolicy rejoinPolicy) {
+            LedgerClock clock,
+            LedgerThread ledgerThread,
+            NodeLifecycle lifecycle,
+            DisputeResolver disputes,
+            CallWatchdog watchdog,
+            RejoinPolicy rejoinPolicy) {
         this.clock = clock;
         this.ledgerThread = ledgerThread;
         this.lifecycle = lifecycle;
@@ -66,7 +72,8 @@ public final class ExecutionFailureHandler {
             check.complete(new CheckResult.Invalid("its execution has already failed on this node"));
             return true;
         }
-        TimedOutBlock earlier = check.isCertified() ? timedOutBlocks.get(check.block().hash()) : null;
+        TimedOutBlock earlier =
+                check.isCertified() ? timedOutBlocks.get(check.block().hash()) : null;
         if (earlier != null && !earlier.mayRetry(clock.monotonicMillis())) {
             skipTimedOut(check, earlier);
             return true;
@@ -158,22 +165,24 @@ public final class ExecutionFailureHandler {
 
     private void failAsDiverged(BlockCheck check, ExecutionTrace trace, Verdict.ResultMismatch mismatch) {
         diagnose(check, trace, suspects -> {
-            lifecycle.fail(new Failure.Diverged(check.height(), mismatch.what(), mismatch.stated(), mismatch.computed(), suspects));
+            lifecycle.fail(new Failure.Diverged(
+                    check.height(), mismatch.what(), mismatch.stated(), mismatch.computed(), suspects));
             check.complete(new CheckResult.Invalid("this node has diverged"));
         });
     }
 
     /** Asks the other validators which transactions differ, and continues on the ledger thread. */
     private void diagnose(BlockCheck check, ExecutionTrace trace, Consumer<Optional<String>> onSuspects) {
-        disputes.diagnose(check.block().hash(), trace, suspects -> ledgerThread.execute(() -> onSuspects.accept(suspects)));
+        disputes.diagnose(
+                check.block().hash(), trace, suspects -> ledgerThread.execute(() -> onSuspects.accept(suspects)));
     }
 
     private void rejectMismatch(BlockCheck check, BlockState parent, Verdict.ResultMismatch mismatch) {
         ValidatorSet validators = parent.epochInfo().config().validators();
         validators
                 .indexOf(check.block().header().proposer())
-                .ifPresent(proposer -> diverged = Optional.of(
-                        new DivergedResults(check.height(), validators.get(proposer).name(), mismatch.what(), Optional.empty())));
+                .ifPresent(proposer -> diverged = Optional.of(new DivergedResults(
+                        check.height(), validators.get(proposer).name(), mismatch.what(), Optional.empty())));
         check.complete(new CheckResult.Invalid(difference(mismatch)));
     }
 
@@ -181,7 +190,10 @@ public final class ExecutionFailureHandler {
     void rejectInvalid(BlockCheck check, Hash parentStateRoot, String reason) {
         if (check.isCertified()) {
             lifecycle.fail(new Failure.Diverged(
-                    check.height(), "validity (" + reason + "); state root", check.block().header().stateRoot(), parentStateRoot));
+                    check.height(),
+                    "validity (" + reason + "); state root",
+                    check.block().header().stateRoot(),
+                    parentStateRoot));
         }
         check.complete(new CheckResult.Invalid(reason));
     }
@@ -196,20 +208,25 @@ public final class ExecutionFailureHandler {
     /** See {@link BlockProcessor#diverged}. */
     Optional<DivergedResults> diverged() {
         Optional<DivergedResults> disputed = disputes.openDisputes().stream().findFirst();
-        return disputed.filter(last -> last.height() >= diverged.map(DivergedResults::height).orElse(0L)).or(() -> diverged);
+        return disputed.filter(last ->
+                        last.height() >= diverged.map(DivergedResults::height).orElse(0L))
+                .or(() -> diverged);
     }
 
     /** See {@link BlockProcessor#warnings}. */
     List<Health.Warning> warnings() {
         List<Health.Warning> warnings = new ArrayList<>(disputes.quarantine().warnings());
-        disputes.openDisputes().forEach(open -> open.dispute().map(Health.Notice::new).ifPresent(warnings::add));
+        disputes.openDisputes()
+                .forEach(open -> open.dispute().map(Health.Notice::new).ifPresent(warnings::add));
         for (ContractId contract : watchdog.suspended()) {
-            warnings.add(new Health.Notice("Contract " + contract + " is suspended on this node until its abandoned calls"
+            warnings.add(
+                    new Health.Notice("Contract " + contract + " is suspended on this node until its abandoned calls"
                             + " return. Pause the contract, then restart the node's process."));
         }
         pruneTimedOutBlocks();
         for (TimedOutBlock timedOut : timedOutBlocks.values()) {
-            warnings.add(new Health.Notice("Certified block " + timedOut.warning().height() + " timed out on this node, at "
+            warnings.add(
+                    new Health.Notice("Certified block " + timedOut.warning().height() + " timed out on this node, at "
                             + timedOut.warning().suspects()
                             + ". The node will skip it by snapshot sync, or execute it with more time."));
         }

@@ -52,15 +52,14 @@ public final class GenesisState {
         return changes;
     }
 
-static void put(Map<HashedKey, Optional<Bytes>> changes, ContractId contract, Map<Bytes, Bytes> values) {
+    static void put(Map<HashedKey, Optional<Bytes>> changes, ContractId contract, Map<Bytes, Bytes> values) {
         values.forEach((key, value) -> changes.put(HashedKey.of(StateKey.of(contract, key)), Optional.of(value)));
     }
 
     public static BlockHeader header(Genesis genesis) {
         Hash config = ConfigCodec.hash(genesis.config());
-        Hash stateRoot = BucketTrie.inMemory()
-                .with(TreeChanges.of(changes(genesis)))
-                .root();
+        Hash stateRoot =
+                BucketTrie.inMemory().with(TreeChanges.of(changes(genesis))).root();
         PublicKey nobody = new PublicKey(SignatureScheme.ED25519, Bytes.wrap(new byte[32]));
         return new BlockHeader(
                 GenesisCodec.chainId(genesis),

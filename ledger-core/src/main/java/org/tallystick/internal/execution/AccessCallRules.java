@@ -2,9 +2,9 @@ package org.tallystick.internal.execution;
 
 import java.util.Optional;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Payer;
+import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.members.Payer.Purpose;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Transaction;
 
@@ -34,7 +34,8 @@ final class AccessCallRules implements CallRules {
         } catch (ContractRevert malformed) {
             return Optional.empty();
         }
-        AccessContract.Veto veto = call instanceof AccessContract.Stop stop ? stop.veto() : ((AccessContract.Resume) call).veto();
+        AccessContract.Veto veto =
+                call instanceof AccessContract.Stop stop ? stop.veto() : ((AccessContract.Resume) call).veto();
         return Optional.of(veto.organisation());
     }
 }

@@ -1,9 +1,9 @@
 package org.tallystick.internal.execution;
 
 import java.util.Optional;
+import org.tallystick.contract.Payer;
+import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.accounts.AccountsContract;
-import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.members.Payer.Purpose;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Transaction;
@@ -22,7 +22,8 @@ public final class AccountCallRules implements CallRules {
     @Override
     public Optional<Payer> reservedPayer(Transaction body, StateReads state, long time, PayerResolver payers) {
         return payers.hasMembers() && isSingleUse(body, state)
-                ? Optional.of(new Payer(Purpose.OBJECTION, payers.ordinary(body, state).organisation(), Optional.empty()))
+                ? Optional.of(new Payer(
+                        Purpose.OBJECTION, payers.ordinary(body, state).organisation(), Optional.empty()))
                 : Optional.empty();
     }
 

@@ -67,9 +67,11 @@ public final class AccountValidator {
         }
         long expected = nextSequence(state, lane);
         if (body.sequence() < expected) {
-            return Optional.of(new Violation.SequenceUsed(describePosition(body) + " is used; the next is " + expected));
+            return Optional.of(
+                    new Violation.SequenceUsed(describePosition(body) + " is used; the next is " + expected));
         }
-        violation = checkSender(transaction, state); // before a gap, or an unauthorized signer could occupy a sequence number
+        violation = checkSender(
+                transaction, state); // before a gap, or an unauthorized signer could occupy a sequence number
         if (violation.isPresent()) {
             return violation;
         }
@@ -92,11 +94,13 @@ public final class AccountValidator {
 
     private Optional<Violation> checkTiming(Transaction body, StateReads state, long time) {
         return membersOnly
-                ? BuiltInContracts.rulesOf(body).prematurity(body, state, time, privileged).map(Violation.NotAdmitted::new)
+                ? BuiltInContracts.rulesOf(body)
+                        .prematurity(body, state, time, privileged)
+                        .map(Violation.NotAdmitted::new)
                 : Optional.empty();
     }
 
-/** Checks that the sender and any sponsor have signed and have write access. */
+    /** Checks that the sender and any sponsor have signed and have write access. */
     public Optional<Violation> checkSender(SignedTransaction transaction, StateReads state) {
         Transaction body = transaction.body();
         Optional<Violation> violation = checkSigners(body.sender(), transaction.signatures(), state);
@@ -106,12 +110,14 @@ public final class AccountValidator {
                     : checkSigners(body.feePayer(), transaction.sponsorSignatures(), state);
         }
         if (violation.isEmpty() && membersOnly) {
-            return BuiltInContracts.rulesOf(body).denial(body, state, privileged).map(Violation.NotAdmitted::new);
+            return BuiltInContracts.rulesOf(body)
+                    .denial(body, state, privileged)
+                    .map(Violation.NotAdmitted::new);
         }
         return violation;
     }
 
-/** Whether a transaction is valid only if it succeeds; see {@link WritePermissions}. */
+    /** Whether a transaction is valid only if it succeeds; see {@link WritePermissions}. */
     boolean mustSucceed(Transaction body, StateReads state) {
         return membersOnly && BuiltInContracts.rulesOf(body).isSingleUse(body, state);
     }
@@ -119,14 +125,16 @@ public final class AccountValidator {
     private Optional<Violation> checkLimits(Transaction body, long time) {
         Parameters limits = parameters.get();
         if (body.validUntil() < time) {
-            return Optional.of(new Violation.Expired("valid until " + body.validUntil() + ", but the ledger's time is " + time));
+            return Optional.of(
+                    new Violation.Expired("valid until " + body.validUntil() + ", but the ledger's time is " + time));
         }
         if (body.validUntil() - time > limits.maxTransactionLifetimeMs()) {
             return Optional.of(new Violation.ValidTooLong(
                     "valid for " + (body.validUntil() - time) + " ms, at most " + limits.maxTransactionLifetimeMs()));
         }
         if (body.lane() >= limits.maxLanes()) {
-            return Optional.of(new Violation.LaneTooHigh("lane " + body.lane() + ", at most " + (limits.maxLanes() - 1)));
+            return Optional.of(
+                    new Violation.LaneTooHigh("lane " + body.lane() + ", at most " + (limits.maxLanes() - 1)));
         }
         if (body.resourceLimit() > limits.maxResourceLimit()) {
             return Optional.of(new Violation.ResourceLimit(
@@ -136,27 +144,31 @@ public final class AccountValidator {
     }
 
     /** An account without a stored record has one key, from which its id is derived. */
-    private static Optional<Violation> checkSigners(AccountId id, List<TransactionSignature> signatures, StateReads state) {
+    private static Optional<Violation> checkSigners(
+            AccountId id, List<TransactionSignature> signatures, StateReads state) {
         Bytes stored = state.get(HashedKey.of(StateKey.account(id)));
         if (stored == null) {
-            boolean isOwnKey = signatures.size() == 1 && AccountCodec.idOf(signatures.get(0).key()).equals(id);
+            boolean isOwnKey = signatures.size() == 1
+                    && AccountCodec.idOf(signatures.get(0).key()).equals(id);
             return isOwnKey ? Optional.empty() : wrongSigners("account " + id + " does not belong to the signing key");
         }
         AccountRecord account = decode(stored);
-        List<PublicKey> signers = signatures.stream().map(TransactionSignature::key).toList();
+        List<PublicKey> signers =
+                signatures.stream().map(TransactionSignature::key).toList();
         if (!account.keys().containsAll(signers)) {
             return wrongSigners("signed with a key that account " + id + " does not have");
         }
         return signers.size() >= account.threshold()
                 ? Optional.empty()
-                : wrongSigners(signers.size() + " of the " + account.threshold() + " signatures that the account requires");
+                : wrongSigners(
+                        signers.size() + " of the " + account.threshold() + " signatures that the account requires");
     }
 
     private static Optional<Violation> wrongSigners(String message) {
         return Optional.of(new Violation.WrongSigners(message));
     }
 
-static AccountRecord decode(Bytes stored) {
+    static AccountRecord decode(Bytes stored) {
         try {
             return AccountCodec.decode(stored);
         } catch (MalformedException e) {

@@ -1,10 +1,10 @@
 package org.tallystick.internal.execution;
 
 import java.util.Optional;
+import org.tallystick.contract.Payer;
+import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
-import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.members.Payer.Purpose;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
@@ -15,7 +15,10 @@ import org.tallystick.model.Transaction;
 final class AttachmentCallRules implements CallRules {
     /** Calls that a node sends automatically. A batch rejects these. */
     private static final CallNames NODE_CALLS = CallNames.of(
-            AttachmentRecords.CheckIn.class, AttachmentRecords.Confirm.class, AttachmentRecords.AnchorLog.class, AttachmentRecords.Expire.class);
+            AttachmentRecords.CheckIn.class,
+            AttachmentRecords.Confirm.class,
+            AttachmentRecords.AnchorLog.class,
+            AttachmentRecords.Expire.class);
 
     /**
      * A keyless account that gives legal holds separate capacity. Otherwise a controller could exhaust it to force its erasure
@@ -47,7 +50,8 @@ final class AttachmentCallRules implements CallRules {
     @Override
     public Optional<String> denial(Transaction body, StateReads state, PrivilegedSenders privileged) {
         boolean isPermitted = WritePermissions.isAdmitted(body.sender(), state)
-                || (body.attachments().isEmpty() && privileged.roster(state).nodes().containsKey(body.sender()));
+                || (body.attachments().isEmpty()
+                        && privileged.roster(state).nodes().containsKey(body.sender()));
         return isPermitted ? Optional.empty() : WritePermissions.notAdmitted(body);
     }
 

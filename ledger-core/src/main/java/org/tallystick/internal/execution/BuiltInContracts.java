@@ -39,27 +39,73 @@ import org.tallystick.spi.consensus.EvidenceVerifier;
  * nothing on the class path can extend it. The instances are stateless, and all nodes in a JVM share them.
  */
 public final class BuiltInContracts {
-    private static final SystemContract<AccessContract> ACCESS = SystemContract.named("access", AccessContract.class, AccessContract::new).rules(new AccessCallRules()).build();
-    private static final SystemContract<AccountsContract> ACCOUNTS = SystemContract.named("accounts", AccountsContract.class, AccountsContract::new).privilege(Privilege.CHANGE_ACCOUNTS).rules(new AccountCallRules()).build();
-    private static final SystemContract<ApprovalsContract> APPROVALS = SystemContract.named("approvals", ApprovalsContract.class, ApprovalsContract::new).privilege(Privilege.EXECUTE_ORDERS).build();
-    private static final SystemContract<AttachmentsContract> ATTACHMENTS = SystemContract.named("attachments", AttachmentsContract.class, AttachmentsContract::new).rules(new AttachmentCallRules()).build();
-    private static final SystemContract<BatchContract> BATCH = SystemContract.named("batch", BatchContract.class, BatchContract::new).privilege(Privilege.CALL_FOR_SENDER).build();
-    private static final SystemContract<BridgeContract> BRIDGE = SystemContract.named("bridge", BridgeContract.class, BridgeContract::new).forEngine((genesis, engine) -> Optional.of(new BridgeContract(engine::finalityVerifier))).build();
-    private static final SystemContract<FeesContract> FEES = SystemContract.named("fees", FeesContract.class, FeesContract::new).genesisState(InitialStates::fees).build();
-    private static final SystemContract<GovernanceContract> GOVERNANCE = SystemContract.named("governance", GovernanceContract.class, GovernanceContract::new).forEngine((genesis, engine) -> Optional.of(governanceFor(engine))).genesisState(InitialStates::governance).privilege(Privilege.EXECUTE_DECISIONS).rules(new GovernanceCallRules()).build();
-    private static final SystemContract<MembersContract> MEMBERS = SystemContract.named("members", MembersContract.class, MembersContract::new).genesisState(InitialStates::members).rules(new MemberCallRules()).build();
-    private static final SystemContract<RegistryContract> REGISTRY = SystemContract.named("registry", RegistryContract.class, RegistryContract::new).genesisState(InitialStates::registry).rules(new RegistryCallRules()).build();
-    private static final SystemContract<StakingContract> STAKING = SystemContract.named("staking", StakingContract.class, StakingContract::new).forEngine((genesis, engine) -> genesis.staking().map(terms -> stakingFor(engine))).genesisState(InitialStates::staking).privilege(Privilege.WRITE_OTHER_CONTRACTS).rules(new StakingCallRules()).build();
-    private static final SystemContract<TokenContract> TOKEN = SystemContract.named("token", TokenContract.class, TokenContract::new).genesisState(InitialStates::token).build();
+    private static final SystemContract<AccessContract> ACCESS = SystemContract.named(
+                    "access", AccessContract.class, AccessContract::new)
+            .rules(new AccessCallRules())
+            .build();
+    private static final SystemContract<AccountsContract> ACCOUNTS = SystemContract.named(
+                    "accounts", AccountsContract.class, AccountsContract::new)
+            .privilege(Privilege.CHANGE_ACCOUNTS)
+            .rules(new AccountCallRules())
+            .build();
+    private static final SystemContract<ApprovalsContract> APPROVALS = SystemContract.named(
+                    "approvals", ApprovalsContract.class, ApprovalsContract::new)
+            .privilege(Privilege.EXECUTE_ORDERS)
+            .build();
+    private static final SystemContract<AttachmentsContract> ATTACHMENTS = SystemContract.named(
+                    "attachments", AttachmentsContract.class, AttachmentsContract::new)
+            .rules(new AttachmentCallRules())
+            .build();
+    private static final SystemContract<BatchContract> BATCH = SystemContract.named(
+                    "batch", BatchContract.class, BatchContract::new)
+            .privilege(Privilege.CALL_FOR_SENDER)
+            .build();
+    private static final SystemContract<BridgeContract> BRIDGE = SystemContract.named(
+                    "bridge", BridgeContract.class, BridgeContract::new)
+            .forEngine((genesis, engine) -> Optional.of(new BridgeContract(engine::finalityVerifier)))
+            .build();
+    private static final SystemContract<FeesContract> FEES = SystemContract.named(
+                    "fees", FeesContract.class, FeesContract::new)
+            .genesisState(InitialStates::fees)
+            .build();
+    private static final SystemContract<GovernanceContract> GOVERNANCE = SystemContract.named(
+                    "governance", GovernanceContract.class, GovernanceContract::new)
+            .forEngine((genesis, engine) -> Optional.of(governanceFor(engine)))
+            .genesisState(InitialStates::governance)
+            .privilege(Privilege.EXECUTE_DECISIONS)
+            .rules(new GovernanceCallRules())
+            .build();
+    private static final SystemContract<MembersContract> MEMBERS = SystemContract.named(
+                    "members", MembersContract.class, MembersContract::new)
+            .genesisState(InitialStates::members)
+            .rules(new MemberCallRules())
+            .build();
+    private static final SystemContract<RegistryContract> REGISTRY = SystemContract.named(
+                    "registry", RegistryContract.class, RegistryContract::new)
+            .genesisState(InitialStates::registry)
+            .rules(new RegistryCallRules())
+            .build();
+    private static final SystemContract<StakingContract> STAKING = SystemContract.named(
+                    "staking", StakingContract.class, StakingContract::new)
+            .forEngine((genesis, engine) -> genesis.staking().map(terms -> stakingFor(engine)))
+            .genesisState(InitialStates::staking)
+            .privilege(Privilege.WRITE_OTHER_CONTRACTS)
+            .rules(new StakingCallRules())
+            .build();
+    private static final SystemContract<TokenContract> TOKEN = SystemContract.named(
+                    "token", TokenContract.class, TokenContract::new)
+            .genesisState(InitialStates::token)
+            .build();
 
     /** The contracts that a ledger can list. Every ledger also has {@code batch}. */
     private static final List<SystemContract<?>> LISTABLE = List.of(
             ACCESS, ACCOUNTS, ATTACHMENTS, BRIDGE, FEES, MEMBERS, REGISTRY, STAKING, TOKEN, APPROVALS, GOVERNANCE);
 
-    private static final List<SystemContract<?>> ALL = Stream.concat(LISTABLE.stream(), Stream.of(BATCH)).toList();
+    private static final List<SystemContract<?>> ALL =
+            Stream.concat(LISTABLE.stream(), Stream.of(BATCH)).toList();
 
-    private static final Map<String, SystemContract<?>> BY_NAME =
-            ALL.stream().collect(Collectors.toUnmodifiableMap(contract -> contract.id().name(), contract -> contract));
+    private static final Map<String, SystemContract<?>> BY_NAME = ALL.stream()
+            .collect(Collectors.toUnmodifiableMap(contract -> contract.id().name(), contract -> contract));
 
     private static final Map<Class<?>, SystemContract<?>> BY_TYPE =
             ALL.stream().collect(Collectors.toUnmodifiableMap(SystemContract::type, contract -> contract));
@@ -102,7 +148,7 @@ public final class BuiltInContracts {
         return BATCH.shared();
     }
 
-static AccessContract access() {
+    static AccessContract access() {
         return ACCESS.shared();
     }
 
@@ -151,7 +197,7 @@ static AccessContract access() {
         return descriptor != null && !descriptor.callsOtherContracts();
     }
 
-/**
+    /**
      * Returns a built-in contract's schema as stored in the state; empty for other contracts. It has no labels, because a later
      * library version may reword them and the state must not change.
      */
@@ -161,7 +207,10 @@ static AccessContract access() {
 
     /** Returns the named contract, for its schema only: it is not bound to an engine. */
     public static Optional<RecordContract> named(String name) {
-        return LISTABLE.stream().filter(contract -> contract.id().name().equals(name)).findFirst().map(SystemContract::shared);
+        return LISTABLE.stream()
+                .filter(contract -> contract.id().name().equals(name))
+                .findFirst()
+                .map(SystemContract::shared);
     }
 
     private static Bytes print(ContractId id) {
@@ -183,7 +232,8 @@ static AccessContract access() {
      * contracts.
      */
     public static List<String> namesFor(Genesis genesis) {
-        return LISTABLE.stream().map(contract -> contract.id().name())
+        return LISTABLE.stream()
+                .map(contract -> contract.id().name())
                 .filter(name -> genesis.lists(RegistryContract.ID) || genesis.lists(new ContractId(name)))
                 .toList();
     }
@@ -206,9 +256,10 @@ static AccessContract access() {
         return new GovernanceContract(config -> engine.require(config.validators(), config.parameters()));
     }
 
-/** Returns all built-in contracts except {@code batch}, using the given engine-specific governance contract. */
+    /** Returns all built-in contracts except {@code batch}, using the given engine-specific governance contract. */
     public static List<RecordContract> with(GovernanceContract governance) {
-        return LISTABLE.stream().<RecordContract>map(contract -> contract == GOVERNANCE ? governance : contract.shared())
+        return LISTABLE.stream()
+                .<RecordContract>map(contract -> contract == GOVERNANCE ? governance : contract.shared())
                 .toList();
     }
 

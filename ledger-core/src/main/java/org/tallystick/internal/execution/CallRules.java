@@ -2,7 +2,7 @@ package org.tallystick.internal.execution;
 
 import java.util.Optional;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
@@ -30,7 +30,9 @@ interface CallRules {
 
     /** Returns the reason why the sender may not send this call; empty if it may. Only on a ledger with members. */
     default Optional<String> denial(Transaction body, StateReads state, PrivilegedSenders privileged) {
-        return WritePermissions.isAdmitted(body.sender(), state) ? Optional.empty() : WritePermissions.notAdmitted(body);
+        return WritePermissions.isAdmitted(body.sender(), state)
+                ? Optional.empty()
+                : WritePermissions.notAdmitted(body);
     }
 
     /** Returns the reason why a permitted call is too early; empty if it is not. Only on a ledger with members. */

@@ -31,7 +31,9 @@ public record CallSimulator(ContractSet contracts, BlockState head, StateReads s
 
     /** Builds an unsigned transaction with the maximum resource limit. */
     public Transaction transaction(AccountId sender, ContractId contract, Bytes call) {
-        return transactionBuilder(sender, contract, call).resourceLimit(maxResourceLimit()).build();
+        return transactionBuilder(sender, contract, call)
+                .resourceLimit(maxResourceLimit())
+                .build();
     }
 
     private Transaction.Builder transactionBuilder(AccountId sender, ContractId contract, Bytes call) {
@@ -63,12 +65,15 @@ public record CallSimulator(ContractSet contracts, BlockState head, StateReads s
 
     /** Returns the state changes of a proposal's calls. Propagates exceptions from the contracts and the execution limiter. */
     public Map<HashedKey, Optional<Bytes>> changesOf(Proposal proposal) throws ContractRevert {
-        Transaction body = transactionBuilder(GovernanceContract.ACCOUNT, GovernanceContract.ID, Bytes.EMPTY).build();
+        Transaction body = transactionBuilder(GovernanceContract.ACCOUNT, GovernanceContract.ID, Bytes.EMPTY)
+                .build();
         StateOverlay callState = new StateOverlay(state);
         ResourceMeter meter = new ResourceMeter(maxResourceLimit());
         ContractCallContext context = newContext(Hash.ZERO, body, callState, meter);
         Decision decision = PreviewDecisions.of(
-                proposal, Instant.ofEpochMilli(time), new ContractStateReader(contracts, GovernanceContract.ID, callState::get));
+                proposal,
+                Instant.ofEpochMilli(time),
+                new ContractStateReader(contracts, GovernanceContract.ID, callState::get));
         return meter.run(() -> {
             context.callAll(proposal.calls(), decision);
             return callState.changes();

@@ -456,7 +456,9 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public void callAll(List<EncodedCall> calls, Decision on) throws ContractRevert {
-        require(isOutermost() && has(Privilege.EXECUTE_DECISIONS), "only the contract governance may call other contracts");
+        require(
+                isOutermost() && has(Privilege.EXECUTE_DECISIONS),
+                "only the contract governance may call other contracts");
         decision = Optional.of(on);
         StateOverlay atomicState = new StateOverlay(state);
         int eventsBefore = events.size();
@@ -484,7 +486,9 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public Bytes callAs(AccountId from, ContractId called, Bytes call) throws ContractRevert {
-        require(stepOf.isPresent() || (isOutermost() && has(Privilege.CALL_FOR_SENDER)), "only a batch or an order step may make calls on behalf of a sender");
+        require(
+                stepOf.isPresent() || (isOutermost() && has(Privilege.CALL_FOR_SENDER)),
+                "only a batch or an order step may make calls on behalf of a sender");
         ContractCallContext inner = new ContractCallContext(this, called, state, from, new ArrayList<>());
         Bytes result = inner.run(call);
         events.addAll(inner.events);
@@ -522,7 +526,9 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public CallContext stateOf(ContractId other) {
-        require(has(Privilege.WRITE_OTHER_CONTRACTS), "only the contract staking may change the state of other contracts");
+        require(
+                has(Privilege.WRITE_OTHER_CONTRACTS),
+                "only the contract staking may change the state of other contracts");
         return new ContractCallContext(this, other, state);
     }
 

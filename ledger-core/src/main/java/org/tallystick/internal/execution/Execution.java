@@ -149,7 +149,8 @@ public final class Execution {
             salts.addToSubtrees(block.state(), lastReceipt(), hasher);
         }
         ReleaseActivation.apply(parent, block.state(), block.timestamp());
-        Map<HashedKey, Optional<Bytes>> changes = TreeChanges.ascending(block.state().changes());
+        Map<HashedKey, Optional<Bytes>> changes =
+                TreeChanges.ascending(block.state().changes());
         return new BlockState.Executed(
                 EncodedReceipts.of(receipts),
                 changes,

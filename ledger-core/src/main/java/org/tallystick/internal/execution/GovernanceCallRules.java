@@ -1,9 +1,9 @@
 package org.tallystick.internal.execution;
 
 import java.util.Optional;
+import org.tallystick.contract.Payer;
+import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.governance.GovernanceState;
-import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.members.Payer.Purpose;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Transaction;
@@ -12,7 +12,9 @@ import org.tallystick.model.Transaction;
 final class GovernanceCallRules implements CallRules {
     @Override
     public Optional<Payer> reservedPayer(Transaction body, StateReads state, long time, PayerResolver payers) {
-        return payers.isGovernor(body.sender(), state) ? PayerResolver.perAccount(Purpose.GOVERNANCE, body) : Optional.empty();
+        return payers.isGovernor(body.sender(), state)
+                ? PayerResolver.perAccount(Purpose.GOVERNANCE, body)
+                : Optional.empty();
     }
 
     @Override

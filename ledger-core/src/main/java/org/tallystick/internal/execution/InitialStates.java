@@ -60,10 +60,12 @@ final class InitialStates {
         Economy economy = genesis.economy().get();
         Map<AccountId, Amount> balances = new HashMap<>();
         economy.balances().forEach(first -> balances.put(first.account(), first.amount()));
-        for (Economy.Founder founder : economy.staking().map(Economy.Staking::founders).orElse(List.of())) {
+        for (Economy.Founder founder :
+                economy.staking().map(Economy.Staking::founders).orElse(List.of())) {
             balances.merge(StakingContract.ACCOUNT, founder.stake(), Amount::plus);
         }
-        return rows(TokenContract.ID, TokenBalances.initialState(FeesContract.asset(economy), economy.symbol(), balances));
+        return rows(
+                TokenContract.ID, TokenBalances.initialState(FeesContract.asset(economy), economy.symbol(), balances));
     }
 
     static Map<HashedKey, Optional<Bytes>> fees(Genesis genesis) {
@@ -71,9 +73,11 @@ final class InitialStates {
             return Map.of();
         }
         Economy economy = genesis.economy().get();
-        FeesContract.Tariff first =
-                new FeesContract.Tariff(FeesContract.asset(economy), economy.fees(), Instant.ofEpochMilli(genesis.timestamp()), 0);
-        return Map.of(TokenBalances.TARIFF, Optional.of(BuiltInContracts.fees().tariff().encode(first)));
+        FeesContract.Tariff first = new FeesContract.Tariff(
+                FeesContract.asset(economy), economy.fees(), Instant.ofEpochMilli(genesis.timestamp()), 0);
+        return Map.of(
+                TokenBalances.TARIFF,
+                Optional.of(BuiltInContracts.fees().tariff().encode(first)));
     }
 
     /** The tables have indexes, so the contract writes them as in a call. */

@@ -2,10 +2,10 @@ package org.tallystick.internal.execution;
 
 import java.util.Optional;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Payer;
+import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
-import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.members.Payer.Purpose;
 import org.tallystick.contract.members.QuotaRecords;
 import org.tallystick.contract.members.QuotaState;
 import org.tallystick.internal.contract.SystemContext;
@@ -18,7 +18,10 @@ import org.tallystick.model.Transaction;
 final class MemberCallRules implements CallRules {
     /** Calls that an organisation needs to act against an account of its own that has exhausted its quota. */
     private static final CallNames GATEKEEPING_CALLS = CallNames.of(
-            MembersContract.RemoveAccount.class, MembersContract.RemoveNode.class, MembersContract.RemoveOrganisation.class, QuotaRecords.SetAccountQuota.class);
+            MembersContract.RemoveAccount.class,
+            MembersContract.RemoveNode.class,
+            MembersContract.RemoveOrganisation.class,
+            QuotaRecords.SetAccountQuota.class);
 
     @Override
     public Optional<Payer> reservedPayer(Transaction body, StateReads state, long time, PayerResolver payers) {

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Payer;
+import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
-import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.members.Payer.Purpose;
 import org.tallystick.internal.execution.PrivilegedSenders.Roster;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
@@ -139,7 +139,8 @@ public final class PayerResolver {
             return false;
         }
         try {
-            BuiltInContracts.access().answer(question, new ContractStateReader(contracts.get(), AccessContract.ID, state::get));
+            BuiltInContracts.access()
+                    .answer(question, new ContractStateReader(contracts.get(), AccessContract.ID, state::get));
             return true;
         } catch (ContractRevert missing) {
             return false;

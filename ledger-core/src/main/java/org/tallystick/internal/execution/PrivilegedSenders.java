@@ -69,7 +69,7 @@ final class PrivilegedSenders {
         return pendingReleases.in(state);
     }
 
-Roster roster(StateReads state) {
+    Roster roster(StateReads state) {
         return roster.in(state);
     }
 

@@ -1,8 +1,8 @@
 package org.tallystick.internal.execution;
 
 import java.util.Optional;
-import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.members.Payer.Purpose;
+import org.tallystick.contract.Payer;
+import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.staking.StakingRecords;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Genesis;
@@ -12,7 +12,11 @@ import org.tallystick.model.Transaction;
 public final class StakingCallRules implements CallRules {
     /** None of these can succeed repeatedly without limit. */
     private static final CallNames MAINTENANCE_CALLS = CallNames.of(
-            StakingRecords.OpenRound.class, StakingRecords.AnnounceReady.class, StakingRecords.ExtendRound.class, StakingRecords.CloseRound.class, StakingRecords.Report.class);
+            StakingRecords.OpenRound.class,
+            StakingRecords.AnnounceReady.class,
+            StakingRecords.ExtendRound.class,
+            StakingRecords.CloseRound.class,
+            StakingRecords.Report.class);
 
     private static final CallNames READINESS_ANNOUNCEMENT = CallNames.of(StakingRecords.AnnounceReady.class);
 

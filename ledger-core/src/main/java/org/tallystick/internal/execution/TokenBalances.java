@@ -21,11 +21,15 @@ import org.tallystick.model.Hash;
  */
 public record TokenBalances(Hash asset) {
     /** The state key of the tariff, which names the native token. */
-    public static final HashedKey TARIFF = HashedKey.of(StateKey.of(FeesContract.ID, BuiltInContracts.fees().tariff().stateKey()));
+    public static final HashedKey TARIFF = HashedKey.of(
+            StateKey.of(FeesContract.ID, BuiltInContracts.fees().tariff().stateKey()));
 
     /** Reads the tariff. Requires a ledger with an economy. */
     public static FeesContract.Tariff tariff(StateReads state) {
-        return BuiltInContracts.fees().tariff().get(key -> Optional.ofNullable(state.get(TARIFF))).orElseThrow();
+        return BuiltInContracts.fees()
+                .tariff()
+                .get(key -> Optional.ofNullable(state.get(TARIFF)))
+                .orElseThrow();
     }
 
     /** Requires a ledger with an economy. */

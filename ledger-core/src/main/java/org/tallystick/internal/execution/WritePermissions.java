@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.Payer;
+import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
-import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.members.Payer.Purpose;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
@@ -37,7 +37,8 @@ public final class WritePermissions {
     private WritePermissions() {}
 
     static boolean isAdmitted(AccountId account, StateReads state) {
-        return MembersState.organisationOf(state.of(MembersContract.ID), account).isPresent();
+        return MembersState.organisationOf(state.of(MembersContract.ID), account)
+                .isPresent();
     }
 
     static Optional<String> notAdmitted(Transaction body) {
@@ -46,7 +47,8 @@ public final class WritePermissions {
 
     /** Returns the reason why a transaction cannot use a single-use exemption; empty if it can. */
     static Optional<String> checkSingleUse(Transaction body) {
-        if (body.resourceLimit() < MIN_SINGLE_USE_RESOURCES || !body.attachments().isEmpty()) {
+        if (body.resourceLimit() < MIN_SINGLE_USE_RESOURCES
+                || !body.attachments().isEmpty()) {
             return Optional.of(
                     "this call needs a resource limit of at least " + MIN_SINGLE_USE_RESOURCES + " and no attachments");
         }

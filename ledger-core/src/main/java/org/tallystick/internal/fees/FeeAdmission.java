@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.fees.FeeRules.Assessment;
@@ -61,7 +61,8 @@ public final class FeeAdmission implements AdmissionPolicy {
         return FreeAdmission.verdict(offer, payer, overCapacity);
     }
 
-    private Verdict checkBid(Offer offer, Payer payer, Assessment.Covered covered, Prices prices, Optional<Rejection> overCapacity) {
+    private Verdict checkBid(
+            Offer offer, Payer payer, Assessment.Covered covered, Prices prices, Optional<Rejection> overCapacity) {
         EncodedTransaction transaction = offer.transaction();
         MempoolEntry replaced = offer.replaced().orElse(null);
         Optional<Rejection> unfunded = market.checkFunding(offer.body(), covered, replaced);
@@ -73,7 +74,9 @@ public final class FeeAdmission implements AdmissionPolicy {
                     Reason.POOL_FULL,
                     "many transactions were recently dropped without paying a fee, so this node accepts only firm offers; retry later");
         }
-        int freed = replaced != null && replaced.payer().equals(payer) ? replaced.transaction().size() : 0;
+        int freed = replaced != null && replaced.payer().equals(payer)
+                ? replaced.transaction().size()
+                : 0;
         if (overCapacity.isEmpty() || freed >= transaction.size()) {
             return accept(offer, payer, prices, List.of());
         }
@@ -81,7 +84,8 @@ public final class FeeAdmission implements AdmissionPolicy {
                 && !payer.isReserved()
                 && (freed > 0 || !shares.isAtSenderLimit(payer, offer.body().sender()))
                 && market.isFirm(transaction, offer.lane(), covered, prices);
-        List<MempoolEntry> evicted = mayEvict ? market.victimsFor(offer.body(), offer.lane(), transaction.size() - freed) : List.of();
+        List<MempoolEntry> evicted =
+                mayEvict ? market.victimsFor(offer.body(), offer.lane(), transaction.size() - freed) : List.of();
         return evicted.isEmpty() ? new Verdict.Rejected(overCapacity.get()) : accept(offer, payer, prices, evicted);
     }
 
@@ -94,7 +98,8 @@ public final class FeeAdmission implements AdmissionPolicy {
         if (replaced != null) {
             displaced.add(new Displaced(replaced, REPLACED));
         }
-        return new Verdict.Accepted(offer, payer, displaced, entry -> market.add(entry, offer.lane(), prices, replaced));
+        return new Verdict.Accepted(
+                offer, payer, displaced, entry -> market.add(entry, offer.lane(), prices, replaced));
     }
 
     @Override
@@ -119,7 +124,8 @@ public final class FeeAdmission implements AdmissionPolicy {
     @Override
     public Optional<Eviction> afterBlocks(ChainUpdate update) {
         market.credit().advanceTo(update.monotonicMillis());
-        Set<MempoolEntry> unpayable = market.unpayable(Prices.of(update.state(), update.now()), update.state(), update.changed());
+        Set<MempoolEntry> unpayable =
+                market.unpayable(Prices.of(update.state(), update.now()), update.state(), update.changed());
         return unpayable.isEmpty() ? Optional.empty() : Optional.of(new Eviction(UNPAYABLE, unpayable::contains));
     }
 }

@@ -84,7 +84,8 @@ public final class FeeCharging implements ChargingPolicy {
             long price = prices.basePrice() + body.fee().orElseThrow().tip();
             Amount fee = Fee.cost(price, prices.units(receipt.resourcesUsed(), size));
             if (receipt.succeeded()) {
-                TokenBalances.credit(block.state(), covered.key(), covered.ceiling().minus(fee));
+                TokenBalances.credit(
+                        block.state(), covered.key(), covered.ceiling().minus(fee));
             } else { // the reservation was discarded with the call's changes
                 TokenBalances.debit(block.state(), covered.key(), fee);
             }
@@ -117,8 +118,12 @@ public final class FeeCharging implements ChargingPolicy {
         @Override
         public Receipt settle(Receipt receipt, long blockUnits, long writtenBytes) {
             if (!(receipt.succeeded() && StakingCallRules.isMaintenance(body))) {
-                AllowanceUse use = new AllowanceUse(Fee.units(receipt.resourcesUsed(), free.unitsUsed() + size), prices.time());
-                block.state().put(free.allowance(), BuiltInContracts.fees().allowances().encode(use));
+                AllowanceUse use =
+                        new AllowanceUse(Fee.units(receipt.resourcesUsed(), free.unitsUsed() + size), prices.time());
+                block.state()
+                        .put(
+                                free.allowance(),
+                                BuiltInContracts.fees().allowances().encode(use));
             }
             return receipt;
         }

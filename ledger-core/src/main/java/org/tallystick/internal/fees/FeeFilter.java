@@ -36,7 +36,13 @@ public final class FeeFilter implements AdmissionFilter {
     private final TransactionValidator validator;
     private final PeerSpamLimiter peerLimiter = new PeerSpamLimiter();
 
-    public FeeFilter(PayerResolver payers, FinalChain chain, LedgerClock clock, PeerNetwork peerNetwork, MempoolCoordinator coordinator, TransactionValidator validator) {
+    public FeeFilter(
+            PayerResolver payers,
+            FinalChain chain,
+            LedgerClock clock,
+            PeerNetwork peerNetwork,
+            MempoolCoordinator coordinator,
+            TransactionValidator validator) {
         this.rules = new FeeRules(payers);
         this.chain = chain;
         this.clock = clock;
@@ -73,8 +79,10 @@ public final class FeeFilter implements AdmissionFilter {
     public boolean isWorthVerifying(NodeId from, EncodedTransaction transaction) {
         BlockState head = chain.head();
         Transaction body = transaction.transaction().body();
-        if (!(rules.assess(body, transaction.size(), Prices.of(head, clock.now()), head) instanceof Assessment.Rejected)) {
-            Optional<Rejection> rejection = coordinator.precheck(transaction).or(() -> validator.checkEnvelope(transaction));
+        if (!(rules.assess(body, transaction.size(), Prices.of(head, clock.now()), head)
+                instanceof Assessment.Rejected)) {
+            Optional<Rejection> rejection =
+                    coordinator.precheck(transaction).or(() -> validator.checkEnvelope(transaction));
             if (rejection.isEmpty() || rejection.get().isTransient() || isUntimely(rejection.get())) {
                 return rejection.isEmpty();
             }

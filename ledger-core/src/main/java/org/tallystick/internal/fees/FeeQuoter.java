@@ -54,5 +54,4 @@ public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state
                 prices.units(0, ENVELOPE_BYTES + call.size()),
                 prices.units(UNITS_TO_VERIFY, SIGNATURE_BYTES)));
     }
-
-    }
+}

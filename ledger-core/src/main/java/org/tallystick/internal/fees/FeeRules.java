@@ -1,11 +1,11 @@
 package org.tallystick.internal.fees;
 
 import java.time.Instant;
+import org.tallystick.contract.Payer;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.fees.FeesContract.AllowanceUse;
 import org.tallystick.contract.fees.FeesContract.Tariff;
-import org.tallystick.contract.members.Payer;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.PayerResolver;
@@ -106,7 +106,9 @@ final class FeeRules {
                 .get(state.of(FeesContract.ID), party)
                 .map(use -> use.unitsAt(time))
                 .orElse(0L);
-        return used < AllowanceUse.UNITS_PER_DAY + (StakingCallRules.isReadinessAnnouncement(body) ? UNITS_TO_ANNOUNCE : 0)
+        return used
+                        < AllowanceUse.UNITS_PER_DAY
+                                + (StakingCallRules.isReadinessAnnouncement(body) ? UNITS_TO_ANNOUNCE : 0)
                 ? new Assessment.Free(HashedKey.of(StateKey.of(FeesContract.ID, allowances.stateKey(party))), used)
                 : underpaid("its sender's allowance for free calls is used up; offer a fee, or wait for the refill");
     }

@@ -7,7 +7,7 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.ChargingPolicy;
 import org.tallystick.internal.execution.PayerResolver;
@@ -99,7 +99,8 @@ public interface AdmissionPolicy {
          * @param displaced the transactions that must leave first, including the one that it replaces
          * @param reserve called with the new entry, before that joins its lane
          */
-        record Accepted(Offer offer, Payer payer, List<Displaced> displaced, Function<MempoolEntry, Reservation> reserve)
+        record Accepted(
+                Offer offer, Payer payer, List<Displaced> displaced, Function<MempoolEntry, Reservation> reserve)
                 implements Verdict {
             /** Accepts a transaction that displaces and reserves nothing. */
             public Accepted(Offer offer, Payer payer) {
@@ -134,7 +135,11 @@ public interface AdmissionPolicy {
      * @param now the ledger time, in milliseconds
      */
     record ChainUpdate(
-            List<EncodedTransaction> included, Predicate<HashedKey> changed, StateReads state, long now, long monotonicMillis) {}
+            List<EncodedTransaction> included,
+            Predicate<HashedKey> changed,
+            StateReads state,
+            long now,
+            long monotonicMillis) {}
 
     /** Selects pending transactions to drop. They may become valid again. */
     record Eviction(String reason, Predicate<MempoolEntry> evicts) {}

@@ -1,6 +1,6 @@
 package org.tallystick.internal.mempool;
 
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.model.Transaction;
@@ -10,7 +10,12 @@ import org.tallystick.model.Transaction;
  * many. Other senders' transactions count only if they would come first, so a flood slows down only its source. Thread-safe.
  */
 public record Backpressure(
-        FinalChain chain, BlockTree tree, Mempool mempool, PendingSubmissions submissions, VerificationQueue queue, LoadShedder loadShedder) {
+        FinalChain chain,
+        BlockTree tree,
+        Mempool mempool,
+        PendingSubmissions submissions,
+        VerificationQueue queue,
+        LoadShedder loadShedder) {
     /**
      * Returns whether a submission would wait too long. A node within its fair share of the minimum queue size rejects nothing;
      * otherwise one busy application could starve those on other nodes.

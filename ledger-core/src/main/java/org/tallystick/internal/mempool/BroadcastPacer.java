@@ -13,7 +13,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -56,7 +56,8 @@ public final class BroadcastPacer {
     private volatile boolean isPolling;
 
     /** Creates an idle pacer for a broadcaster's links. */
-    public BroadcastPacer(NodeRuntime runtime, Mempool mempool, TransactionBroadcaster broadcaster, Runnable onReleased) {
+    public BroadcastPacer(
+            NodeRuntime runtime, Mempool mempool, TransactionBroadcaster broadcaster, Runnable onReleased) {
         this(runtime, mempool, broadcaster::sendCapacity, broadcaster::broadcastLocal, onReleased);
     }
 

@@ -2,7 +2,7 @@ package org.tallystick.internal.mempool;
 
 import java.util.Optional;
 import org.tallystick.api.Rejection;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.execution.FreeCharging;
 import org.tallystick.internal.execution.PayerResolver;
 

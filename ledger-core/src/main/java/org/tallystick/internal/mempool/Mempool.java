@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.api.Rejection;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.PayerResolver;
@@ -73,7 +73,8 @@ public final class Mempool {
     private final MempoolValidator validator;
     private final Map<Hash, MempoolEntry> byId = new HashMap<>();
     private final Map<Hash, MempoolEntry> byLeaf = new HashMap<>();
-    private final Map<PendingLane.Key, PendingLane> lanes = new LinkedHashMap<>(); // none is empty; the next in turn first
+    private final Map<PendingLane.Key, PendingLane> lanes =
+            new LinkedHashMap<>(); // none is empty; the next in turn first
     private final Set<MempoolEntry> withheld = new HashSet<>();
     private final Set<Hash> recentlyFinal = new LinkedHashSet<>(); // ids and leaf hashes, oldest first
     private Set<AccountId> deferredSenders = Set.of();
@@ -81,10 +82,18 @@ public final class Mempool {
 
     /** Creates a mempool in which transactions are free, and all have the same payer. */
     public Mempool(MempoolLimits limits, AccountValidator accountValidator) {
-        this(limits, accountValidator, PayerResolver.NONE, (sameLimits, payers, shares) -> new FreeAdmission(payers, shares));
+        this(
+                limits,
+                accountValidator,
+                PayerResolver.NONE,
+                (sameLimits, payers, shares) -> new FreeAdmission(payers, shares));
     }
 
-    public Mempool(MempoolLimits limits, AccountValidator accountValidator, PayerResolver payers, AdmissionPolicy.Factory admission) {
+    public Mempool(
+            MempoolLimits limits,
+            AccountValidator accountValidator,
+            PayerResolver payers,
+            AdmissionPolicy.Factory admission) {
         this.shares = new MempoolFairShares(limits, payers);
         this.policy = admission.create(limits, payers, shares);
         this.validator = new MempoolValidator(limits, accountValidator, payers, shares, policy);
@@ -93,7 +102,8 @@ public final class Mempool {
     // Adding transactions
 
     /** Offers a transaction that has come from a peer or a discarded block. */
-    public Admission add(EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long monotonicMillis) {
+    public Admission add(
+            EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long monotonicMillis) {
         return add(transaction, /* isLocal= */ false, head, now, monotonicMillis);
     }
 
@@ -106,16 +116,23 @@ public final class Mempool {
      * @param now the current time, or the last block's timestamp if that is later
      */
     public synchronized Admission add(
-            EncodedTransaction transaction, boolean isLocal, Supplier<? extends StateReads> head, long now, long monotonicMillis) {
+            EncodedTransaction transaction,
+            boolean isLocal,
+            Supplier<? extends StateReads> head,
+            long now,
+            long monotonicMillis) {
         StateReads state = head.get();
         if (byId.containsKey(transaction.id())) {
             return new Admission.Known();
         }
         Verdict verdict = check(transaction, isLocal, state, now, monotonicMillis);
-        return verdict instanceof Verdict.Rejected rejected ? new Admission.Rejected(rejected.rejection()) : insert((Verdict.Accepted) verdict);
+        return verdict instanceof Verdict.Rejected rejected
+                ? new Admission.Rejected(rejected.rejection())
+                : insert((Verdict.Accepted) verdict);
     }
 
-    private Verdict check(EncodedTransaction transaction, boolean isLocal, StateReads state, long now, long monotonicMillis) {
+    private Verdict check(
+            EncodedTransaction transaction, boolean isLocal, StateReads state, long now, long monotonicMillis) {
         PendingLane lane = lanes.get(PendingLane.Key.of(transaction));
         return validator.check(transaction, lane, isLocal, state, now, monotonicMillis);
     }
@@ -124,7 +141,8 @@ public final class Mempool {
         EncodedTransaction transaction = verdict.offer().transaction();
         PendingLane lane = verdict.offer().lane();
         List<Dropped> displaced = verdict.displaced().isEmpty() ? List.of() : displace(verdict);
-        MempoolEntry entry = shares.add(transaction, verdict.payer(), verdict.offer().monotonicMillis());
+        MempoolEntry entry =
+                shares.add(transaction, verdict.payer(), verdict.offer().monotonicMillis());
         entry.setReservation(verdict.reserve().apply(entry));
         lanes.putIfAbsent(PendingLane.Key.of(transaction), lane);
         lane.put(entry);
@@ -145,10 +163,11 @@ public final class Mempool {
         }
         replaced.ifPresent(evicted::remove);
         dropped.addAll(remove(evicted, this::discard)); // not counted against their payers
-        replaced.ifPresent(entry -> { // its successors stay, since the new transaction closes the gap
-            verdict.offer().lane().remove(entry.sequence());
-            discardUnpaid(entry);
-        });
+        replaced.ifPresent(
+                entry -> { // its successors stay, since the new transaction closes the gap
+                    verdict.offer().lane().remove(entry.sequence());
+                    discardUnpaid(entry);
+                });
         return dropped;
     }
 
@@ -156,14 +175,17 @@ public final class Mempool {
     synchronized Optional<Rejection> precheck(
             EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long monotonicMillis) {
         return !byId.containsKey(transaction.id())
-                        && check(transaction, /* isLocal= */ false, head.get(), now, monotonicMillis) instanceof Verdict.Rejected rejected
+                        && check(transaction, /* isLocal= */ false, head.get(), now, monotonicMillis)
+                                instanceof Verdict.Rejected rejected
                 ? Optional.of(rejected.rejection())
                 : Optional.empty();
     }
 
     /** Returns whether {@link #add} would accept a transaction with valid signatures; far cheaper than verifying them. */
-    synchronized boolean wouldAdd(EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long monotonicMillis) {
-        return !byId.containsKey(transaction.id()) && precheck(transaction, head, now, monotonicMillis).isEmpty();
+    synchronized boolean wouldAdd(
+            EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long monotonicMillis) {
+        return !byId.containsKey(transaction.id())
+                && precheck(transaction, head, now, monotonicMillis).isEmpty();
     }
 
     /** Counts a verified transaction that will not become final against its payer, which limits the unpaid work of a node. */
@@ -219,9 +241,14 @@ public final class Mempool {
 
     /** Returns the number of ready transactions of all other senders that are not withheld. */
     synchronized int proposableExcept(Set<AccountId> senders) {
-        int ready = senders.isEmpty() ? shares.ready() : lanesExcept(senders).stream().mapToInt(PendingLane::readyCount).sum();
+        int ready = senders.isEmpty()
+                ? shares.ready()
+                : lanesExcept(senders).stream()
+                        .mapToInt(PendingLane::readyCount)
+                        .sum();
         long readyButWithheld = withheld.stream()
-                .filter(entry -> entry.isReady() && !senders.contains(entry.body().sender()))
+                .filter(entry ->
+                        entry.isReady() && !senders.contains(entry.body().sender()))
                 .count();
         return (int) (ready - readyButWithheld);
     }
@@ -360,12 +387,17 @@ public final class Mempool {
 
     /** Drops the transactions that are valid beyond the given time, which exceeds the maximum lifetime. They may fit later. */
     synchronized List<Dropped> dropValidBeyond(long time) {
-        return dropIf("it is valid for longer than the ledger's parameters now allow", false, entry -> entry.body().validUntil() > time);
+        return dropIf(
+                "it is valid for longer than the ledger's parameters now allow",
+                false,
+                entry -> entry.body().validUntil() > time);
     }
 
     /** Drops the transactions that can no longer be paid for, so that the engine does not wait for a block with them. */
     public synchronized List<Dropped> dropUnpayable(ChainUpdate update) {
-        return policy.afterBlocks(update).map(eviction -> dropIf(eviction.reason(), false, eviction.evicts())).orElse(List.of());
+        return policy.afterBlocks(update)
+                .map(eviction -> dropIf(eviction.reason(), false, eviction.evicts()))
+                .orElse(List.of());
     }
 
     /**

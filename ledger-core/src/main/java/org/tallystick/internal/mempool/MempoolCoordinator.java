@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockState;
@@ -149,7 +149,8 @@ public final class MempoolCoordinator {
      */
     public void onFinalized(List<BlockState> blocks, Supplier<List<BlockState>> discarded) {
         BlockState last = blocks.get(blocks.size() - 1);
-        List<EncodedTransaction> included = blocks.stream().flatMap(block -> block.transactions().stream()).toList();
+        List<EncodedTransaction> included =
+                blocks.stream().flatMap(block -> block.transactions().stream()).toList();
         report(mempool.onFinalized(included, last.header().timestamp()));
         blocks.forEach(block -> block.receipts().forEach(submissions::complete));
         discarded.get().forEach(block -> requeue(block.transactions()));
@@ -158,7 +159,9 @@ public final class MempoolCoordinator {
         if (!last.header().configHash().equals(last.header().nextConfigHash())) { // an epoch has ended
             dropDisallowed();
         }
-        dropUnpayable(included, key -> blocks.stream().anyMatch(block -> block.changes().containsKey(key)));
+        dropUnpayable(
+                included,
+                key -> blocks.stream().anyMatch(block -> block.changes().containsKey(key)));
         notifyEngine();
     }
 
@@ -184,8 +187,8 @@ public final class MempoolCoordinator {
     }
 
     private void dropUnpayable(List<EncodedTransaction> included, Predicate<HashedKey> changed) {
-        report(mempool.dropUnpayable(
-                new AdmissionPolicy.ChainUpdate(included, changed, chain.head(), clock.now(), clock.monotonicMillis())));
+        report(mempool.dropUnpayable(new AdmissionPolicy.ChainUpdate(
+                included, changed, chain.head(), clock.now(), clock.monotonicMillis())));
     }
 
     private void report(List<Mempool.Dropped> dropped) {

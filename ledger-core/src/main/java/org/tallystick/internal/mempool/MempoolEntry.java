@@ -1,6 +1,6 @@
 package org.tallystick.internal.mempool;
 
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.mempool.AdmissionPolicy.Reservation;
 import org.tallystick.model.Transaction;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.model.AccountId;
@@ -123,9 +123,7 @@ public final class MempoolFairShares {
                     "the mempool contains " + held.parked() + " transactions" + payerSuffix()
                             + " queued behind a sequence gap; submit the missing transactions first");
         }
-        if (!(payer.isReserved()
-                ? hasReservedCapacity(share, size, parked)
-                : hasCapacity(share, size))) {
+        if (!(payer.isReserved() ? hasReservedCapacity(share, size, parked) : hasCapacity(share, size))) {
             return reject(
                     Reason.POOL_FULL,
                     "the mempool already contains " + held.count() + " transactions" + payerSuffix() + "; retry later");
@@ -165,7 +163,7 @@ public final class MempoolFairShares {
         return sender == null ? NO_USAGE : sender.held;
     }
 
-/** Returns whether an account has reached its transaction limit under a payer. */
+    /** Returns whether an account has reached its transaction limit under a payer. */
     public boolean isAtSenderLimit(Payer payer, AccountId account) {
         Share share = shares.get(payer);
         Sender sender = share == null ? null : share.senders().get(account);

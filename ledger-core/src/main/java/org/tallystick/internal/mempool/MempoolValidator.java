@@ -32,7 +32,11 @@ final class MempoolValidator {
     private final Map<Hash, String> excluded = new LinkedHashMap<>(); // reasons by id, oldest first
 
     MempoolValidator(
-            MempoolLimits limits, AccountValidator accountValidator, PayerResolver payers, MempoolFairShares shares, AdmissionPolicy policy) {
+            MempoolLimits limits,
+            AccountValidator accountValidator,
+            PayerResolver payers,
+            MempoolFairShares shares,
+            AdmissionPolicy policy) {
         this.maxAhead = limits.maxAhead();
         this.accountValidator = accountValidator;
         this.payers = payers;
@@ -41,11 +45,18 @@ final class MempoolValidator {
     }
 
     /** @param knownLane null if the mempool has no transaction in that lane */
-    Verdict check(EncodedTransaction transaction, PendingLane knownLane, boolean isLocal, StateReads state, long now, long monotonicMillis) {
+    Verdict check(
+            EncodedTransaction transaction,
+            PendingLane knownLane,
+            boolean isLocal,
+            StateReads state,
+            long now,
+            long monotonicMillis) {
         shares.divideAmong(payers.organisations(state));
         Transaction body = transaction.transaction().body();
         long expected = body.sequence();
-        Violation violation = accountValidator.check(transaction.transaction(), state, now).orElse(null);
+        Violation violation =
+                accountValidator.check(transaction.transaction(), state, now).orElse(null);
         if (violation instanceof Violation.SequenceGap gap && body.sequence() - gap.expected() <= maxAhead) {
             expected = gap.expected();
         } else if (violation != null) {
@@ -67,7 +78,9 @@ final class MempoolValidator {
     /** Returns whether a pending transaction's signers may still send it, if the given accounts have changed. */
     boolean isStillAuthorized(MempoolEntry entry, Predicate<AccountId> changed, StateReads state) {
         return !WritePermissions.mayHaveChanged(entry.body(), entry.payer(), changed)
-                || accountValidator.checkSender(entry.transaction().transaction(), state).isEmpty();
+                || accountValidator
+                        .checkSender(entry.transaction().transaction(), state)
+                        .isEmpty();
     }
 
     /** Rejects a transaction from now on, for as long as its id is among the most recent ones. */

@@ -3,7 +3,7 @@ package org.tallystick.internal.mempool;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.model.Transaction;
 
 /**

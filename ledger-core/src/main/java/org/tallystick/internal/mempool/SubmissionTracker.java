@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.model.Hash;
@@ -13,7 +13,12 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Receipt;
 
 /** Registers the futures of local submissions, and accounts for the rejected ones in metrics and health warnings. Thread-safe. */
-public record SubmissionTracker(NodeId self, PayerResolver payers, FinalChain chain, PendingSubmissions submissions, RejectionMeter rejections) {
+public record SubmissionTracker(
+        NodeId self,
+        PayerResolver payers,
+        FinalChain chain,
+        PendingSubmissions submissions,
+        RejectionMeter rejections) {
     /** Registers a submission, so that its future completes with the outcome. Returns false if too many are in flight. */
     boolean register(Submission submission, Hash id) {
         boolean isOwnReserved = VerificationBacklogs.isOwnReserved(submission.source());

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.TransactionDecoder;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
@@ -89,7 +89,9 @@ public final class TransactionAdmission {
 
     private CompletableFuture<SubmitResult> shed(Submission submission) {
         Payer payer = submission.payer();
-        if (submission.isRelayed() && tracker.isOwn(payer) && backpressure.isOverloaded(payer, submission.body(), payer)) {
+        if (submission.isRelayed()
+                && tracker.isOwn(payer)
+                && backpressure.isOverloaded(payer, submission.body(), payer)) {
             tracker.warn(submission, Reason.BUSY); // the payer is overloaded, regardless of this client's traffic
         }
         return tracker.busy(submission, "the node is overloaded: too many pending transactions; retry later");
@@ -97,7 +99,9 @@ public final class TransactionAdmission {
 
     private CompletableFuture<SubmitResult> enqueue(Submission submission, EncodedTransaction transaction) {
         if (isCongested(submission) && !coordinator.contains(transaction.id())) {
-            return tracker.busy(submission, "the links to the validators are congested by this account's transactions; retry later");
+            return tracker.busy(
+                    submission,
+                    "the links to the validators are congested by this account's transactions; retry later");
         }
         Optional<Slot> slot = queue.reserveLocal(submission.source(), transaction.size());
         if (slot.isEmpty()) {
@@ -112,7 +116,8 @@ public final class TransactionAdmission {
     }
 
     private boolean isCongested(Submission submission) {
-        return !submission.payer().isReserved() && pacer.isOverloaded(submission.payer(), submission.body().sender());
+        return !submission.payer().isReserved()
+                && pacer.isOverloaded(submission.payer(), submission.body().sender());
     }
 
     /** The steps of a submission that run on a worker thread. */
@@ -153,7 +158,8 @@ public final class TransactionAdmission {
             } else if (admission instanceof Admission.Added added) {
                 pacer.add(transaction, submission.payer());
                 if (added.ready()) {
-                    coordinator.notifyEngine(); // only now, or this node could propose a transaction that the pacer withholds
+                    coordinator.notifyEngine(); // only now, or this node could propose a transaction that the pacer
+                    // withholds
                 }
             }
         }

@@ -73,7 +73,8 @@ public final class TransactionGossip {
                 return Optional.empty();
             }
             return decode(decoder)
-                    .filter(transaction -> !coordinator.contains(claimedId) && filter.isWorthVerifying(from, transaction));
+                    .filter(transaction ->
+                            !coordinator.contains(claimedId) && filter.isWorthVerifying(from, transaction));
         }
 
         private Optional<EncodedTransaction> decode(TransactionDecoder decoder) {

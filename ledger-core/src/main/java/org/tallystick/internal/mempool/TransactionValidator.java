@@ -124,7 +124,8 @@ public final class TransactionValidator {
         Map<Hash, Rejection> rejections = new HashMap<>();
         while (!remaining.isEmpty()) {
             CallTimer timer = watchdog.leaderTimer(contracts.get(), activeParameters.get(), Set.of());
-            Optional<Map<Hash, Rejection>> completed = watchdog.run(contracts.get(), timer, () -> checkEach(remaining, timer, rejections));
+            Optional<Map<Hash, Rejection>> completed =
+                    watchdog.run(contracts.get(), timer, () -> checkEach(remaining, timer, rejections));
             if (completed.isEmpty() && timer.isStoppedBy(CallTimer.Stop.CALL_TIMEOUT)) {
                 String message = "contract " + timer.contracts().get(0) + " took too long to read the call";
                 rejections.put(remaining.remove().id(), new Rejection(Reason.BAD_CALL, message));
@@ -134,10 +135,12 @@ public final class TransactionValidator {
     }
 
     /** Drains the queue. After a timeout, its head is the transaction that has caused it. */
-    private Map<Hash, Rejection> checkEach(Queue<EncodedTransaction> remaining, CallTimer timer, Map<Hash, Rejection> rejections) {
+    private Map<Hash, Rejection> checkEach(
+            Queue<EncodedTransaction> remaining, CallTimer timer, Map<Hash, Rejection> rejections) {
         while (!remaining.isEmpty()) {
             timer.startCall(contract -> true);
-            Optional<Rejection> rejection = checkCalls(remaining.element().transaction().body());
+            Optional<Rejection> rejection =
+                    checkCalls(remaining.element().transaction().body());
             timer.requireNotExpired(); // an abandoned thread must not change the collections
             Hash id = remaining.remove().id();
             rejection.ifPresent(found -> rejections.put(id, found));
@@ -176,7 +179,8 @@ public final class TransactionValidator {
             if (BuiltInContracts.runsOnlyOwnCode(contract)) {
                 contract.decode(call);
             } else if (!watchdog.isOnProbation(id)) { // otherwise unsigned calls could occupy the workers
-                batchLimiter.orElseGet(() -> limiterFor(call))
+                batchLimiter
+                        .orElseGet(() -> limiterFor(call))
                         .run(() -> ContractSet.timed(contract, () -> contract.decode(call)));
             }
         } catch (ContractRevert e) {

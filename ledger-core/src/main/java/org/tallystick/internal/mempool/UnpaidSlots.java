@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.model.AccountId;
 import org.tallystick.support.KeyedRateLimiter;
 import org.tallystick.support.RateLimit;

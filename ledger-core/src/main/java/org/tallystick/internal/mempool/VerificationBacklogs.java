@@ -2,7 +2,7 @@ package org.tallystick.internal.mempool;
 
 import java.util.Optional;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 
 /**
  * Bulkheads for transactions awaiting signature verification. About twenty sources together can fill a

@@ -52,7 +52,8 @@ public final class VerificationQueue {
     /** Queues a peer's encoded transaction. It is dropped if there is no slot; the sender retries if necessary. */
     void addRemote(Object source, byte[] payload, SignatureBatcher.Entry entry) {
         backlogs.forPeer(source, payload)
-                .ifPresent(slot -> batcher.addRemote(slot.source(), new QueuedEntry(entry, slot, /* skipsCopies= */ true)));
+                .ifPresent(slot ->
+                        batcher.addRemote(slot.source(), new QueuedEntry(entry, slot, /* skipsCopies= */ true)));
     }
 
     /** Returns the local submissions that await verification. */

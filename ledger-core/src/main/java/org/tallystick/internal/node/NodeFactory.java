@@ -233,7 +233,11 @@ public final class NodeFactory {
         Supplier<Parameters> settings = () -> chain.head().epochInfo().config().parameters();
         permissioning = new NodePermissioning(genesis, chain, clock::now);
         payers = new PayerResolver(() -> contracts.reading(chain.head()), genesis);
-        mempool = new Mempool(config.limits(), new AccountValidator(settings, payers.hasMembers()), payers, LedgerPolicies::admission);
+        mempool = new Mempool(
+                config.limits(),
+                new AccountValidator(settings, payers.hasMembers()),
+                payers,
+                LedgerPolicies::admission);
         submissions = new PendingSubmissions();
         peers = new PeerNetwork();
         watchdog = new CallWatchdog(runtime::supervise, runtime::nanoTime);
@@ -266,7 +270,7 @@ public final class NodeFactory {
         gossip = new TransactionGossip(lifecycle, payers, filter, queue, coordinator, peers, broadcaster);
     }
 
-private void processBlocks() {
+    private void processBlocks() {
         ledgerThread = new LedgerThread(runtime.serial("ledger"), runtime.serial("writer"), lifecycle);
         DisputeResolver disputes = newDisputeResolver();
         processor = new BlockProcessor(
@@ -275,11 +279,14 @@ private void processBlocks() {
                 lifecycle,
                 tree,
                 mempool,
-                new BlockValidator(chainId, contracts, validator, watchdog), new ParallelSignatureVerifier(runtime.parallel(), runtime.parallelism()),
+                new BlockValidator(chainId, contracts, validator, watchdog),
+                new ParallelSignatureVerifier(runtime.parallel(), runtime.parallelism()),
                 new BlockBuilder(
                         chainId,
                         contracts,
-                        mempool, disputes, watchdog,
+                        mempool,
+                        disputes,
+                        watchdog,
                         self,
                         config.validatorKeys().stream().map(Signer::publicKey).collect(Collectors.toSet()),
                         runtime::nanoTime,
@@ -293,9 +300,9 @@ private void processBlocks() {
                         coordinator::notifyEngine),
                 config.engine()::headerRule,
                 config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),
-                new ExecutionFailureHandler(clock, ledgerThread, lifecycle, disputes, watchdog, rejoinPolicy()), supervisor.meters().execution);
-        committer = new BlockCommitter(
-                chain, tree, coordinator, loadShedder, driver::post, supervisor.meters().sync);
+                new ExecutionFailureHandler(clock, ledgerThread, lifecycle, disputes, watchdog, rejoinPolicy()),
+                supervisor.meters().execution);
+        committer = new BlockCommitter(chain, tree, coordinator, loadShedder, driver::post, supervisor.meters().sync);
         committer.addListener(step -> watermarkTracker.onFinalized(step.last()));
     }
 
@@ -451,7 +458,11 @@ private void processBlocks() {
                 lifecycle,
                 chain,
                 tree,
-                mempool, driver, gossip, reannouncer, synchronizer,
+                mempool,
+                driver,
+                gossip,
+                reannouncer,
+                synchronizer,
                 server,
                 fetcher,
                 peers,
@@ -500,7 +511,10 @@ private void processBlocks() {
                 driver,
                 processor,
                 committer,
-                synchronizer, coordinator, reannouncer, broadcaster,
+                synchronizer,
+                coordinator,
+                reannouncer,
+                broadcaster,
                 new ParallelSignatureVerifier(runtime.serial("votes"), 1), // never behind transactions
                 evidence,
                 runtime.parallel());
@@ -553,7 +567,11 @@ private void processBlocks() {
                 store,
                 chain,
                 mempool,
-                submissions, admission, coordinator, reannouncer, processor,
+                submissions,
+                admission,
+                coordinator,
+                reannouncer,
+                processor,
                 contracts,
                 new QueryService(runtime, chain, contracts, mempool, submissions, repairer::scheduleFullCheck),
                 new BackupService(runtime, lifecycle, chain, repairer::repair),

@@ -68,7 +68,8 @@ record NodeParts(
     }
 
     TenantMemory.Components memoryUsers() {
-        return new TenantMemory.Components(chain, mempool, admission, peerNetwork, health.driver(), health.synchronizer());
+        return new TenantMemory.Components(
+                chain, mempool, admission, peerNetwork, health.driver(), health.synchronizer());
     }
 
     /** Runs the periodic tasks, as long as the node is alive. */

@@ -14,7 +14,7 @@ import org.tallystick.api.StateResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.ContractCodec;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.contract.registry.Versions.InForce;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.state.SchemaHistory;

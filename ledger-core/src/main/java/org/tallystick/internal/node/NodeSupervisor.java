@@ -164,7 +164,8 @@ public final class NodeSupervisor {
     }
 
     private void limitMemory(Tenant tenant) {
-        new TenantMemory(tenant, runtime, () -> node().memoryUsers(), recent::limit).rebalancePeriodically(taskWarnings);
+        new TenantMemory(tenant, runtime, () -> node().memoryUsers(), recent::limit)
+                .rebalancePeriodically(taskWarnings);
     }
 
     /** Attachments start last and close first, so the projection is available for as long as they confirm erasures. */

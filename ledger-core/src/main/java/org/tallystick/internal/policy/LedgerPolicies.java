@@ -47,7 +47,12 @@ public final class LedgerPolicies {
 
     /** Returns the checks before signature verification. */
     public static AdmissionFilter filter(
-            PayerResolver payers, FinalChain chain, LedgerClock clock, PeerNetwork peerNetwork, MempoolCoordinator coordinator, TransactionValidator validator) {
+            PayerResolver payers,
+            FinalChain chain,
+            LedgerClock clock,
+            PeerNetwork peerNetwork,
+            MempoolCoordinator coordinator,
+            TransactionValidator validator) {
         if (payers.hasFees()) {
             return new FeeFilter(payers, chain, clock, peerNetwork, coordinator, validator);
         }

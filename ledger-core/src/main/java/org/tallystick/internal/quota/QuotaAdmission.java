@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.mempool.AdmissionPolicy;
@@ -41,17 +41,21 @@ public final class QuotaAdmission implements AdmissionPolicy {
     public Verdict check(Offer offer) {
         QuotaCharge charge = resolver.chargeOf(offer.body(), offer.transaction().size(), offer.state(), offer.now());
         Optional<Rejection> overQuota = checkQuotas(offer, charge);
-        return FreeAdmission.verdict(offer, charge.payer(), overQuota.isPresent() ? overQuota : shares.check(offer, charge.payer()));
+        return FreeAdmission.verdict(
+                offer, charge.payer(), overQuota.isPresent() ? overQuota : shares.check(offer, charge.payer()));
     }
 
     private Optional<Rejection> checkQuotas(Offer offer, QuotaCharge charge) {
         Payer payer = charge.payer();
         for (QuotaUse use : charge.quotas()) {
-            long pending = payer.isReserved() ? 0 : minimumCharge(usageUnder(use, payer, offer.body().sender()));
+            long pending = payer.isReserved()
+                    ? 0
+                    : minimumCharge(usageUnder(use, payer, offer.body().sender()));
             if (isRateLimited(use, pending, offer.isLocal())) {
                 return Optional.of(new Rejection(Reason.BUSY, QuotaCharge.rateLimitMessage(use)));
             }
-            Optional<String> shortfall = QuotaCharge.shortfall(use, offer.body(), offer.transaction().size(), pending);
+            Optional<String> shortfall =
+                    QuotaCharge.shortfall(use, offer.body(), offer.transaction().size(), pending);
             if (shortfall.isPresent()) {
                 return Optional.of(new Rejection(Reason.QUOTA_EXCEEDED, shortfall.get()));
             }
@@ -86,7 +90,9 @@ public final class QuotaAdmission implements AdmissionPolicy {
             return Optional.empty();
         }
         Map<Payer, QuotaUse> low = lowQuotas(update);
-        return low.isEmpty() ? Optional.empty() : Optional.of(new Eviction(OVER_QUOTA, entry -> !isCovered(entry, low, update)));
+        return low.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Eviction(OVER_QUOTA, entry -> !isCovered(entry, low, update)));
     }
 
     /**
@@ -95,14 +101,17 @@ public final class QuotaAdmission implements AdmissionPolicy {
      */
     private Map<Payer, QuotaUse> lowQuotas(ChainUpdate update) {
         Set<AccountId> charged = new HashSet<>();
-        update.included().forEach(transaction -> charged.add(transaction.transaction().body().sender()));
+        update.included()
+                .forEach(transaction ->
+                        charged.add(transaction.transaction().body().sender()));
         Map<Payer, QuotaUse> low = new HashMap<>();
         for (Payer payer : shares.payers()) {
             Set<AccountId> senders = new HashSet<>(charged);
             senders.retainAll(shares.sendersOf(payer));
             senders.add(shares.sendersOf(payer).iterator().next()); // any sender yields the payer's quota
             for (AccountId sender : senders) {
-                for (QuotaUse use : resolver.chargeOf(payer, sender, update.state(), update.now()).quotas()) {
+                for (QuotaUse use : resolver.chargeOf(payer, sender, update.state(), update.now())
+                        .quotas()) {
                     boolean wasCharged = use.payer().equals(payer) || charged.contains(sender);
                     if (wasCharged && !coversAll(use, usageUnder(use, payer, sender))) {
                         low.put(use.payer(), use);
@@ -125,13 +134,18 @@ public final class QuotaAdmission implements AdmissionPolicy {
         if (payer.isReserved()) { // its organisation may pay instead
             int size = entry.transaction().size();
             return !low.containsKey(payer)
-                    || resolver.chargeOf(body, size, update.state(), update.now()).shortfall(body, size).isEmpty();
+                    || resolver.chargeOf(body, size, update.state(), update.now())
+                            .shortfall(body, size)
+                            .isEmpty();
         }
         Payer account = new Payer(payer.purpose(), payer.organisation(), Optional.of(body.sender()));
         return covers(low.get(payer), entry) && covers(low.get(account), entry);
     }
 
     private static boolean covers(QuotaUse lowOrNull, MempoolEntry entry) {
-        return lowOrNull == null || QuotaCharge.shortfall(lowOrNull, entry.body(), entry.transaction().size(), 0).isEmpty();
+        return lowOrNull == null
+                || QuotaCharge.shortfall(
+                                lowOrNull, entry.body(), entry.transaction().size(), 0)
+                        .isEmpty();
     }
 }

@@ -68,7 +68,8 @@ public final class QuotaCharging implements ChargingPolicy {
             int validators = block.config().validators().size();
             long overhead = QuotaCharge.OVERHEAD + (receipt.index() == 0 ? QuotaCharge.ofBlock(validators) : 0);
             long bytes = size + overhead + BlockUsage.sizeOf(receipt) + writtenBytes;
-            long prepaid = succeeded && AccountCallRules.allowsObjection(body) ? QuotaCharge.ofObjection(validators) : 0;
+            long prepaid =
+                    succeeded && AccountCallRules.allowsObjection(body) ? QuotaCharge.ofObjection(validators) : 0;
             quotas.charge(
                     block.state(),
                     hasher,

@@ -10,6 +10,7 @@ import org.tallystick.model.NodeId;
 public record QuotaFilter(MempoolCoordinator coordinator, TransactionValidator validator) implements AdmissionFilter {
     @Override
     public boolean isWorthVerifying(NodeId peer, EncodedTransaction transaction) {
-        return coordinator.wouldAdd(transaction) && validator.checkEnvelope(transaction).isEmpty();
+        return coordinator.wouldAdd(transaction)
+                && validator.checkEnvelope(transaction).isEmpty();
     }
 }

@@ -15,7 +15,8 @@ public final class ProposerRecords {
     /** Records the proposer of a block's parent. Does nothing without staking, or after a genesis or recovery block. */
     public static void recordParent(PendingBlock block) {
         PublicKey proposer = block.parent().header().proposer();
-        if (block.contracts().has(Genesis.STAKING_CONTRACT) && block.config().validators().indexOf(proposer).isPresent()) {
+        if (block.contracts().has(Genesis.STAKING_CONTRACT)
+                && block.config().validators().indexOf(proposer).isPresent()) {
             StateMap<PublicKey, Long> lastBlocks = BuiltInContracts.staking().lastBlocks();
             HashedKey key = HashedKey.of(StateKey.of(Genesis.STAKING_CONTRACT, lastBlocks.stateKey(proposer)));
             block.state().put(key, lastBlocks.encode(block.parent().height()));

@@ -44,5 +44,4 @@ public final class StakingMaintenanceTask {
                 .buildAsync(() -> sendNext.get().thenApply(result -> POLL_INTERVAL))
                 .start(POLL_INTERVAL);
     }
-
-    }
+}

@@ -28,9 +28,16 @@ import org.tallystick.support.TaskWarnings;
  * @param node supplies the components of the running node, which is replaced after a transient failure
  * @param recentChanges limits the cache of recent changes to the given bytes, and returns its usage
  */
-public record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<Components> node, LongUnaryOperator recentChanges) {
+public record TenantMemory(
+        Tenant tenant, NodeRuntime runtime, Supplier<Components> node, LongUnaryOperator recentChanges) {
     /** The components of a node whose memory is limited. */
-    public record Components(FinalChain chain, Mempool mempool, TransactionAdmission admission, PeerNetwork peerNetwork, ConsensusDriver driver, ChainSynchronizer synchronizer) {}
+    public record Components(
+            FinalChain chain,
+            Mempool mempool,
+            TransactionAdmission admission,
+            PeerNetwork peerNetwork,
+            ConsensusDriver driver,
+            ChainSynchronizer synchronizer) {}
 
     private static final Duration REBALANCE_INTERVAL = Duration.ofSeconds(1);
 

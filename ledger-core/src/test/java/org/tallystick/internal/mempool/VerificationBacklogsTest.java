@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.internal.mempool.VerificationBacklogs.Slot;
 
 /** A flood from many unknown senders leaves capacity for the calls that a validator needs to keep its seat. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.StateKeys;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.contract.members.QuotaRecords.Quota;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.contract.members.QuotaRecords.StateQuotaExceeded;

@@ -203,7 +203,11 @@ final class HarnessChain {
         var violation = knownSteps.isEmpty()
                 ? execution.add(transaction)
                 : ExecutionLimiter.forQuery().run(() -> execution.add(transaction, knownSteps));
-        return new HarnessRun(violation, execution.finish(), execution.lastThrown(), execution.usage().steps());
+        return new HarnessRun(
+                violation,
+                execution.finish(),
+                execution.lastThrown(),
+                execution.usage().steps());
     }
 
     private BlockState parent() {

@@ -28,7 +28,8 @@ final class NodeMutants {
                     "bulk data resent by timer",
                     new Edit(
                             CORE + "internal/mempool/BroadcastPacer.java",
-                            "if (!isPolling && hasCapacity()) { send(transaction);", "if (true) { broadcast.accept(transaction);"),
+                            "if (!isPolling && hasCapacity()) { send(transaction);",
+                            "if (true) { broadcast.accept(transaction);"),
                     new Edit(
                             CORE + "internal/mempool/TransactionBroadcaster.java",
                             "peerNetwork.reannounce(",
@@ -54,10 +55,7 @@ final class NodeMutants {
                             "if (succeeded) { block.state().put(lane, AccountValidator.encodeSequence(body.sequence() + 1)); }")),
             Mutant.of(
                     "final transactions stay in the pool",
-                    new Edit(
-                            CORE + "internal/mempool/Mempool.java",
-                            "useSequence(lane, transaction, dropped);",
-                            "")),
+                    new Edit(CORE + "internal/mempool/Mempool.java", "useSequence(lane, transaction, dropped);", "")),
             Mutant.of(
                     "signatures of transactions not checked",
                     new Edit(

@@ -53,10 +53,7 @@ public final class ChainWorkload {
         }
         Map<HashedKey, Optional<Bytes>> changes = changes(random);
         BlockState.Executed executed = new BlockState.Executed(
-                EncodedReceipts.of(receipts),
-                changes,
-                parent.tree().with(TreeChanges.of(changes)),
-                parent.epochInfo());
+                EncodedReceipts.of(receipts), changes, parent.tree().with(TreeChanges.of(changes)), parent.epochInfo());
         BlockHeader before = parent.header();
         BlockHeader header = new BlockHeader(
                 before.chainId(),

@@ -96,7 +96,8 @@ class BlockBuilderTest {
         Mempool mempool = new Mempool(
                 new MempoolLimits(1_000, 1 << 20, 200, 200),
                 new AccountValidator(parameters),
-                new PayerResolver(() -> ContractSet.NONE, true), LedgerPolicies::admission);
+                new PayerResolver(() -> ContractSet.NONE, true),
+                LedgerPolicies::admission);
         StateReads state = twoOrganisations();
         for (int i = 0; i <= 100; i++) {
             Signer sender = MockSigner.numbered(i < 100 ? 1 : 2);

@@ -104,7 +104,8 @@ class ExhaustingFloodTest {
             Mempool mempool = new Mempool(
                     MempoolLimits.DEFAULT,
                     new AccountValidator(genesis.parameters()),
-                    new PayerResolver(() -> contracts.executing(parent), genesis), LedgerPolicies::admission);
+                    new PayerResolver(() -> contracts.executing(parent), genesis),
+                    LedgerPolicies::admission);
             for (int i = 0; i < FLOOD_CALLS; i++) {
                 Signer flooder = MockSigner.numbered(FIRST_FLOODER + i % flooders);
                 mempool.add(sign(genesis, flooder, i / flooders, Long.MAX_VALUE, LIMIT), () -> parent, NOW, NOW);
@@ -184,7 +185,8 @@ class ExhaustingFloodTest {
 
         flood(genesis.build(), flooders, (block, exhausted) -> {
             assertThat(exhausted).extracting(Receipt::resourcesUsed).containsExactly(LIMIT);
-            assertThat(new QuotaResolver(new PayerResolver(() -> ContractSet.NONE, true)).chargeOf(next, 0, block, NOW)
+            assertThat(new QuotaResolver(new PayerResolver(() -> ContractSet.NONE, true))
+                            .chargeOf(next, 0, block, NOW)
                             .quotas())
                     .anyMatch(use -> use.bytesLeft() <= use.quota().bytesPerDay() - LIMIT);
         });

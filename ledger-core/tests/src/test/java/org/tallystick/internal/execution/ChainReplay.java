@@ -9,7 +9,7 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.Payer;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Versions;
@@ -118,7 +118,10 @@ final class ChainReplay {
         proposer = config.validators().get(proposerIndex).key();
         execution = new Execution(contracts.executing(head), LedgerPolicies::charging, head, time);
         mempool = new Mempool(
-                MempoolLimits.DEFAULT, new AccountValidator(config::parameters, payers.hasMembers()), payers, LedgerPolicies::admission);
+                MempoolLimits.DEFAULT,
+                new AccountValidator(config::parameters, payers.hasMembers()),
+                payers,
+                LedgerPolicies::admission);
         included.clear();
     }
 

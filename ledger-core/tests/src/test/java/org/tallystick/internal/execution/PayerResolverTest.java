@@ -11,12 +11,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.Payer;
+import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.members.Payer.Purpose;
 import org.tallystick.contract.members.QuotaRecords;
 import org.tallystick.contract.members.QuotaState;
 import org.tallystick.contract.registry.RegistryContract;
@@ -87,8 +87,10 @@ class PayerResolverTest {
     }
 
     private void exhaustReserveOf(Transaction body) {
-        QuotaRecords.QuotaUse reserve =
-                new QuotaResolver(payers).chargeOf(body, SIZE, state, 0).quotas().get(0);
+        QuotaRecords.QuotaUse reserve = new QuotaResolver(payers)
+                .chargeOf(body, SIZE, state, 0)
+                .quotas()
+                .get(0);
         Map.Entry<Bytes, Bytes> row = QuotaState.charge(reserve, reserve.bytesLeft(), 0);
         rows.put(
                 HashedKey.of(StateKey.of(MembersContract.ID, row.getKey()), new StateKeys.Hasher()),
@@ -127,9 +129,10 @@ class PayerResolverTest {
         Transaction proposal = call(GOVERNOR, GovernanceContract.ID, "Propose");
         exhaustReserveOf(proposal);
 
-        assertThat(new QuotaResolver(payers).chargeOf(proposal, SIZE, state, 0).payer()).isEqualTo(ASSEN);
-        assertThat(new QuotaResolver(payers).chargeOf(
-                                proposal, SIZE, state, Duration.ofMinutes(1).toMillis())
+        assertThat(new QuotaResolver(payers).chargeOf(proposal, SIZE, state, 0).payer())
+                .isEqualTo(ASSEN);
+        assertThat(new QuotaResolver(payers)
+                        .chargeOf(proposal, SIZE, state, Duration.ofMinutes(1).toMillis())
                         .payer())
                 .isEqualTo(ownReserve(Purpose.GOVERNANCE, GOVERNOR));
     }
@@ -139,7 +142,9 @@ class PayerResolverTest {
         Transaction announcement = call(VALIDATOR, RegistryContract.ID, "Announce");
         exhaustReserveOf(announcement);
 
-        assertThat(new QuotaResolver(payers).chargeOf(announcement, SIZE, state, 0).shortfall(announcement, SIZE))
+        assertThat(new QuotaResolver(payers)
+                        .chargeOf(announcement, SIZE, state, 0)
+                        .shortfall(announcement, SIZE))
                 .hasValueSatisfying(message -> assertThat(message).contains("the reserved capacity for nodes"));
     }
 
@@ -149,7 +154,8 @@ class PayerResolverTest {
             throw new AssertionError("read " + key);
         };
 
-        assertThat(new QuotaResolver(PayerResolver.NONE).chargeOf(call(NON_MEMBER, TokenContract.ID, "Issue"), SIZE, unreadable, 0)
+        assertThat(new QuotaResolver(PayerResolver.NONE)
+                        .chargeOf(call(NON_MEMBER, TokenContract.ID, "Issue"), SIZE, unreadable, 0)
                         .quotas())
                 .isEmpty();
     }

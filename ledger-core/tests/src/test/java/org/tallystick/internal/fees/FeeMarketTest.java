@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Payer;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.fees.FeesContract;
-import org.tallystick.contract.members.Payer;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.chain.GenesisState;
 import org.tallystick.internal.codec.EncodedTransaction;
@@ -77,7 +77,8 @@ class FeeMarketTest {
         return new Mempool(
                 new MempoolLimits(slots, 1 << 24, 2_000, 1_000),
                 new AccountValidator(Parameters.DEFAULT),
-                new PayerResolver(() -> ContractSet.NONE, genesis), LedgerPolicies::admission);
+                new PayerResolver(() -> ContractSet.NONE, genesis),
+                LedgerPolicies::admission);
     }
 
     private static AccountId id(int account) {
@@ -242,8 +243,7 @@ class FeeMarketTest {
         HashedKey balance = TokenBalances.of(reads).keyOf(id(RICH));
         state.put(balance, new TokenContract().balances().encode(Amount.of(MAX_FEE + 1)));
 
-        assertThat(transactions(dropUnpayable(balance::equals)))
-                .isEqualTo(all.subList(1, 3));
+        assertThat(transactions(dropUnpayable(balance::equals))).isEqualTo(all.subList(1, 3));
 
         state.put(
                 HashedKey.of(StateKey.account(id(RICH))),
@@ -263,8 +263,7 @@ class FeeMarketTest {
                 row.get(reads.of(FeesContract.ID)).orElseThrow().after(Instant.ofEpochMilli(NOW), 1_000);
         state.put(HashedKey.of(StateKey.of(FeesContract.ID, row.stateKey())), row.encode(doubled));
 
-        assertThat(transactions(dropUnpayable(key -> false)))
-                .containsExactly(modest);
+        assertThat(transactions(dropUnpayable(key -> false))).containsExactly(modest);
         assertThat(rejection(modest)).isEqualTo(Reason.FEE_TOO_LOW);
         assertThat(pool.ready()).isOne();
     }

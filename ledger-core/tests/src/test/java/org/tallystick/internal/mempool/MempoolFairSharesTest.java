@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.members.Payer.Purpose;
+import org.tallystick.contract.Payer;
+import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -47,8 +47,7 @@ class MempoolFairSharesTest {
                     .build();
             return EncodedTransaction.of(TransactionCodec.sign(body, List.of(key)));
         });
-        boolean hasCapacity = shares.check(transaction, payer, parked, 0)
-                .isEmpty();
+        boolean hasCapacity = shares.check(transaction, payer, parked, 0).isEmpty();
         if (hasCapacity) {
             shares.add(transaction, payer, 0).setReady(!parked);
         }

@@ -58,7 +58,10 @@ class MempoolValidatorTest {
 
     private static Mempool pool(PayerResolver payers) {
         return new Mempool(
-                new MempoolLimits(SLOTS, 1 << 20, OF_A_SENDER, 5), new AccountValidator(Parameters.DEFAULT), payers, LedgerPolicies::admission);
+                new MempoolLimits(SLOTS, 1 << 20, OF_A_SENDER, 5),
+                new AccountValidator(Parameters.DEFAULT),
+                payers,
+                LedgerPolicies::admission);
     }
 
     private static AccountId id(int account) {

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Payer;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
-import org.tallystick.contract.members.Payer;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.ContractSet;
@@ -50,7 +50,8 @@ class UnpaidSlotsTest {
     private final Mempool pool = new Mempool(
             new MempoolLimits(2 * SLOTS_PER_PAYER, 1 << 20, SLOTS_PER_SENDER, 100),
             new AccountValidator(() -> Parameters.DEFAULT, true),
-            new PayerResolver(() -> ContractSet.NONE, true), LedgerPolicies::admission);
+            new PayerResolver(() -> ContractSet.NONE, true),
+            LedgerPolicies::admission);
     private long now = 1_000_000;
 
     private static PublicKey key(int number) {
@@ -142,7 +143,8 @@ class UnpaidSlotsTest {
     void transactionsThatLostARaceForAPlaceCountToo() {
         assertThat(pool.wouldAdd(transaction(0, 0), () -> reads, now, now)).isTrue();
         for (int lost = 0; lost < 30; lost++) {
-            pool.recordWastedVerification(Payer.of(""), transaction(0, 0).transaction().body());
+            pool.recordWastedVerification(
+                    Payer.of(""), transaction(0, 0).transaction().body());
         }
 
         assertThat(fill(0)).isEqualTo(SLOTS_PER_SENDER - 30);

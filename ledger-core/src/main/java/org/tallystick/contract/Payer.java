@@ -1,4 +1,4 @@
-package org.tallystick.contract.members;
+package org.tallystick.contract;
 
 import java.util.Optional;
 import org.tallystick.model.AccountId;
