@@ -34,6 +34,18 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-fixtures</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <!-- These tests use only its contracts, and run without an engine or RocksDB. -->
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.example.post.Archive;
-import org.example.post.Letterbox;
-import org.example.post.Outbox;
 import org.junit.jupiter.api.BeforeEach;
 import org.tallystick.bridge.BridgeContract.Client;
 import org.tallystick.bridge.BridgeContract.Fault;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Proven;
 import org.tallystick.contract.Reason;
+import org.tallystick.fixtures.post.Archive;
+import org.tallystick.fixtures.post.Letterbox;
+import org.tallystick.fixtures.post.Outbox;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.testkit.ContractTestHarness;
