@@ -46,7 +46,7 @@ public interface LedgerState {
 
     /**
      * Returns the active schemas and labels by contract name, each
-     * {@linkplain ContractSchema#withHistory merged with its earlier versions}. They come from the ledger's state, so every
+     * {@linkplain SchemaDecoder#withHistory merged with its earlier versions}. They come from the ledger's state, so every
      * node can decode all calls, events, reasons and attachments ever written. The first call after a release reads the store.
      */
     SortedMap<String, SchemaDecoder> schemas();

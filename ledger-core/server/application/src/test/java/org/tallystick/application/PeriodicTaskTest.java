@@ -16,7 +16,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.bootstrap.Application;
 
-/** Tasks that an application gives to {@link Application.Definition#every}. */
+/** Tasks that an application gives to {@link Definition#every}. */
 @Tag("slow")
 class PeriodicTaskTest {
     private final AtomicInteger runs = new AtomicInteger();

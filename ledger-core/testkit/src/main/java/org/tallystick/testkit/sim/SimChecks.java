@@ -71,6 +71,7 @@ public final class SimChecks implements SimDisk.Observer {
         forensics = listener;
     }
 
+    /** Whether a fork is reported to {@link #expectForks} rather than as a violation. */
     public boolean expectsForks() {
         return forensics != null;
     }
@@ -119,18 +120,22 @@ public final class SimChecks implements SimDisk.Observer {
         return acknowledgedInOrder;
     }
 
+    /** The receipt of an acknowledged transaction; null for any other. */
     public Receipt receiptOf(Hash transaction) {
         return acknowledged.get(transaction);
     }
 
+    /** Whether a machine runs the unmodified protocol. */
     public boolean isHonest(int machine) {
         return honest[machine];
     }
 
+    /** Whether a machine has lost data that it had made durable. */
     public boolean hasLostDisk(int machine) {
         return hasLostDisk[machine];
     }
 
+    /** The height of the last block on a machine's disk; -1 if it has none. */
     public long persisted(int machine) {
         return persisted[machine];
     }

@@ -65,10 +65,12 @@ public final class SimClient {
         this.asset = TokenContract.assetId(account, "SIM");
     }
 
+    /** The account of a single key. */
     public static AccountId accountId(Signer signer) {
         return AccountCodec.idOf(signer.publicKey());
     }
 
+    /** The sender of its transactions. */
     public AccountId account() {
         return account;
     }
@@ -262,6 +264,7 @@ public final class SimClient {
         }
     }
 
+    /** The sequence lane of its transactions. */
     public int lane() {
         return lane;
     }

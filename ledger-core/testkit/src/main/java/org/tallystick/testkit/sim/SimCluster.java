@@ -52,6 +52,7 @@ public final class SimCluster {
             return twins + byzantine.size();
         }
 
+        /** The number of validators, observers and twins. */
         public int machines() {
             return validators + observers + twins;
         }

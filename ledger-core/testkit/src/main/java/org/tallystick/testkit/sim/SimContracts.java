@@ -107,6 +107,7 @@ public final class SimContracts {
         return EncodedCall.of(CALLED.of(call.getClass()).codec(), call);
     }
 
+    /** The codec of a contract that simulated clients call. */
     public static ContractCodec codec(ContractId contract) {
         return CALLED.find(contract).flatMap(Contract::asRecords).orElseThrow().codec();
     }

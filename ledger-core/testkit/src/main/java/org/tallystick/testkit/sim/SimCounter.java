@@ -24,6 +24,7 @@ public final class SimCounter extends RecordContract {
 
     private final StateValue<Long> sum = value("sum", Long.class);
 
+    /** Creates the version that the settings name. */
     public SimCounter(Settings settings) {
         super("counter", settings.version(), settings);
         int version = settings.version();

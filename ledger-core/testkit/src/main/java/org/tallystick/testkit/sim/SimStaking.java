@@ -57,6 +57,7 @@ public final class SimStaking {
         return new SimCluster(shape, crypto, nodes, seed, genesis);
     }
 
+    /** The balances, fees and initial stakes for the genesis of a staked cluster. */
     public static Economy economy(SimCluster.Shape shape, SimCrypto crypto, StakingTerms terms, List<Long> stakes) {
         Map<AccountId, Amount> balances = new HashMap<>();
         for (int i = 0; i < shape.validators() + shape.observers(); i++) {

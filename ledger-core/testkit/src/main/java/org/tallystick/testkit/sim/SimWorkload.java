@@ -83,10 +83,12 @@ public final class SimWorkload {
         return clients.stream().mapToLong(client -> client.settled().size()).sum();
     }
 
+    /** The accounts of the clients. */
     public List<AccountId> accounts() {
         return accounts;
     }
 
+    /** The honest clients. */
     public List<SimClient> clients() {
         return clients;
     }
