@@ -10,6 +10,7 @@ import org.tallystick.certificates.contract.CertificateRecords.Everything;
 import org.tallystick.certificates.contract.CertificateRecords.KindOf;
 import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /**
  * Unauthenticated endpoints for verifiers and wallets. No URL identifies a certificate, so the town does not learn which one is
@@ -21,7 +22,7 @@ final class PublicLists {
     private final Kit kit;
     private final IssuerKeys keys;
     private final String address;
-    private long provenHeight = -1; // guarded by this, as is the next field
+    private Optional<Hash> provenAt = Optional.empty(); // guarded by this, as is the next field
     private Bytes knowledge = Bytes.EMPTY;
 
     PublicLists(Kit kit, IssuerKeys keys, String address) {
@@ -44,11 +45,11 @@ final class PublicLists {
 
     /** The proof is cached until the next block. */
     private synchronized Bytes knowledge() {
-        long height = kit.ledger().head().height();
-        if (height != provenHeight) {
+        Optional<Hash> head = Optional.of(kit.ledger().head().hash());
+        if (!head.equals(provenAt)) {
             knowledge =
                     kit.ledger().prove(new Everything()).join().resultOrThrow().toBytes();
-            provenHeight = height;
+            provenAt = head;
         }
         return knowledge;
     }
