@@ -33,6 +33,10 @@ class ArchitectureDocumentTest {
     }
 
     private List<String> find(String regex) {
-        return Pattern.compile(regex).matcher(document).results().map(match -> match.group(1)).toList();
+        return Pattern.compile(regex)
+                .matcher(document)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
     }
 }

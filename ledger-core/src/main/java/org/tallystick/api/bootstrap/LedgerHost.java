@@ -104,7 +104,8 @@ public final class LedgerHost implements AutoCloseable {
 
     /**
      * Creates a runtime for a component that serves all tenants, such as a shared port. It gets the same fair share as a
-     * tenant. The caller must close it. Exceptions from tasks are logged.
+     * tenant. The caller must close it. An exception that escapes a task is logged, and becomes a health
+     * warning of every open ledger.
      *
      * @param name the thread name prefix
      * @throws org.tallystick.model.LedgerException if the host is closed

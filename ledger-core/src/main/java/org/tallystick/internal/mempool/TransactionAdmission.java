@@ -158,8 +158,8 @@ public final class TransactionAdmission {
             } else if (admission instanceof Admission.Added added) {
                 pacer.add(transaction, submission.payer());
                 if (added.ready()) {
-                    coordinator.notifyEngine(); // only now, or this node could propose a transaction that the pacer
-                    // withholds
+                    // Only now, or this node could propose a transaction that the pacer withholds.
+                    coordinator.notifyEngine();
                 }
             }
         }

@@ -46,12 +46,12 @@ public final class Tenant implements AutoCloseable {
     }
 
     /** Creates a service runtime that, when closed, also closes this tenant and then runs an action. */
-    public NodeRuntime soleRuntime(String name, Runnable onClose) {
+    public NodeRuntime soleRuntime(String name, Thread.UncaughtExceptionHandler uncaught, Runnable onClose) {
         afterLastRuntime = () -> {
             close();
             onClose.run();
         };
-        return serviceRuntime(name, SystemRuntime.DRAIN_TIMEOUT, (thread, e) -> {});
+        return serviceRuntime(name, SystemRuntime.DRAIN_TIMEOUT, uncaught);
     }
 
     private NodeRuntime opened(SystemRuntime runtime) {

@@ -121,10 +121,16 @@ public final class HostResources implements AutoCloseable {
         opening.readLock().lock();
         try {
             Tenant tenant = newTenant();
-            return tenant.soleRuntime(name, () -> tenants.remove(tenant));
+            return tenant.soleRuntime(name, this::warnAllLedgers, () -> tenants.remove(tenant));
         } finally {
             opening.readLock().unlock();
         }
+    }
+
+    private void warnAllLedgers(Thread thread, Throwable failure) {
+        tenants.values().stream()
+                .flatMap(Optional::stream)
+                .forEach(ledger -> ledger.operations().taskWarnings().uncaughtException(thread, failure));
     }
 
     private Tenant newTenant() {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -121,6 +122,20 @@ class LedgerHostTest {
         assertThatThrownBy(tenant("late")::open)
                 .isInstanceOf(LedgerException.class)
                 .hasMessageContaining("host is closed");
+    }
+
+    @Test
+    void aFailedTaskOfASharedComponentIsAWarningOfEveryTenant() {
+        List<Ledger> ledgers = List.of(tenant("first").open(), tenant("second").open());
+
+        host.newRuntime("port").serial("task").execute(() -> {
+            throw new StackOverflowError();
+        });
+
+        await().atMost(Duration.ofSeconds(20))
+                .untilAsserted(() -> assertThat(ledgers)
+                        .allSatisfy(
+                                ledger -> assertThat(ledger.health().toString()).contains("StackOverflowError")));
     }
 
     private static Thread threadOf(NodeRuntime runtime) {
