@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
@@ -26,6 +30,30 @@ class BuiltInContractsTest {
             assertThat(BuiltInContracts.named(contract.id().name())).containsSame(found);
         }
         assertThat(BuiltInContracts.named("guestbook")).isEmpty();
+    }
+
+    @Test
+    void eachDescriptorHasTheIdOfItsContractAndIsKnownToTheRegistry() {
+        assertThat(BuiltInContracts.all()).hasSize(all.size() + 1).allSatisfy(descriptor -> {
+            assertThat(descriptor.shared().id()).isEqualTo(descriptor.id());
+            assertThat(ReleaseRules.isBuiltIn(descriptor.id().name())).isTrue();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "EXECUTE_DECISIONS, governance",
+        "EXECUTE_ORDERS, approvals",
+        "CALL_FOR_SENDER, batch",
+        "CHANGE_ACCOUNTS, accounts",
+        "WRITE_OTHER_CONTRACTS, staking"
+    })
+    void eachPrivilegeBelongsToOneContract(SystemContract.Privilege privilege, String name) {
+        assertThat(BuiltInContracts.all())
+                .filteredOn(descriptor -> descriptor.has(privilege))
+                .extracting(descriptor -> descriptor.id().name())
+                .containsExactly(name);
+        assertThat(BuiltInContracts.hasPrivilege(new ContractId("guestbook"), privilege)).isFalse();
     }
 
     @Test
