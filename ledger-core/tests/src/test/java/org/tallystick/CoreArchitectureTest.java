@@ -63,7 +63,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "spi.attachments, model codec crypto contract spi api", // the service that it opens is part of the API
         "proof,    model codec crypto schema contract spi.consensus internal.runtime",
         "bridge,   model codec crypto schema contract proof spi",
-        "api,      model codec internal.files crypto spi schema contract proof internal.node internal.sync internal.lifecycle"
+        "api,      model codec internal.files crypto spi schema contract proof internal.node internal.tenant internal.sync internal.lifecycle"
                 + " internal.repair internal.code",
     })
     void packageDependsOnlyOnThoseBelowIt(String name, String below) {

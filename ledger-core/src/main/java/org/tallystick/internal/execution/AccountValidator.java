@@ -70,8 +70,8 @@ public final class AccountValidator {
             return Optional.of(
                     new Violation.SequenceUsed(describePosition(body) + " is used; the next is " + expected));
         }
-        violation = checkSender(
-                transaction, state); // before a gap, or an unauthorized signer could occupy a sequence number
+        // Before a gap is reported, or an unauthorized signer could occupy a sequence number in the mempool.
+        violation = checkSender(transaction, state);
         if (violation.isPresent()) {
             return violation;
         }

@@ -43,31 +43,38 @@ public final class BuiltInContracts {
                     "access", AccessContract.class, AccessContract::new)
             .rules(new AccessCallRules())
             .build();
+
     private static final SystemContract<AccountsContract> ACCOUNTS = SystemContract.named(
                     "accounts", AccountsContract.class, AccountsContract::new)
             .privilege(Privilege.CHANGE_ACCOUNTS)
             .rules(new AccountCallRules())
             .build();
+
     private static final SystemContract<ApprovalsContract> APPROVALS = SystemContract.named(
                     "approvals", ApprovalsContract.class, ApprovalsContract::new)
             .privilege(Privilege.EXECUTE_ORDERS)
             .build();
+
     private static final SystemContract<AttachmentsContract> ATTACHMENTS = SystemContract.named(
                     "attachments", AttachmentsContract.class, AttachmentsContract::new)
             .rules(new AttachmentCallRules())
             .build();
+
     private static final SystemContract<BatchContract> BATCH = SystemContract.named(
                     "batch", BatchContract.class, BatchContract::new)
             .privilege(Privilege.CALL_FOR_SENDER)
             .build();
+
     private static final SystemContract<BridgeContract> BRIDGE = SystemContract.named(
                     "bridge", BridgeContract.class, BridgeContract::new)
             .forEngine((genesis, engine) -> Optional.of(new BridgeContract(engine::finalityVerifier)))
             .build();
+
     private static final SystemContract<FeesContract> FEES = SystemContract.named(
                     "fees", FeesContract.class, FeesContract::new)
             .genesisState(InitialStates::fees)
             .build();
+
     private static final SystemContract<GovernanceContract> GOVERNANCE = SystemContract.named(
                     "governance", GovernanceContract.class, GovernanceContract::new)
             .forEngine((genesis, engine) -> Optional.of(governanceFor(engine)))
@@ -75,16 +82,19 @@ public final class BuiltInContracts {
             .privilege(Privilege.EXECUTE_DECISIONS)
             .rules(new GovernanceCallRules())
             .build();
+
     private static final SystemContract<MembersContract> MEMBERS = SystemContract.named(
                     "members", MembersContract.class, MembersContract::new)
             .genesisState(InitialStates::members)
             .rules(new MemberCallRules())
             .build();
+
     private static final SystemContract<RegistryContract> REGISTRY = SystemContract.named(
                     "registry", RegistryContract.class, RegistryContract::new)
             .genesisState(InitialStates::registry)
             .rules(new RegistryCallRules())
             .build();
+
     private static final SystemContract<StakingContract> STAKING = SystemContract.named(
                     "staking", StakingContract.class, StakingContract::new)
             .forEngine((genesis, engine) -> genesis.staking().map(terms -> stakingFor(engine)))
@@ -92,6 +102,7 @@ public final class BuiltInContracts {
             .privilege(Privilege.WRITE_OTHER_CONTRACTS)
             .rules(new StakingCallRules())
             .build();
+
     private static final SystemContract<TokenContract> TOKEN = SystemContract.named(
                     "token", TokenContract.class, TokenContract::new)
             .genesisState(InitialStates::token)

@@ -89,6 +89,7 @@ public final class Execution {
                 : usage.check();
     }
 
+    /** Runs a valid transaction. It can still turn out to be invalid, as long as the block's state is unchanged. */
     private Optional<Violation> execute(
             EncodedTransaction transaction, HashedKey lane, Charge charge, OptionalLong knownSteps) {
         Transaction body = transaction.transaction().body();

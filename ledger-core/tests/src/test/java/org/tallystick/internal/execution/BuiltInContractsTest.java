@@ -53,7 +53,8 @@ class BuiltInContractsTest {
                 .filteredOn(descriptor -> descriptor.has(privilege))
                 .extracting(descriptor -> descriptor.id().name())
                 .containsExactly(name);
-        assertThat(BuiltInContracts.hasPrivilege(new ContractId("guestbook"), privilege)).isFalse();
+        assertThat(BuiltInContracts.hasPrivilege(new ContractId("guestbook"), privilege))
+                .isFalse();
     }
 
     @Test
