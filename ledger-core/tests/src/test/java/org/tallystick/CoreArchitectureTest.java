@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.consensus.FinalityVerifier;
+import org.tallystick.support.Experimental;
 import org.tallystick.testkit.architecture.ArchitectureContract;
 
 /** The direction in which the packages of the core depend on one another. */
@@ -161,7 +162,9 @@ class CoreArchitectureTest extends ArchitectureContract {
                 .that()
                 .resideInAnyPackage(packagesOf("model"))
                 .should()
-                .dependOnClassesThat(not(resideInAnyPackage(packagesOf("model")).or(resideInAPackage("java.."))))
+                .dependOnClassesThat(not(resideInAnyPackage(packagesOf("model"))
+                        .or(resideInAPackage("java.."))
+                        .or(type(Experimental.class))))
                 .because("the model is plain values; logging and I/O belong to those who use it"));
     }
 

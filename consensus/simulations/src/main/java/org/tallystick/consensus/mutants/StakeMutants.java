@@ -55,7 +55,7 @@ final class StakeMutants {
                     "certificates not shown after a fork",
                     new Edit(
                             CORE + "internal/engine/ForkInquiry.java",
-                            "if (countRequest(peer) == 1) {",
+                            "if (tryCountRequest(peer) && requests.heldBy(peer) == 1) {",
                             "if (false) {")));
 
     private StakeMutants() {}
