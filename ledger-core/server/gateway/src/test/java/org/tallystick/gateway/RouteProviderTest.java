@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.gateway.bootstrap.HttpGateway;
@@ -278,5 +280,50 @@ class RouteProviderTest extends SharedPortFixture {
 
         start(HttpGateway.on(port, "delft").announce(), delft);
         assertThat(outcome(get("/health/live"))).isEqualTo("200");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/echo, #", "/echo, #?a", "/echo, /", "/v1/packages-info, ''"})
+    void theBodyLimitAppliesToEveryTargetThatReachesTheRoute(String prefix, String suffix) {
+        start(gatewayWith(new OpenProvider(prefix, 4, List.of())), delft);
+        String target = DELFT + prefix + suffix;
+
+        assertThat(outcome(responseOn(post(port, target, "12345")))).isEqualTo("413 TOO_LARGE");
+        assertThat(responseOn(post(port, target, "1234", "Origin: https://other.example")))
+                .endsWith("1234");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1/packages/mine", "/v1/deposits/a/b/c"})
+    void aProviderCannotTakeAPathWithTheLimitsOfAnUpload(String prefix) {
+        assertStartFails("the gateway uses paths under " + prefix, new PlainProvider(prefix, routes -> {}));
+    }
+
+    @Test
+    void onlyRoutesForAnyoneMayBeOpenToAnyOrigin() {
+        assertStartFails("GET /notes must have the access rule ANYONE", new RouteProvider() {
+            @Override
+            public String prefix() {
+                return "/notes";
+            }
+
+            @Override
+            public void addRoutes(RouteRegistry routes, Ledger ledger) {
+                routes.get("", "getNote", "").respondConstant(NOTE);
+            }
+
+            @Override
+            public boolean allowsAnyOrigin() {
+                return true;
+            }
+        });
+    }
+
+    @Test
+    void aProviderThatIsStartingDoesNotLockThePort() {
+        HttpGateway gateway = gatewayWith(notes(routes ->
+                assertThat(CompletableFuture.runAsync(port::close)).succeedsWithin(Duration.ofSeconds(10))));
+
+        assertThatThrownBy(() -> start(gateway, delft)).hasMessage("the HTTP port is closed");
     }
 }

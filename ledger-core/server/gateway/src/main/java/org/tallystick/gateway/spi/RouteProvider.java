@@ -31,7 +31,7 @@ public interface RouteProvider {
 
     /**
      * Returns whether pages of any origin may call these routes (CORS). By default, only the origins that the gateway allows
-     * may call them.
+     * may call them. If true, every route must have the rule {@link AccessRule#ANYONE}, or the start fails.
      */
     default boolean allowsAnyOrigin() {
         return false;

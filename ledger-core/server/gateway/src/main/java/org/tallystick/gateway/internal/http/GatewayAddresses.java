@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.gateway.internal.origin.WebOrigins;
+import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.internal.crypto.JdkProvider;
@@ -134,10 +135,9 @@ final class GatewayAddresses {
         return PORT.matcher(host).replaceFirst("");
     }
 
-    /** The target of a request without its query string. */
+    /** The path of a request, as routing sees it. */
     static String pathOf(HttpRequest head) {
-        int queryStart = head.uri().indexOf('?');
-        return queryStart < 0 ? head.uri() : head.uri().substring(0, queryStart);
+        return GatewayRequest.pathOf(head.uri());
     }
 
     /**

@@ -23,7 +23,7 @@ public final class LedgerAddresses {
     static final String NAME = "[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?";
 
     private static final Pattern NAME_ALONE = Pattern.compile(NAME);
-    private static final Pattern PATH = Pattern.compile(PREFIX + "(?<name>" + NAME + ")(?:[/?]|$)");
+    private static final Pattern PATH = Pattern.compile(PREFIX + "(?<name>" + NAME + ")(?:/|\\z)");
     private static final Pattern SUBDOMAIN = Pattern.compile("(?<name>" + NAME + ")\\.(?<domain>.+)");
     private static final String LOCALHOST = "localhost";
 
@@ -120,7 +120,7 @@ public final class LedgerAddresses {
             return new NamedTarget(Optional.of(name), allowed);
         }
         List<URI> addresses = portAddresses.resolve(head);
-        Matcher path = PATH.matcher(head.uri());
+        Matcher path = PATH.matcher(GatewayAddresses.pathOf(head));
         if (!path.lookingAt()) {
             return new NamedTarget(Optional.empty(), addresses);
         }

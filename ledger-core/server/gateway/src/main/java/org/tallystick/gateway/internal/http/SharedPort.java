@@ -14,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
@@ -59,6 +60,7 @@ public final class SharedPort implements SiteRouter {
     // Modified only while holding this object's lock.
     private final Map<String, PortTenant> byName = new ConcurrentHashMap<>();
     private final Map<String, PortTenant> byOwnHost = new ConcurrentHashMap<>();
+    private final List<StaticFiles> startingFiles = new ArrayList<>(); // of gateways that are not yet registered
     private boolean isClosed;
 
     private boolean isTokenMissing; // confined to the token task once that has started
@@ -164,7 +166,35 @@ public final class SharedPort implements SiteRouter {
      * @param ownAddresses addresses whose host names are exclusive to this ledger
      * @throws LedgerException if the port is closed, or the name or one of the hosts is taken
      */
-    public synchronized RunningGateway add(Ledger ledger, String name, List<URI> ownAddresses, GatewaySettings own) {
+    public RunningGateway add(Ledger ledger, String name, List<URI> ownAddresses, GatewaySettings own) {
+        PortResources resources = beginStart(name, ownAddresses, own);
+        try {
+            // Route providers may block, so they run without the lock.
+            GatewayServer gateway = new GatewayServer(ledger, name, own, resources);
+            try {
+                return register(name, ownAddresses, gateway);
+            } catch (RuntimeException e) {
+                gateway.close();
+                throw e;
+            }
+        } finally {
+            endStart(resources);
+        }
+    }
+
+    private synchronized PortResources beginStart(String name, List<URI> ownAddresses, GatewaySettings own) {
+        requireAvailable(name, ownAddresses);
+        StaticFiles files = own.application().map(this::filesOf).orElse(pageFiles);
+        PortResources resources = new PortResources(settings.limits(), files, caches.forAnotherGateway(), verifier);
+        startingFiles.add(files);
+        return resources;
+    }
+
+    private synchronized void endStart(PortResources resources) {
+        startingFiles.remove(resources.files());
+    }
+
+    private void requireAvailable(String name, List<URI> ownAddresses) {
         if (isClosed) {
             throw new LedgerException("the HTTP port is closed");
         } else if (byName.containsKey(name)) {
@@ -176,9 +206,10 @@ public final class SharedPort implements SiteRouter {
                         + ": the port or another ledger has that host");
             }
         }
-        StaticFiles files = own.application().map(this::filesOf).orElse(pageFiles);
-        PortResources commons = new PortResources(settings.limits(), files, caches.forAnotherGateway(), verifier);
-        GatewayServer gateway = new GatewayServer(ledger, name, own, commons);
+    }
+
+    private synchronized PortTenant register(String name, List<URI> ownAddresses, GatewayServer gateway) {
+        requireAvailable(name, ownAddresses);
         PortTenant tenant = new PortTenant(name, gateway, new GatewayAddresses(ownAddresses));
         if (!ownAddresses.isEmpty()) {
             server.addresses().markPublic();
@@ -191,8 +222,7 @@ public final class SharedPort implements SiteRouter {
     /** Ledgers with the same application share its files in memory. */
     private StaticFiles filesOf(WebApplication application) {
         StaticFiles wanted = pageFiles.with(application);
-        return byName.values().stream()
-                .map(tenant -> tenant.gateway.files())
+        return Stream.concat(byName.values().stream().map(tenant -> tenant.gateway.files()), startingFiles.stream())
                 .distinct()
                 .filter(wanted::hasSameSourcesAs)
                 .findAny()

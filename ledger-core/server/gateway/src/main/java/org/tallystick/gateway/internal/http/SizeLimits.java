@@ -42,14 +42,14 @@ final class SizeLimits {
      * @param head empty until it has arrived
      */
     int maxBodyBytes(Optional<HttpRequest> head) {
-        if (isDeposit(head)) {
+        String path = pathOf(head);
+        if (isDeposit(path)) {
             return DepositRoute.MAX_BODY_BYTES;
-        } else if (isJar(head)) {
+        } else if (isJar(path)) {
             return PackageRoute.MAX_BODY_BYTES;
-        } else if (hasApplication && head.isPresent() && head.get().uri().startsWith(ApplicationRoute.PREFIX)) {
+        } else if (hasApplication && path.startsWith(ApplicationRoute.PREFIX)) {
             return MAX_BODY_BYTES;
         }
-        String path = head.map(GatewayAddresses::pathOf).orElse("");
         for (RouteGroup group : groups) {
             if (group.covers(path)) {
                 return group.maxBodyBytes();
@@ -60,15 +60,20 @@ final class SizeLimits {
 
     /** Whether a routed request uploads files, and so needs a longer timeout. */
     static boolean isUpload(Optional<HttpRequest> head) {
-        return isDeposit(head) || isJar(head);
+        String path = pathOf(head);
+        return isDeposit(path) || isJar(path);
     }
 
-    private static boolean isJar(Optional<HttpRequest> head) {
-        return head.isPresent() && head.get().uri().startsWith(PackageRoute.PATH);
+    private static String pathOf(Optional<HttpRequest> head) {
+        return head.map(GatewayAddresses::pathOf).orElse("");
     }
 
-    private static boolean isDeposit(Optional<HttpRequest> head) {
-        return head.isPresent() && head.get().uri().startsWith(DepositRoute.PREFIX);
+    private static boolean isJar(String path) {
+        return RouteGroup.isAtOrBelow(path, PackageRoute.PATH);
+    }
+
+    private static boolean isDeposit(String path) {
+        return path.startsWith(DepositRoute.PREFIX);
     }
 
     static HttpProblem tooLarge(int maxBodyBytes) {

@@ -40,11 +40,16 @@ public record GatewayRequest(
             String method, String target, HeaderLookup headers, List<URI> gatewayAddresses, GatewayPayer address) {
         return new GatewayRequest(
                 method.equals("HEAD") ? "GET" : method,
-                new QueryStringDecoder(target).rawPath(),
+                pathOf(target),
                 RequestParameters.parse(target),
                 headers,
                 gatewayAddresses,
                 address);
+    }
+
+    /** Returns a target without its query string and fragment. Every decision that depends on the path must use this one. */
+    public static String pathOf(String target) {
+        return new QueryStringDecoder(target).rawPath();
     }
 
     /** Returns a copy with the path parameters that its route extracted. */

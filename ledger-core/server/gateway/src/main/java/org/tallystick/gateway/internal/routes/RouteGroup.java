@@ -27,8 +27,11 @@ public record RouteGroup(
     private static final int MAX_BODY_BYTES = 4 << 20;
 
     private static final Pattern PREFIX = Pattern.compile("(/[a-z0-9-]+)+");
-    /** The paths of applications, static files and the ledgers of a shared port, which are not in the list of routes. */
-    private static final Pattern RESERVED = Pattern.compile("/(app|js|ledgers)(/.*)?");
+    /**
+     * The paths of applications, static files and the ledgers of a shared port, which are not in the list of routes, and those
+     * below which the limits for uploads apply.
+     */
+    private static final Pattern RESERVED = Pattern.compile("/(app|js|ledgers|v1/deposits|v1/packages)(/.*)?");
 
     /**
      * Reads the declarations of all providers.
@@ -60,11 +63,15 @@ public record RouteGroup(
         provider.addRoutes(collector, ledger);
         List<Route> routes = collector.routes();
         requireDistinct(routes);
+        boolean allowsAnyOrigin = provider.allowsAnyOrigin();
+        if (allowsAnyOrigin) {
+            routes.forEach(RouteGroup::requireOpenToAnyone);
+        }
         return new RouteGroup(
                 prefix,
                 routes,
                 maxBodyBytes,
-                provider.allowsAnyOrigin(),
+                allowsAnyOrigin,
                 provider.connectSources().stream().map(RouteGroup::sourceOf).toList(),
                 provider.makesLedgerVisible());
     }
@@ -72,6 +79,13 @@ public record RouteGroup(
     private static String sourceOf(URI address) {
         require(WebOrigins.isWellFormed(address), "a connect source must be https://HOST[:PORT][/PATH]");
         return WebOrigins.origin(address) + address.getRawPath().replaceFirst("/$", "");
+    }
+
+    /** A public scope needs no token, so only the origin check keeps a foreign page from reading it through a browser. */
+    private static void requireOpenToAnyone(Route route) {
+        require(
+                route.access() == RouteAccess.PUBLIC || route.access() == RouteAccess.OPEN,
+                "it allows any origin, so " + route.method() + " " + route.path() + " must have the access rule ANYONE");
     }
 
     private static void requireDistinct(List<Route> routes) {
@@ -104,6 +118,11 @@ public record RouteGroup(
 
     /** Whether a path, without its query string, is the prefix or below it. */
     public boolean covers(String path) {
+        return isAtOrBelow(path, prefix);
+    }
+
+    /** Whether a path starts with all segments of a prefix that has no trailing slash. */
+    public static boolean isAtOrBelow(String path, String prefix) {
         return path.startsWith(prefix) && (path.length() == prefix.length() || path.charAt(prefix.length()) == '/');
     }
 }
