@@ -19,6 +19,8 @@ import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +29,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.Scheduler;
 import org.tallystick.support.TaskWarnings;
 
 /**
@@ -44,16 +50,22 @@ final class IoThread {
     private final EventLoop loop;
     private final NodeRuntime owner; // receives fatal errors
     private final TaskWarnings portWarnings;
-    private final TaskWarnings ownWarnings = new TaskWarnings();
+    private final TaskWarnings ownWarnings;
     private boolean muted;
 
     IoThread(String name, NodeRuntime runtime, boolean nativeAllowed) {
+        this(name, runtime, nativeAllowed, new TaskWarnings());
+    }
+
+    /** @param warnings collects the failures that every ledger on the port reports */
+    IoThread(String name, NodeRuntime runtime, boolean nativeAllowed, TaskWarnings warnings) {
         this.runtime = runtime;
         this.epoll = nativeAllowed && Epoll.isAvailable();
         this.thread = new AtomicReference<>();
         this.loop = newLoop(body -> newThread(name, body));
         this.owner = runtime;
-        this.portWarnings = ownWarnings;
+        this.ownWarnings = warnings;
+        this.portWarnings = warnings;
     }
 
     /** Wraps an existing event loop, which the caller runs and shuts down. */
@@ -63,6 +75,7 @@ final class IoThread {
         this.thread = new AtomicReference<>();
         this.loop = loop;
         this.owner = runtime;
+        this.ownWarnings = new TaskWarnings();
         this.portWarnings = ownWarnings;
     }
 
@@ -72,6 +85,7 @@ final class IoThread {
         this.thread = port.thread;
         this.loop = port.loop;
         this.owner = owner;
+        this.ownWarnings = new TaskWarnings();
         this.portWarnings = port.portWarnings;
     }
 
@@ -174,8 +188,9 @@ final class IoThread {
         }
     }
 
-    /** Reports a fatal error to the node, on a separate thread. */
+    /** Reports a fatal error to the node, on a separate thread. It is also a warning, since a shared port has no node to stop. */
     void report(Error error) {
+        ownWarnings.uncaughtException(Thread.currentThread(), error);
         owner.parallel().execute(() -> {
             throw error;
         });
@@ -186,12 +201,30 @@ final class IoThread {
         runtime.parallel().execute(task);
     }
 
-    /** Runs a task on this thread once the parallel executor has worked through its current queue. */
-    void afterParallel(Runnable task) {
-        inParallel(() -> execute(task));
+    /**
+     * Returns a builder for a loop of the port. Its rounds start on this thread, inline if it is woken here.
+     *
+     * @param task completes "The background task that"
+     * @param retryDelay positive
+     */
+    BackgroundTask.Builder backgroundTask(String task, Duration retryDelay) {
+        Executor onThisThread = round -> {
+            if (loop.inEventLoop()) {
+                round.run();
+            } else {
+                execute(round);
+            }
+        };
+        return BackgroundTask.builder(RetryPolicy.of(Backoff.fixed(retryDelay), task), Scheduler.of(loop), onThisThread)
+                .reportTo(portWarnings);
     }
 
-    /** Starts a timer. Its failure is also a health warning, because the timer may have been one link of a loop. */
+    /** Returns a future that completes on this thread after a delay. */
+    CompletableFuture<Void> after(Duration delay) {
+        return CompletableFuture.runAsync(() -> {}, completion -> schedule(delay, completion));
+    }
+
+    /** Starts a timer. Its failure is a permanent health warning, so use {@link #backgroundTask} for a loop that recovers. */
     Future<?> schedule(Duration delay, Runnable task) {
         Runnable reported = () -> {
             try {
@@ -204,7 +237,7 @@ final class IoThread {
         return loop.schedule(() -> run(reported), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** Returns the warnings about failed timers of the port and of this view's ledger. Thread-safe. */
+    /** Returns the warnings about failed tasks of the port and of this view's ledger. Thread-safe. */
     List<String> warnings() {
         return Stream.of(portWarnings, ownWarnings)
                 .flatMap(source -> source.list().stream())

@@ -3,6 +3,7 @@ package org.tallystick.p2p;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import org.tallystick.support.BackgroundTask;
 
 /**
  * Monitors established links several times per keep-alive interval, using one timer per port. Pings each link, and closes
@@ -17,6 +18,7 @@ final class KeepAliveMonitor {
     private final Collection<PeerLink> links;
     private final ChannelHandshake handshake;
     private final Duration round;
+    private final BackgroundTask task;
     private boolean scheduled;
     private long scheduledFor;
 
@@ -28,6 +30,7 @@ final class KeepAliveMonitor {
         Duration shortest =
                 timings.keepAlive().compareTo(timings.writeStall()) < 0 ? timings.keepAlive() : timings.writeStall();
         this.round = shortest.dividedBy(CHECKS_PER_INTERVAL);
+        this.task = io.backgroundTask("monitors the peer connections", round).build(this::check);
     }
 
     /** Starts monitoring, now that there is a link. */
@@ -35,17 +38,15 @@ final class KeepAliveMonitor {
         if (!scheduled) {
             scheduled = true;
             scheduledFor = io.now() + round.toNanos();
-            io.schedule(round, this::check);
+            task.start(round);
         }
     }
 
-    private void check() {
-        scheduled = false;
+    /** Checks all links, and returns the delay before the next round. */
+    private Duration check() {
         long now = io.now();
         boolean wasHalted = now - scheduledFor >= round.toNanos();
-        if (!links.isEmpty()) {
-            start();
-        }
+        scheduledFor = now + round.toNanos();
         for (PeerLink link : List.copyOf(links)) {
             if (wasHalted) { // this process could not observe its peers while it was suspended
                 link.resetTimers(now);
@@ -54,6 +55,8 @@ final class KeepAliveMonitor {
             link.channels().all().stream().filter(PeerChannel::isUp).forEach(channel -> check(channel, now));
             handshake.review(link);
         }
+        scheduled = !links.isEmpty();
+        return scheduled ? round : BackgroundTask.UNTIL_WOKEN;
     }
 
     private void check(PeerLink link, long now) {

@@ -21,6 +21,7 @@ import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
+import org.tallystick.support.TaskWarnings;
 
 /** One ledger's network on a {@link PeerPort}. Thread-safe. Its listener is called on the port's I/O thread. */
 final class NettyNetwork implements Network {
@@ -44,7 +45,7 @@ final class NettyNetwork implements Network {
         self = context.self();
         ownsPort = settings.shared().isEmpty();
         port = ownsPort
-                ? new PeerPort(settings, resolver, self.shortHex(), context.runtime(), () -> {})
+                ? new PeerPort(settings, resolver, self.shortHex(), context.runtime(), new TaskWarnings(), () -> {})
                 : settings.shared().orElseThrow();
         ledger = port.attach(settings.bootstrap(), context, listener);
         inbox = ledger.inbox();

@@ -12,6 +12,7 @@ import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Transport;
 import org.tallystick.spi.transport.TransportException;
+import org.tallystick.support.TaskWarnings;
 
 /**
  * A peer-to-peer transport over TCP with TLS 1.3, built on Netty. Immutable: configuration methods return a new instance, and
@@ -74,8 +75,8 @@ public final class NettyTransport implements Transport {
      * @throws IllegalStateException if {@link #bootstrap} was set, which is a per-ledger setting
      */
     public PeerPort openPort() {
-        // the runtime already logs exceptions
-        return openPort(new SystemRuntime("tallystick-p2p-port", (thread, e) -> {}));
+        TaskWarnings warnings = new TaskWarnings();
+        return openPort(new SystemRuntime("tallystick-p2p-port", warnings), warnings);
     }
 
     /**
@@ -85,13 +86,17 @@ public final class NettyTransport implements Transport {
      * @param runtime is closed with the port, and when the port cannot be opened
      */
     public PeerPort openPort(NodeRuntime runtime) {
+        return openPort(runtime, new TaskWarnings());
+    }
+
+    private PeerPort openPort(NodeRuntime runtime, TaskWarnings warnings) {
         try {
             requireOwnPort("openPort");
             if (!settings.bootstrap().isEmpty()) {
                 throw new IllegalStateException(
                         "a shared port has no bootstrap addresses: set them per ledger with on(port).bootstrap");
             }
-            return new PeerPort(settings, InetAddress::getAllByName, "port", runtime, runtime::close);
+            return new PeerPort(settings, InetAddress::getAllByName, "port", runtime, warnings, runtime::close);
         } catch (RuntimeException e) {
             runtime.close();
             throw e;

@@ -1,6 +1,7 @@
 package org.tallystick.p2p;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.TransportException;
+import org.tallystick.support.TaskWarnings;
 
 /**
  * One port for the peers of many ledgers, with one I/O thread and one memory budget. Thread-safe.
@@ -49,19 +51,20 @@ public final class PeerPort implements AutoCloseable {
     private final PortSockets sockets;
     private boolean closed; // guarded by the lock of ledgers
 
-    /** Starts listening. {@code afterClose} runs after the port has closed. */
+    /** Starts listening. Every ledger on the port reports the {@code warnings}. {@code afterClose} runs after the port has closed. */
     PeerPort(
             NettyTransport.Settings settings,
             Dialer.Resolver resolver,
             String name,
             NodeRuntime runtime,
+            TaskWarnings warnings,
             Runnable afterClose) {
         PrivateKey portKey = PrivateKey.generate(JdkProvider.random());
         NodeTls tls = new NodeTls(portKey, runtime.parallel());
         this.settings = settings;
         this.afterClose = afterClose;
         key = portKey.publicKey();
-        io = new IoThread("tallystick-p2p-" + name, runtime, settings.nativeAllowed());
+        io = new IoThread("tallystick-p2p-" + name, runtime, settings.nativeAllowed(), warnings);
         KnownHosts knownHosts = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::knownHosts));
         rejections = new RecentRejections("peer port", knownHosts, runtime::wallClockMillis, runtime::nanoTime);
         sockets = new PortSockets(io, settings, tls);
@@ -76,7 +79,9 @@ public final class PeerPort implements AutoCloseable {
                 new Dialer(io, runtime, settings.timings(), resolver, links, sockets::connect),
                 new ChannelHandshake(io, key, ledgers, rejections));
         sockets.open(new LinkManager(parts, key, links, rejections), parts.handshake());
-        io.execute(this::maintain);
+        io.backgroundTask("maintains the peer connections", settings.timings().refusedRetry())
+                .build(this::maintain)
+                .wake();
         LOG.info("listening for peers on {} ({})", listenAddress(), io.isEpoll() ? "epoll" : "nio");
     }
 
@@ -132,11 +137,11 @@ public final class PeerPort implements AutoCloseable {
         });
     }
 
-    /** Periodic maintenance, which is the only cost of idle ledgers. */
-    private void maintain() {
-        io.schedule(settings.timings().refusedRetry(), this::maintain);
+    /** Periodic maintenance, which is the only cost of idle ledgers. Returns the delay before the next round. */
+    private Duration maintain() {
         parts.dialer().maintain();
         ledgers.values().forEach(ledger -> ledger.io().run(ledger::maintain));
+        return settings.timings().refusedRetry();
     }
 
     /**

@@ -13,8 +13,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import org.tallystick.support.BackgroundTask;
 
 /**
  * Admission control for inbound links without a channel. It limits their number and the rate of TLS handshakes, each of which
@@ -46,7 +48,8 @@ final class PendingConnections {
     private final Set<PeerLink> waiting = new LinkedHashSet<>(); // for TLS
     private final Set<PeerLink> handshaking = new HashSet<>(); // with TLS
     private final Map<Prefix, Subnet> subnets = new HashMap<>();
-    private boolean busy;
+    private final Duration interval; // the minimum time between two handshakes
+    private final BackgroundTask handshakeTask;
 
     private record Prefix(boolean isIpv6, ByteBuffer bytes) {}
 
@@ -87,6 +90,9 @@ final class PendingConnections {
         this.io = io;
         this.capacity = capacity;
         this.loadWindow = loadWindow;
+        this.interval = Duration.ofSeconds(1).dividedBy(capacity);
+        this.handshakeTask = io.backgroundTask("starts TLS handshakes", Duration.ofNanos(MAX_PAUSE_NANOS))
+                .buildAsync(this::secureNext);
     }
 
     /** Adds a link. If no slot is free, evicts a silent or the oldest connection of the most loaded subnet. */
@@ -97,7 +103,7 @@ final class PendingConnections {
         networks.put(connection, addLoad(connection.remote().getAddress()));
         connection.deferTls(ready -> {
             if (networks.containsKey(ready) && waiting.add(ready)) {
-                secureNext();
+                handshakeTask.wake();
             }
         });
     }
@@ -142,12 +148,11 @@ final class PendingConnections {
         }
     }
 
-    /** Starts TLS for the least loaded subnet. */
-    private void secureNext() {
-        if (busy || waiting.isEmpty()) {
-            return;
+    /** Starts TLS for the least loaded subnet. The round lasts until the next handshake may start. */
+    private CompletableFuture<Duration> secureNext() {
+        if (waiting.isEmpty()) {
+            return CompletableFuture.completedFuture(BackgroundTask.UNTIL_WOKEN);
         }
-        busy = true;
         PeerLink next = Collections.min(
                 waiting, Comparator.comparingLong(link -> networks.get(link).rank(network -> network.handshakes)));
         waiting.remove(next);
@@ -155,19 +160,18 @@ final class PendingConnections {
             networks.get(next).forThisAndWider(network -> network.handshakes++);
         }
         // A slow machine gets more time, or a validator would queue behind all its unprocessed handshakes.
-        Duration interval = Duration.ofSeconds(1).dividedBy(capacity);
         long due = io.now() + interval.toNanos();
-        io.schedule(interval, () -> io.afterParallel(() -> endInterval(io.now() - due)));
+        CompletableFuture<Void> intervalEnd = io.after(interval);
         next.secure();
+        return intervalEnd
+                .thenRunAsync(() -> {}, io::inParallel) // waits for the work that is already queued there
+                .thenComposeAsync(unused -> io.after(pauseAfter(io.now() - due)), io::execute)
+                .thenApply(unused -> Duration.ZERO);
     }
 
     /** In a flood, a lagging machine pauses TLS so that it can keep up with accepting connections. */
-    private void endInterval(long lateNanos) {
-        long rest = networks.size() < capacity ? 0 : Math.min(8 * lateNanos, MAX_PAUSE_NANOS);
-        io.schedule(Duration.ofNanos(rest), () -> {
-            busy = false;
-            secureNext();
-        });
+    private Duration pauseAfter(long lateNanos) {
+        return Duration.ofNanos(networks.size() < capacity ? 0 : Math.min(8 * lateNanos, MAX_PAUSE_NANOS));
     }
 
     /** Avoids lookups: during a flood this runs for every connection, while a validator waits behind them to be accepted. */

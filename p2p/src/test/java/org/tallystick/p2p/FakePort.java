@@ -189,6 +189,11 @@ final class FakePort {
         return new ArrayList<>(dialled.keySet());
     }
 
+    /** Makes the parallel executor throw an error instead of accepting its next task. */
+    void failNextParallelTask() {
+        runtime.failsNextTask = true;
+    }
+
     PublicKey newPortKey() {
         return key(++lastPortKey).publicKey();
     }
@@ -221,6 +226,7 @@ final class FakePort {
         private final Random random = new Random(1);
         long nanos;
         int parallelTasks;
+        boolean failsNextTask;
 
         @Override
         public long wallClockMillis() {
@@ -250,6 +256,10 @@ final class FakePort {
         @Override
         public Executor parallel() {
             return task -> {
+                if (failsNextTask) {
+                    failsNextTask = false;
+                    throw new OutOfMemoryError("simulated");
+                }
                 parallelTasks++;
                 task.run();
             };

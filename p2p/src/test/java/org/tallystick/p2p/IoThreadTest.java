@@ -3,6 +3,9 @@ package org.tallystick.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -37,5 +40,34 @@ class IoThreadTest {
 
         failATimerOf(port);
         assertThat(second.warnings()).hasSize(1);
+    }
+
+    @Test
+    void anErrorInATaskOfThePortIsAWarningOfItsLedgers() {
+        port.await(() -> {
+            throw new OutOfMemoryError("simulated");
+        });
+
+        assertThat(port.forLedger(runtime).warnings()).singleElement().asString().contains("OutOfMemoryError");
+    }
+
+    @Test
+    void aLoopHasAWarningOnlyUntilItRecovers() {
+        CompletableFuture<List<String>> afterFailure = new CompletableFuture<>();
+        CompletableFuture<List<String>> afterRecovery = new CompletableFuture<>();
+        IoThread ledger = port.forLedger(runtime);
+        AtomicInteger rounds = new AtomicInteger();
+        Duration interval = Duration.ofMillis(1);
+
+        port.backgroundTask("counts", interval).startPeriodic(interval, () -> {
+            switch (rounds.incrementAndGet()) {
+                case 1 -> throw new IllegalStateException();
+                case 2 -> afterFailure.complete(ledger.warnings());
+                default -> afterRecovery.complete(ledger.warnings());
+            }
+        });
+
+        assertThat(afterFailure.join()).singleElement().asString().contains("counts", "It is retried");
+        assertThat(afterRecovery.join()).isEmpty();
     }
 }

@@ -17,6 +17,7 @@ import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.TransportException;
+import org.tallystick.support.TaskWarnings;
 import org.tallystick.testkit.net.TestNode;
 
 /** Many ledgers share a port and its links, and join and leave while the links stay open. */
@@ -81,7 +82,7 @@ class PeerPortTest extends SharedPortTestBase {
         };
         SystemRuntime runtime = new SystemRuntime("peer", (thread, e) -> {});
         PeerPort peer = closing(
-                new PeerPort(transport().timings(NO_RETRY).settings, host -> pods, "peer", runtime, runtime::close));
+                new PeerPort(transport().timings(NO_RETRY).settings, host -> pods, "peer", runtime, new TaskWarnings(), runtime::close));
         NettyTransport byName =
                 NettyTransport.on(peer).bootstrap(List.of(InetSocketAddress.createUnresolved("pods.example", number)));
         TestNode follower = start(1, item(1), 1, id -> true, byName);

@@ -91,4 +91,15 @@ class PendingConnectionsTest {
 
         assertThat(link.ended()).isEqualTo(isDisplaced);
     }
+
+    @Test
+    void handshakesContinueAfterAnErrorBetweenTwo() {
+        port.connectFrom(FAR, HELLO_BYTES);
+        port.connectFrom(HONEST, HELLO_BYTES);
+        port.failNextParallelTask();
+
+        port.advance(TURN.multipliedBy(2));
+
+        assertThat(port.handshakes).containsExactly(FAR, HONEST);
+    }
 }
