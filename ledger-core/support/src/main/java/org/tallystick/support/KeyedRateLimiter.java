@@ -5,30 +5,30 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A {@link RateLimiter} for each key, such as a peer or an organisation, in bounded memory. Not thread-safe.
+ * A {@link RateLimiter} for each key, such as a peer or an organisation. Not thread-safe.
  *
- * <p>Buckets that have refilled are dropped as new keys arrive. At the maximum number of keys, the least recently used bucket
- * is dropped too, so its key starts again with a full one. Every call with a key counts as a use, even a rejected one.
+ * <p>Buckets that have refilled are dropped as new keys arrive, which changes no decision. Memory is therefore proportional to
+ * the peak number of keys that are refilling at once. Only a limiter with a maximum number of keys drops other buckets.
  *
  * @param <K> the key; {@link Comparable} if a client can choose it, to resist hash flooding
  */
 public final class KeyedRateLimiter<K> {
-    private static final int DEFAULT_MAX_KEYS = 65_536;
-
     /** So many buckets are kept even if they are full, so that keys within their limit cause no allocation. */
     static final int RETAINED_KEYS = 256;
 
     private final RateLimit limit;
     private final int maxKeys;
     private final Map<K, RateLimiter> buckets = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+    private long sweepAtSize = 2L * RETAINED_KEYS;
 
-    /** Creates a limiter for up to 65,536 keys. */
+    /** Creates a limiter that keeps every bucket until it has refilled. */
     public KeyedRateLimiter(RateLimit limit) {
-        this(limit, DEFAULT_MAX_KEYS);
+        this(limit, Integer.MAX_VALUE);
     }
 
     /**
-     * Creates a limiter for up to {@code maxKeys} keys.
+     * Creates a limiter for up to {@code maxKeys} keys. At that number it drops the least recently used bucket, whose key then
+     * starts again with a full one, so do not use it for a quota. Every call with a key counts as a use, even a rejected one.
      *
      * @throws IllegalArgumentException if {@code maxKeys} is not positive
      */
@@ -76,8 +76,12 @@ public final class KeyedRateLimiter<K> {
         return bucket;
     }
 
-    /** Stops at the first bucket that must stay, so the cost per new key is constant on average. */
+    /** Visits all buckets only when their number has doubled, so the cost per new key is constant on average. */
     private void evict(long nowNanos) {
+        if (buckets.size() >= sweepAtSize) {
+            buckets.values().removeIf(bucket -> bucket.isFull(nowNanos));
+            sweepAtSize = 2L * Math.max(RETAINED_KEYS, buckets.size());
+        }
         Iterator<RateLimiter> leastRecentFirst = buckets.values().iterator();
         while (buckets.size() >= Math.min(RETAINED_KEYS, maxKeys)
                 && (leastRecentFirst.next().isFull(nowNanos) || buckets.size() >= maxKeys)) {

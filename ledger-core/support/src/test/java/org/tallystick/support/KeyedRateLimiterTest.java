@@ -61,4 +61,26 @@ class KeyedRateLimiterTest {
 
         assertThat(limiter.size()).isEqualTo(KeyedRateLimiter.RETAINED_KEYS);
     }
+
+    @Test
+    void byDefaultNoNumberOfOtherKeysResetsAKey() {
+        KeyedRateLimiter<Integer> limiter = new KeyedRateLimiter<>(LIMIT);
+        for (int key = 0; key < 70_000; key++) {
+            limiter.acquire(key, LIMIT.burst(), 0);
+        }
+
+        assertThat(limiter.used(0, 0)).isEqualTo(LIMIT.burst());
+    }
+
+    @Test
+    void aBucketThatRefillsSlowlyDoesNotKeepNewerOnesInMemory() {
+        KeyedRateLimiter<Integer> limiter = new KeyedRateLimiter<>(LIMIT.withBurst(1_000_000));
+        limiter.acquire(0, 1_000_000, 0);
+
+        for (int key = 1; key < 10_000; key++) {
+            limiter.acquire(key, 1, 100L * key);
+        }
+
+        assertThat(limiter.size()).isLessThanOrEqualTo(2 * KeyedRateLimiter.RETAINED_KEYS);
+    }
 }
