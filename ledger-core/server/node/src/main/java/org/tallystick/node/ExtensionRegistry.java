@@ -171,11 +171,11 @@ public final class ExtensionRegistry {
         }
     }
 
-    /** Adds the contracts that the extensions need, unless the list has a contract with the same id. */
+    /** Adds the contracts that the extensions need and the list lacks. A contract of another class is no substitute. */
     void addContracts(NodeSettings node, List<Contract<?>> contracts) {
         forEach(extension -> {
             for (Contract<?> needed : extension.contracts(node)) {
-                if (contracts.stream().noneMatch(present -> present.id().equals(needed.id()))) {
+                if (contracts.stream().filter(needed.getClass()::isInstance).noneMatch(present -> present.id().equals(needed.id()))) {
                     contracts.add(needed);
                 }
             }

@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.SignboardExtension.Signboard;
@@ -219,5 +221,18 @@ class NodeExtensionTest {
         }
         assertThatThrownBy(() -> builder.setting(Setting.KEEP_BLOCKS, "256"))
                 .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aContractWithTheSameIdDoesNotReplaceThatOfAnExtension() throws IOException {
+        Contract<?> namesake = new RecordContract("notebook", 1) {};
+
+        try (NodeSettings settings = settings(Map.of(TEXT, "open"), new SignboardExtension())) {
+            assertThat(settings.withConfiguredContracts(List.of(new Notebook()))).hasSize(1);
+            assertThat(settings.withConfiguredContracts(List.of(namesake)))
+                    .hasSize(2)
+                    .last()
+                    .isInstanceOf(Notebook.class);
+        }
     }
 }
