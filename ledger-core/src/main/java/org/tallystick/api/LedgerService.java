@@ -19,7 +19,8 @@ public interface LedgerService extends AutoCloseable {
 
     /**
      * Returns current warnings for {@link Health.Running}, each in English with its remedy. Called frequently from any
-     * thread, even before {@link #start}. Must not block, throw, or query the node's health.
+     * thread, even before {@link #start}. Must not block or query the node's health. An exception is
+     * reported as a warning in place of the result.
      */
     default List<String> warnings() {
         return List.of();

@@ -48,7 +48,10 @@ class IoThreadTest {
             throw new OutOfMemoryError("simulated");
         });
 
-        assertThat(port.forLedger(runtime).warnings()).singleElement().asString().contains("OutOfMemoryError");
+        assertThat(port.forLedger(runtime).warnings())
+                .singleElement()
+                .asString()
+                .contains("OutOfMemoryError");
     }
 
     @Test

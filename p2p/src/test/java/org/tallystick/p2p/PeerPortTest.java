@@ -81,8 +81,13 @@ class PeerPortTest extends SharedPortTestBase {
             addressOf(firstPod).getAddress(), addressOf(secondPod).getAddress()
         };
         SystemRuntime runtime = new SystemRuntime("peer", (thread, e) -> {});
-        PeerPort peer = closing(
-                new PeerPort(transport().timings(NO_RETRY).settings, host -> pods, "peer", runtime, new TaskWarnings(), runtime::close));
+        PeerPort peer = closing(new PeerPort(
+                transport().timings(NO_RETRY).settings,
+                host -> pods,
+                "peer",
+                runtime,
+                new TaskWarnings(),
+                runtime::close));
         NettyTransport byName =
                 NettyTransport.on(peer).bootstrap(List.of(InetSocketAddress.createUnresolved("pods.example", number)));
         TestNode follower = start(1, item(1), 1, id -> true, byName);

@@ -41,8 +41,8 @@ final class BlockSubscriptions {
     private final Executor callbacks;
     private final List<Feed> feeds = new CopyOnWriteArrayList<>();
 
-    /** Unclosed subscriptions that stopped at a lost block, mapped to that block's height. */
-    private final Map<Feed, Long> mismatched = new ConcurrentHashMap<>();
+    /** Unclosed subscriptions that ended at a lost block or by their listener's failure, each with its warning. */
+    private final Map<Feed, String> failures = new ConcurrentHashMap<>();
 
     BlockSubscriptions(NodeSupervisor supervisor, NodeRuntime runtime) {
         this.supervisor = supervisor;
@@ -65,7 +65,7 @@ final class BlockSubscriptions {
         return feed;
     }
 
-    /** Returns warnings about subscribers that have seen blocks which this node lacks. */
+    /** Returns warnings about subscribers that have seen blocks which this node lacks, or have failed. */
     List<String> warnings() {
         long head = supervisor.node().chain().head().height();
         Stream<String> ahead = feeds.stream()
@@ -75,10 +75,10 @@ final class BlockSubscriptions {
                         seen -> "A subscriber has seen block " + seen.height() + ", but this node has only block "
                                 + head
                                 + ". If the ledger has lost blocks by a restore or a recovery, rebuild what the subscriber derived.");
-        Stream<String> lost = mismatched.values().stream()
-                .map(height -> "A subscription was terminated because this node's block " + height
-                        + " differs from the one that the subscriber received. Rebuild what the subscriber derived.");
-        return Stream.concat(ahead, lost).distinct().limit(MAX_WARNINGS).toList();
+        return Stream.concat(ahead, failures.values().stream())
+                .distinct()
+                .limit(MAX_WARNINGS)
+                .toList();
     }
 
     void wake() {
@@ -133,11 +133,19 @@ final class BlockSubscriptions {
         }
 
         private void failOnMismatch() {
-            mismatched.put(this, seen.height());
+            fail(
+                    new HistoryMismatchException(seen.height()),
+                    "A subscription was terminated because this node's block " + seen.height()
+                            + " differs from the one that the subscriber received. Rebuild what the subscriber derived.");
+        }
+
+        /** Terminates the subscription, with a warning that lasts until it is closed. */
+        private void fail(Throwable reason, String warning) {
+            failures.put(this, warning);
             if (terminated) { // closed meanwhile
-                mismatched.remove(this);
+                failures.remove(this);
             }
-            terminate(new HistoryMismatchException(seen.height()));
+            terminate(reason);
         }
 
         private void deliver(Optional<FinalBlock> block, Throwable error) {
@@ -157,7 +165,11 @@ final class BlockSubscriptions {
             try {
                 listener.onBlock(found);
             } catch (RuntimeException | Error e) { // an application's listener must not fail the node
-                terminate(e);
+                fail(
+                        e,
+                        "A subscription was terminated at block " + found.height() + " because its listener threw "
+                                + e.getClass().getName()
+                                + ". See the log, close the subscription, and subscribe again.");
                 return;
             }
             seen = Position.after(found.height(), found.hash());
@@ -201,7 +213,7 @@ final class BlockSubscriptions {
             if (stop()) {
                 ended.complete(null);
             }
-            mismatched.remove(this);
+            failures.remove(this);
         }
     }
 }

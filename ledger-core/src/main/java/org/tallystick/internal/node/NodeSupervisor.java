@@ -412,7 +412,9 @@ public final class NodeSupervisor {
         warnings.addAll(meters.rejoins.warnings());
         warnings.addAll(notices(meters.rejections.warnings()));
         warnings.addAll(running.warningsOf(Health.Notice.class));
-        services.forEach(service -> warnings.addAll(notices(service.warnings())));
+        for (LedgerService service : services) {
+            warnings.addAll(notices(TaskWarnings.readFrom(service.getClass().getName(), service::warnings)));
+        }
         warnings.addAll(notices(subscriptions.warnings()));
         warnings.addAll(notices(taskWarnings.list()));
         return new Health.Running(running.role(), warnings);

@@ -11,6 +11,7 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
+import org.tallystick.support.TaskWarnings;
 
 /** Late-bound facade of the network, for components that are created before it. Messages are dropped until it is open. */
 public final class PeerNetwork {
@@ -69,7 +70,8 @@ public final class PeerNetwork {
 
     /** See {@link Network#warnings}. */
     public List<String> warnings() {
-        return network.map(Network::warnings).orElse(List.of());
+        return network.map(open -> TaskWarnings.readFrom("the transport", open::warnings))
+                .orElse(List.of());
     }
 
     public String listenAddress() {

@@ -4,12 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Collects the health warnings of a component's background work: those of its {@link BackgroundTask}s, and one for exceptions
  * that escaped any other task. Thread-safe.
  */
 public final class TaskWarnings implements Thread.UncaughtExceptionHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskWarnings.class);
+
     private final List<BackgroundTask> tasks = new CopyOnWriteArrayList<>();
     private volatile Optional<String> uncaught = Optional.empty();
 
@@ -32,6 +37,22 @@ public final class TaskWarnings implements Thread.UncaughtExceptionHandler {
     public void uncaughtException(Thread thread, Throwable failure) {
         uncaught = Optional.of("A task on the thread " + thread.getName() + " ended with "
                 + failure.getClass().getName() + " and is not retried. See the log, and restart the node.");
+    }
+
+    /**
+     * Returns the warnings of a source that may fail, such as an application's code. If it throws or returns null, the result is
+     * one warning about that failure, without its message. The stack trace is logged at debug level, since health is read often.
+     *
+     * @param name completes "The warnings of", such as "the application"
+     */
+    public static List<String> readFrom(String name, Supplier<List<String>> source) {
+        try {
+            return List.copyOf(source.get());
+        } catch (Throwable e) {
+            LOG.debug("the warnings of {} cannot be read", name, Throwables.withoutMessages(e));
+            return List.of("The warnings of " + name + " cannot be read because of "
+                    + e.getClass().getName() + ". See the debug log.");
+        }
     }
 
     /** Returns the current warnings. Does not block. */

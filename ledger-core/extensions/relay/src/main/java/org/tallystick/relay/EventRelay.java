@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
@@ -34,7 +35,7 @@ public final class EventRelay implements LedgerService {
     private final Function<Ledger, AccountClient> account;
     private final List<Function<Ledger, RelayRoute.Names>> routes = new ArrayList<>();
     private final RelayStatus status;
-    private RelayLoop loop;
+    private volatile RelayLoop loop;
     private boolean isClosed;
 
     private EventRelay(String sourceName, Supplier<Optional<Ledger>> source, Function<Ledger, AccountClient> account) {
@@ -97,7 +98,10 @@ public final class EventRelay implements LedgerService {
 
     @Override
     public List<String> warnings() {
-        return status.warnings();
+        Optional<String> ofLoop = Optional.ofNullable(loop).flatMap(RelayLoop::warning);
+        return Stream.concat(status.warnings().stream(), ofLoop.stream())
+                .distinct()
+                .toList();
     }
 
     @Override

@@ -53,6 +53,11 @@ final class RelayLoop implements AutoCloseable {
         wake();
     }
 
+    /** Returns the stall warning while rounds keep failing, or a warning that they cannot be scheduled. */
+    Optional<String> warning() {
+        return task.warning();
+    }
+
     private void wake() {
         isWoken = true;
         if (mayRetryEarly) {
@@ -120,6 +125,9 @@ final class RelayLoop implements AutoCloseable {
 
         synchronized void follow(Ledger ledger) {
             if (!isClosed && (subscription == null || subscription.ended().isDone())) {
+                if (subscription != null) {
+                    subscription.close(); // clears its health notice
+                }
                 subscription = ledger.chain().subscribe(ledger.head().height() + 1, block -> onBlock.run());
                 subscription.ended().whenComplete((ended, error) -> onEnd.run());
             }

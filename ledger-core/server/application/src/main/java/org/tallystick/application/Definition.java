@@ -74,7 +74,7 @@ public interface Definition extends Operations {
 
     /**
      * Adds a source of health warnings, in English and each with its remedy. Called frequently from any thread; must not
-     * block.
+     * block. An exception is reported as a warning in place of this source's result.
      */
     void warnings(Supplier<List<String>> source);
 

@@ -56,6 +56,32 @@ class PeriodicTaskTest {
         }
     }
 
+    private final class FailingWarnings extends Application {
+        @Override
+        public String name() {
+            return "failing-warnings";
+        }
+
+        @Override
+        protected void define(Definition application) {
+            application.warnings(() -> {
+                throw new IllegalStateException();
+            });
+            application.warnings(() -> List.of("The printer is offline."));
+            application.every(Duration.ofMillis(20), clerk -> runs.incrementAndGet());
+        }
+    }
+
+    @Test
+    void aFailingSourceOfWarningsStopsNoTaskAndHidesNoOtherSource(@TempDir Path directory) {
+        try (KitFixture fixture = new KitFixture(directory, FailingWarnings::new, "town")) {
+            Ledger ledger = fixture.open(UnaryOperator.identity()).ledger(0);
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> runs.get() > 2);
+            assertThat(ledger.health().describe()).contains("IllegalStateException", "The printer is offline.");
+        }
+    }
+
     private static List<String> warningsOf(Ledger ledger) {
         return ledger.health() instanceof Health.Running running ? running.suggestions() : List.of();
     }

@@ -321,8 +321,8 @@ class RouteProviderTest extends SharedPortFixture {
 
     @Test
     void aProviderThatIsStartingDoesNotLockThePort() {
-        HttpGateway gateway = gatewayWith(notes(routes ->
-                assertThat(CompletableFuture.runAsync(port::close)).succeedsWithin(Duration.ofSeconds(10))));
+        HttpGateway gateway = gatewayWith(notes(
+                routes -> assertThat(CompletableFuture.runAsync(port::close)).succeedsWithin(Duration.ofSeconds(10))));
 
         assertThatThrownBy(() -> start(gateway, delft)).hasMessage("the HTTP port is closed");
     }

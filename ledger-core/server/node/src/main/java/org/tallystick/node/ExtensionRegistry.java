@@ -175,7 +175,9 @@ public final class ExtensionRegistry {
     void addContracts(NodeSettings node, List<Contract<?>> contracts) {
         forEach(extension -> {
             for (Contract<?> needed : extension.contracts(node)) {
-                if (contracts.stream().filter(needed.getClass()::isInstance).noneMatch(present -> present.id().equals(needed.id()))) {
+                if (contracts.stream()
+                        .filter(needed.getClass()::isInstance)
+                        .noneMatch(present -> present.id().equals(needed.id()))) {
                     contracts.add(needed);
                 }
             }

@@ -228,7 +228,8 @@ class NodeExtensionTest {
         Contract<?> namesake = new RecordContract("notebook", 1) {};
 
         try (NodeSettings settings = settings(Map.of(TEXT, "open"), new SignboardExtension())) {
-            assertThat(settings.withConfiguredContracts(List.of(new Notebook()))).hasSize(1);
+            assertThat(settings.withConfiguredContracts(List.of(new Notebook())))
+                    .hasSize(1);
             assertThat(settings.withConfiguredContracts(List.of(namesake)))
                     .hasSize(2)
                     .last()

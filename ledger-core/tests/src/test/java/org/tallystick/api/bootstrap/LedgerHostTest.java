@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -149,5 +150,33 @@ class LedgerHostTest {
         assertThatThrownBy(() -> limits.withThreads(63)).hasMessageContaining("64 to 32768");
         assertThatThrownBy(() -> limits.withProcessors(0)).hasMessageContaining("1 to 1024");
         assertThatThrownBy(() -> limits.withMemory(1 << 20)).hasMessageContaining("16 MiB");
+    }
+
+    @Test
+    void aServiceWhoseWarningsFailIsANoticeAndHidesNoOthers() {
+        record WarningService(Supplier<List<String>> source) implements LedgerService {
+            @Override
+            public void start(Ledger ledger) {}
+
+            @Override
+            public List<String> warnings() {
+                return source.get();
+            }
+
+            @Override
+            public void close() {}
+        }
+        Ledger ledger = tenant("warned")
+                .service(new WarningService(() -> {
+                    throw new StackOverflowError("a secret");
+                }))
+                .service(new WarningService(() -> List.of("The disk is full.")))
+                .open();
+        assertWorks(ledger);
+
+        await().atMost(TIMEOUT).until(() -> ledger.health().isRunning());
+        assertThat(ledger.health().describe())
+                .contains("WarningService cannot be read", "StackOverflowError", "The disk is full.")
+                .doesNotContain("secret");
     }
 }

@@ -95,4 +95,20 @@ class ResumedSubscriptionTest {
     void aPositionInsideABlockNeedsItsHash() {
         assertThatThrownBy(() -> new Position(3, 1, Optional.empty())).hasMessageContaining("hash");
     }
+
+    @Test
+    void aSubscriptionWhoseListenerThrowsIsANoticeUntilItIsClosed() {
+        growTo(1);
+
+        try (Subscription subscription = ledger.chain().subscribe(1, block -> {
+            throw new StackOverflowError("a secret");
+        })) {
+            assertThatThrownBy(subscription.ended()::join).hasCauseInstanceOf(StackOverflowError.class);
+            await().untilAsserted(() -> assertThat(ledger.health().describe())
+                    .contains("terminated at block 1", "StackOverflowError")
+                    .doesNotContain("secret"));
+        }
+
+        assertThat(ledger.health().describe()).doesNotContain("StackOverflowError");
+    }
 }

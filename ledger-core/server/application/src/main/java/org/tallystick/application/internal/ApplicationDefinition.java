@@ -28,6 +28,7 @@ import org.tallystick.application.WriteRequest;
 import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeApplication;
+import org.tallystick.support.TaskWarnings;
 
 /** Registry of an application's components. Populated on one thread until {@link #seal}, and read-only afterwards. */
 final class ApplicationDefinition implements Definition {
@@ -210,7 +211,9 @@ final class ApplicationDefinition implements Definition {
     }
 
     List<String> currentWarnings() {
-        return warningSources.stream().flatMap(source -> source.get().stream()).toList();
+        return warningSources.stream()
+                .flatMap(source -> TaskWarnings.readFrom("the application", source).stream())
+                .toList();
     }
 
     @Override

@@ -85,7 +85,8 @@ public record RouteGroup(
     private static void requireOpenToAnyone(Route route) {
         require(
                 route.access() == RouteAccess.PUBLIC || route.access() == RouteAccess.OPEN,
-                "it allows any origin, so " + route.method() + " " + route.path() + " must have the access rule ANYONE");
+                "it allows any origin, so " + route.method() + " " + route.path()
+                        + " must have the access rule ANYONE");
     }
 
     private static void requireDistinct(List<Route> routes) {
