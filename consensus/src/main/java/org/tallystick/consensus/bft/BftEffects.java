@@ -26,6 +26,11 @@ final class BftEffects {
         sink.accept(effect);
     }
 
+    /** Sends items for the first time; see {@link #broadcast(List, boolean)}. */
+    void broadcast(List<Item> items) {
+        broadcast(items, /* repeat= */ false);
+    }
+
     /** Sends to all other validators. Observers send nothing. */
     void broadcast(List<Item> items, boolean repeat) {
         if (committee.isMember() && committee.size() > 1 && !items.isEmpty()) {

@@ -22,7 +22,8 @@ final class Certifier {
     }
 
     /**
-     * Adds a certificate whose votes are all verified, or that this node trusts as its own record.
+     * Adds a certificate whose votes are all verified, or that this node trusts as its own record. {@link
+     * BftMessageValidator#count} calls this when a vote, this validator's or a peer's, completes a quorum.
      *
      * <p>Simplex, Chan and Pass 2023, protocol for iteration h, last step: multicast the certificate and enter the next
      * iteration; rule: Certificates.
@@ -49,12 +50,12 @@ final class Certifier {
         if (core.isVoting() && !durable.isEmpty()) {
             core.journal().write(certificate.view(), durable);
         }
-        core.out().broadcast(announced, false);
+        core.out().broadcast(announced);
         if (entering) {
             enter(certificate.view() + 1);
         }
         if (finalize != null) {
-            voter.cast(slot, finalize);
+            voter.recordFinalizeVote(slot, finalize);
         }
     }
 
@@ -80,7 +81,7 @@ final class Certifier {
         ViewTable views = core.views();
         long left = views.current();
         views.enter(view);
-        route();
+        setNextLeaders();
         for (ViewSlot slot : views.range(left, view - 1)) {
             if (slot.own(VoteKind.NOTARIZE) == null) {
                 evictBody(slot);
@@ -115,7 +116,7 @@ final class Certifier {
     }
 
     /** Rule: Speed. New transactions are pushed in full to the current and the next leader. */
-    void route() {
+    void setNextLeaders() {
         Committee committee = core.committee();
         long view = core.views().current();
         NodeId now = committee.node(committee.leader(view));

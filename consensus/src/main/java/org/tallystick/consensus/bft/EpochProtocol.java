@@ -187,7 +187,7 @@ final class EpochProtocol {
         try {
             envelope = core.codec().decode(message, messageValidator::isKnown);
         } catch (MalformedException e) {
-            return false; // wrong chain or epoch; the transport handles spam
+            return false; // malformed, or for another chain or epoch; the transport handles spam
         }
         boolean changed = envelope.repeat();
         for (Item item : envelope.items()) {

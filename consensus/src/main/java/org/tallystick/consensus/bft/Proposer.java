@@ -30,7 +30,7 @@ final class Proposer {
     private long triedWorkVersion;
     private boolean triedEmpty;
 
-    // The batching delay.
+    // The batching delay, during which the leader gathers transactions.
     private long gatherView = NONE;
     private boolean gathered;
     private int lastFinalTransactions;
@@ -87,22 +87,36 @@ final class Proposer {
                 && core.views().nullifiedSinceDecided() > 0;
     }
 
-    /** Requests a block build when needed; at most one build runs at a time. */
+    /**
+     * Requests a block if this node should propose one now. Runs whenever the rules do, so each early return means "not yet". At
+     * most one build runs at a time.
+     */
     void advance() {
         if (building != NONE || !shouldPropose()) {
             return;
         }
         long view = core.views().current();
-        boolean empty = isEmptyBlockWanted(view);
-        if (core.readyTransactions() == 0 && !empty) {
+        boolean evenIfEmpty = isEmptyBlockWanted(view);
+        if (core.readyTransactions() == 0 && !evenIfEmpty) {
             endGathering();
             return;
         }
-        if (!empty && shouldBatch() && !hasGathered(view)) {
+        if (!evenIfEmpty && shouldBatch() && keepGathering(view)) {
             return;
         }
-        boolean tried = triedView == view && triedWorkVersion == workVersion && (triedEmpty || !empty);
-        NotarizedBlock best = tried ? null : parents.best(view);
+        if (!wouldRepeatLastBuild(view, evenIfEmpty)) {
+            extendBestParent(view, evenIfEmpty);
+        }
+    }
+
+    /** Whether the last build had the same view and the same work, and allowed an empty block if one is wanted now. */
+    private boolean wouldRepeatLastBuild(long view, boolean evenIfEmpty) {
+        return triedView == view && triedWorkVersion == workVersion && (triedEmpty || !evenIfEmpty);
+    }
+
+    /** Requests a child of the block that the {@link ParentRule} chooses, unless that block ends the epoch. */
+    private void extendBestParent(long view, boolean evenIfEmpty) {
+        NotarizedBlock best = parents.best(view);
         if (best == null) {
             return;
         }
@@ -110,11 +124,11 @@ final class Proposer {
             proposeAgain(view, best);
             return;
         }
-        if (!empty && areAllInFlight(view, best) && !hasGathered(view)) {
-            return;
+        if (!evenIfEmpty && areAllInFlight(view, best) && keepGathering(view)) {
+            return; // a build now would probably find no new transaction
         }
         endGathering();
-        requestBuild(view, best, empty);
+        requestBuild(view, best, evenIfEmpty);
     }
 
     /** Whether a block is needed even without transactions. */
@@ -125,11 +139,11 @@ final class Proposer {
                 || needsTimeoutReset();
     }
 
-    private void requestBuild(long view, NotarizedBlock best, boolean empty) {
+    private void requestBuild(long view, NotarizedBlock best, boolean evenIfEmpty) {
         parent = best;
         triedView = view;
         triedWorkVersion = workVersion;
-        triedEmpty = empty;
+        triedEmpty = evenIfEmpty;
         building = requests.getAsLong();
         // Rule: Outvoted. The failed view may have lacked a validator that can only vote for an empty block.
         boolean omitsTransactions = best.view() > core.views().decided() && best.view() < view - 1;
@@ -138,7 +152,7 @@ final class Proposer {
                         building,
                         best.block(),
                         core.committee().engineFields(),
-                        empty || omitsTransactions,
+                        evenIfEmpty || omitsTransactions,
                         omitsTransactions));
     }
 
@@ -160,7 +174,7 @@ final class Proposer {
 
     /**
      * Whether to delay briefly for batching: consensus costs the same for one transaction as for a thousand. A full block never
-     * waits, nor does a lone transaction, unless it follows a large block.
+     * waits. Nor do up to {@link Timers#MAX_UNBATCHED} transactions, unless the last final block had more than that.
      */
     private boolean shouldBatch() {
         int ready = core.readyTransactions();
@@ -168,14 +182,14 @@ final class Proposer {
                 && ready < core.parameters().maxBlockTransactions();
     }
 
-    /** Whether this view's batching delay has elapsed; the first call starts it. */
-    private boolean hasGathered(long view) {
+    /** Starts this view's batching delay unless it has been started, and returns whether it is still running. */
+    private boolean keepGathering(long view) {
         if (gatherView != view) {
             gatherView = view;
             gathered = false;
             core.out().timer(Timers.GATHER, Timers.GATHER_TIME);
         }
-        return gathered;
+        return !gathered;
     }
 
     /** Cancels the batching delay, so that an idle network runs no timers. */

@@ -52,7 +52,7 @@ final class Recovery {
         if (resume > views.current()) {
             certifier.enter(resume);
         } else {
-            certifier.route();
+            certifier.setNextLeaders();
         }
     }
 

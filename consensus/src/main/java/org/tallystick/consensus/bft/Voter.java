@@ -24,7 +24,7 @@ final class Voter {
         this.parents = parents;
     }
 
-    /** Sets the component that counts this node's votes. */
+    /** Sets the component that counts votes. It depends on this one through the {@link Certifier}, so it is created later. */
     void setMessageValidator(BftMessageValidator messageValidator) {
         this.messageValidator = messageValidator;
     }
@@ -48,11 +48,11 @@ final class Voter {
         // Use the validated copy: the proposal may first have arrived with a different body.
         BftProposal proposal = slot.proposal().with(block);
         Vote vote = core.committee().sign(proposal.subject());
-        slot.setProposal(proposal, true);
+        slot.setProposal(proposal, /* verified= */ true);
         core.journal().write(slot.view(), List.of(vote, proposal));
-        core.out().broadcast(List.of(vote), false);
+        core.out().broadcast(List.of(vote));
         slot.setOwn(vote);
-        messageValidator.count(vote);
+        count(vote);
     }
 
     /** Proposes this leader's block; the proposal doubles as its notarize vote. */
@@ -61,10 +61,10 @@ final class Voter {
         Vote vote = core.committee().sign(Subject.notarize(slot.view(), header.height(), block.hash()));
         BftProposal proposal = new BftProposal(slot.view(), parentView, block, vote.signature());
         core.journal().write(slot.view(), List.of(proposal));
-        core.out().broadcast(List.of(proposal), false);
+        core.out().broadcast(List.of(proposal));
         slot.setOwn(vote);
-        slot.setProposal(proposal, true);
-        messageValidator.count(vote);
+        slot.setProposal(proposal, /* verified= */ true);
+        count(vote);
     }
 
     /**
@@ -81,12 +81,12 @@ final class Voter {
         }
         Vote vote = core.committee().sign(Subject.nullify(slot.view()));
         core.journal().write(slot.view(), List.of(vote));
-        core.out().broadcast(List.of(vote), false);
+        core.out().broadcast(List.of(vote));
         slot.setOwn(vote);
         if (core.readyTransactions() > 0) {
             core.out().emit(new Effect.RebroadcastPending()); // the leader may not have received them
         }
-        messageValidator.count(vote);
+        count(vote);
     }
 
     /**
@@ -131,15 +131,23 @@ final class Voter {
             Vote vote = finalizeVote(slot);
             if (vote != null) {
                 core.journal().write(slot.view(), withBlock(slot, vote));
-                core.out().broadcast(List.of(vote), false);
-                cast(slot, vote);
+                core.out().broadcast(List.of(vote));
+                recordFinalizeVote(slot, vote);
             }
         }
     }
 
-    /** Counts a finalize vote that has been journaled and sent. */
-    void cast(ViewSlot slot, Vote vote) {
+    /** Records and counts this validator's finalize vote, which the caller has journaled and sent. */
+    void recordFinalizeVote(ViewSlot slot, Vote vote) {
         slot.setOwn(vote);
+        count(vote);
+    }
+
+    /**
+     * Adds this validator's vote to its view's tally, like a peer's vote once its signature is verified. The vote that completes
+     * a quorum turns the tally into a certificate, which goes to {@link Certifier#add}. So the view may change during this call.
+     */
+    private void count(Vote vote) {
         messageValidator.count(vote);
     }
 

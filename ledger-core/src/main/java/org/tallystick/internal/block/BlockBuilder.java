@@ -68,26 +68,6 @@ public record BlockBuilder(
 
     private static final long MAX_DRY_RUN_MS = 20;
 
-    /**
-     * Under contention, a payer may use one full block more than the others per this interval. Without this limit it would fill
-     * all remaining block space, and each of their calls would wait for several full blocks.
-     */
-    private static final double MS_PER_BLOCK_OF_LEAD = 2_000;
-
-    /** The time since the parent counts in full up to this many milliseconds, or up to the engine's fixed interval. */
-    private static final long QUICK_BLOCK_MS = 60;
-
-    /**
-     * Weight of each additional millisecond. At full weight, a slow block on CPU-starved nodes would make the next block larger
-     * and therefore even slower.
-     */
-    private static final double SLOW_WEIGHT = 1.0 / 32;
-
-    /** Minimum lead as a fraction of a block, so that fast blocks still amortise their fixed cost. */
-    private static final double MIN_LEAD = 1.0 / 128;
-
-    private static final double UNLIMITED_LEAD = Double.POSITIVE_INFINITY;
-
     public BlockBuilder {
         keys = Set.copyOf(keys);
     }
@@ -127,7 +107,8 @@ public record BlockBuilder(
     private BlockDraft draft(BlockState parent, long timestamp, Effect.Build request) {
         Parameters parameters = parent.epochInfo().config().parameters();
         List<List<EncodedTransaction>> byPayer = request.omitsTransactions() ? List.of() : candidates(parameters);
-        double lead = leadAfter(timestamp - parent.header().timestamp(), intervalMillis.applyAsInt(parameters));
+        double maxLead =
+                PayerLeadLimit.after(timestamp - parent.header().timestamp(), intervalMillis.applyAsInt(parameters));
         List<BlockFilter> filters = disputes.filtersFor(
                 parent, request.evenIfEmpty(), id -> mempool.find(id).isPresent());
         Set<AccountId> demoted = disputes.quarantine().demotedSenders();
@@ -140,7 +121,7 @@ public record BlockBuilder(
                         parameters,
                         filter.apply(byPayer, demoted, timestamp),
                         BlockTimeBudget.forBlock(parameters.viewTimeoutMs()),
-                        byPayer.size() > 1 || mempool.isContended() ? lead : UNLIMITED_LEAD));
+                        byPayer.size() > 1 || mempool.isContended() ? maxLead : PayerLeadLimit.NONE));
     }
 
     /** Ends the execution, and commits to its results in the header. */
@@ -180,8 +161,15 @@ public record BlockBuilder(
     }
 
     /**
-     * Applies the first filter that yields a transaction, and starts again after each timeout. If the very first call times out,
-     * the others get one more attempt under the reduced limit.
+     * Fills drafts until one is usable. An attempt has four outcomes:
+     *
+     * <ol>
+     *   <li>It times out before it includes anything, for the first time. The retry uses the watchdog's updated set of throttled
+     *       contracts, whose calls have a shorter time limit.
+     *   <li>It times out otherwise. The retry postpones calls to a later block; see {@link #allowedAfterTimeout}.
+     *   <li>It is empty, and there is another filter. The retry uses that filter.
+     *   <li>Otherwise it is the result.
+     * </ol>
      */
     private BlockDraft draftWithRetries(
             BlockState parent,
@@ -189,20 +177,20 @@ public record BlockBuilder(
             List<BlockFilter> allFilters,
             BiConsumer<BlockDraft, BlockFilter> filler) {
         Deque<BlockFilter> filters = new ArrayDeque<>(allFilters);
-        BiPredicate<EncodedTransaction, ContractId> hasTime = (transaction, contract) -> true;
+        BiPredicate<EncodedTransaction, ContractId> isNotPostponed = (transaction, contract) -> true;
         Set<ContractId> throttled = watchdog.throttled();
         boolean hasRetried = false;
         int timeouts = 0;
         while (true) {
             BlockFilter filter = filters.element();
-            BiPredicate<EncodedTransaction, ContractId> mayReach =
-                    hasTime.and((transaction, contract) -> filter.contracts().test(contract));
-            BlockDraft draft = attempt(parent, timestamp, throttled, mayReach, empty -> filler.accept(empty, filter));
+            BiPredicate<EncodedTransaction, ContractId> mayRun = isNotPostponed.and(
+                    (transaction, contract) -> filter.contracts().test(contract));
+            BlockDraft draft = attempt(parent, timestamp, throttled, mayRun, empty -> filler.accept(empty, filter));
             if (draft.hasTimedOut() && draft.included().isEmpty() && !hasRetried) {
                 throttled = watchdog.throttled();
                 hasRetried = true;
             } else if (draft.hasTimedOut()) {
-                hasTime = restrictionAfter(draft, ++timeouts);
+                isNotPostponed = allowedAfterTimeout(draft, ++timeouts);
             } else if (draft.included().isEmpty() && filters.size() > 1) {
                 filters.remove();
             } else {
@@ -212,10 +200,10 @@ public record BlockBuilder(
     }
 
     /**
-     * The first timeout postpones the remaining calls of that contract; the second, those of all application contracts; the
-     * third, also the completed ones.
+     * Returns whether a transaction may still run an application contract in this block. The first timeout postpones the remaining
+     * calls of the slow contracts; the second, those of all application contracts; the third, also the calls that had completed.
      */
-    private static BiPredicate<EncodedTransaction, ContractId> restrictionAfter(BlockDraft timedOut, int timeouts) {
+    private static BiPredicate<EncodedTransaction, ContractId> allowedAfterTimeout(BlockDraft timedOut, int timeouts) {
         List<ContractId> slow = timedOut.trace().timer().contracts();
         Set<Hash> completed =
                 timedOut.included().stream().map(EncodedTransaction::id).collect(Collectors.toSet());
@@ -226,12 +214,17 @@ public record BlockBuilder(
         };
     }
 
-    /** Fills a new draft under the deadline, then drops the transactions that have failed. */
+    /**
+     * Fills a new draft under the deadline, then drops the transactions that have failed.
+     *
+     * @param throttled the contracts whose calls have a shorter time limit
+     * @param mayRun whether a transaction may run an application contract
+     */
     private BlockDraft attempt(
             BlockState parent,
             long timestamp,
             Set<ContractId> throttled,
-            BiPredicate<EncodedTransaction, ContractId> mayReach,
+            BiPredicate<EncodedTransaction, ContractId> mayRun,
             Consumer<BlockDraft> filler) {
         ContractSet active = contracts.executing(parent);
         Parameters parameters = parent.epochInfo().config().parameters();
@@ -240,7 +233,7 @@ public record BlockBuilder(
         BlockDraft draft = new BlockDraft(
                 new Execution(active, LedgerPolicies::charging, parent, timestamp),
                 trace,
-                mayReach.and((transaction, contract) ->
+                mayRun.and((transaction, contract) ->
                         !throttled.contains(contract) || !quarantine.isSlow(transaction.id(), contract)));
         Optional<BlockDraft> filled = watchdog.run(active, trace.timer(), () -> {
             filler.accept(draft);
@@ -265,7 +258,7 @@ public record BlockBuilder(
         }
     }
 
-    /** @param maxLead see {@link #leadAfter} */
+    /** @param maxLead how much more of the block one payer may use than the others; see {@link PayerLeadLimit} */
     private void fill(
             BlockDraft draft,
             Parameters parameters,
@@ -276,13 +269,6 @@ public record BlockBuilder(
         draft.fill(new BlockSpaceScheduler(byPayer, capacity, maxLead), capacity, sizeLimit, budget, nanoTime);
     }
 
-    /** Returns the fraction of a block by which one payer may exceed the others, given the time since the parent. */
-    static double leadAfter(long millis, int intervalMillis) {
-        long inFull = Math.max(QUICK_BLOCK_MS, intervalMillis);
-        double counted = millis <= inFull ? millis : inFull + (millis - inFull) * SLOW_WEIGHT;
-        return Math.max(MIN_LEAD, counted / MS_PER_BLOCK_OF_LEAD);
-    }
-
     private Optional<PublicKey> proposer(ValidatorSet validators) {
         OptionalInt index = validators.indexOf(self);
         return index.isEmpty()
@@ -290,7 +276,10 @@ public record BlockBuilder(
                 : Optional.of(validators.get(index.getAsInt()).key()).filter(keys::contains);
     }
 
-    /** Dry-runs transactions for a short time, to exclude those that fail with an Error or time out on this node. */
+    /**
+     * Executes transactions for a short time and discards the results, to exclude those that fail with an Error or time out on
+     * this node.
+     */
     public void dryRun(BlockState parent, long now, List<List<EncodedTransaction>> lanes) {
         if (contracts.missingAfter(parent).isPresent()) {
             return;
@@ -301,6 +290,6 @@ public record BlockBuilder(
                 timestampAfter(parent, now),
                 watchdog.throttled(),
                 (transaction, contract) -> true,
-                draft -> fill(draft, parameters, lanes, BlockTimeBudget.fixed(MAX_DRY_RUN_MS), UNLIMITED_LEAD));
+                draft -> fill(draft, parameters, lanes, BlockTimeBudget.fixed(MAX_DRY_RUN_MS), PayerLeadLimit.NONE));
     }
 }

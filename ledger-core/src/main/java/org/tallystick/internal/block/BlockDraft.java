@@ -32,17 +32,17 @@ final class BlockDraft {
 
     private final Execution execution;
     private final ExecutionTrace trace;
-    private final BiPredicate<EncodedTransaction, ContractId> mayReach;
+    private final BiPredicate<EncodedTransaction, ContractId> mayRun;
     private final List<EncodedTransaction> included = new ArrayList<>();
     private final List<Exclusion> exclusions = new ArrayList<>();
     private long bytes;
     private long smallBytes; // of the transactions that are not large
 
-    /** @param mayReach whether a transaction may run an application contract */
-    BlockDraft(Execution execution, ExecutionTrace trace, BiPredicate<EncodedTransaction, ContractId> mayReach) {
+    /** @param mayRun whether a transaction may run an application contract */
+    BlockDraft(Execution execution, ExecutionTrace trace, BiPredicate<EncodedTransaction, ContractId> mayRun) {
         this.execution = execution;
         this.trace = trace;
-        this.mayReach = mayReach;
+        this.mayRun = mayRun;
     }
 
     /** Returns the capacity of an empty block. */
@@ -86,20 +86,28 @@ final class BlockDraft {
                         1, next.size(), usage.units() - unitsBefore, usage.steps() - stepsBefore, now - before));
             } else if (violation instanceof Violation.BlockFull) {
                 return;
-            } else if (!(violation instanceof Violation.SequenceUsed)) { // which is already in a non-final block
-                scheduler.charge(new Resources(0, 0, 0, 0, now - before));
+            } else if (!(violation instanceof Violation.SequenceUsed)) {
+                // A failed attempt costs the payer its time. A used sequence number is free, since it usually means
+                // that the transaction is already in a non-final ancestor.
+                scheduler.charge(timeOnly(now - before));
             }
         }
     }
 
+    private static Resources timeOnly(long nanos) {
+        return new Resources(0, 0, 0, 0, nanos);
+    }
+
+    /** The time budget applies only once a transaction is included or excluded, so that every draft makes progress. */
     private boolean hasRoom(Resources capacity, BlockTimeBudget budget) {
         boolean hasProgressed = !included.isEmpty() || !exclusions.isEmpty();
         return included.size() != capacity.transactions() && (!hasProgressed || budget.tryContinue());
     }
 
+    /** Executes a transaction and includes it, or returns why it is left out. */
     private Optional<Violation> add(EncodedTransaction transaction, BlockTimeBudget budget) {
         Optional<Violation> violation = trace.add(
-                execution, transaction, contract -> budget.admits(contract) && mayReach.test(transaction, contract));
+                execution, transaction, contract -> budget.admits(contract) && mayRun.test(transaction, contract));
         if (violation.isPresent()) {
             leaveOut(transaction, violation.get());
         } else {

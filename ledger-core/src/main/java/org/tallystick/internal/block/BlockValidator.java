@@ -35,7 +35,10 @@ import org.tallystick.spi.consensus.ProposedBlock;
  */
 public record BlockValidator(
         Hash chainId, ContractResolver contracts, TransactionValidator transactionValidator, CallWatchdog watchdog) {
-    /** Maximum framing overhead per transaction, in bytes. */
+    /** Size of the transaction count that starts a body, in bytes. */
+    private static final long FRAME_PER_BODY = 4;
+
+    /** Size of the length prefix of each transaction in a body, in bytes. */
     private static final int FRAME_PER_TRANSACTION = 4;
 
     /** Creates a validator without deadlines. */
@@ -68,7 +71,8 @@ public record BlockValidator(
     }
 
     /**
-     * Validates everything except signatures and execution.
+     * Decodes the body, and validates it and the header. Signatures are verified separately. The history root and the results of
+     * execution are left to {@link #execute}.
      *
      * @param verified looks up transactions by leaf hash; those that it finds are neither decoded nor verified again
      */
@@ -160,7 +164,8 @@ public record BlockValidator(
         if (!header.configHash().equals(parent.nextConfigHash())) {
             return Optional.of("the header does not match the active validators and parameters");
         }
-        long maxBytes = parameters.maxBlockBytes() + 4L + (long) FRAME_PER_TRANSACTION * header.transactionCount();
+        long maxBytes =
+                parameters.maxBlockBytes() + FRAME_PER_BODY + (long) FRAME_PER_TRANSACTION * header.transactionCount();
         if (header.transactionCount() > parameters.maxBlockTransactions()
                 || block.body().size() > maxBytes) {
             return Optional.of("the block is larger than the parameters allow");

@@ -136,7 +136,7 @@ public final class FinalChain {
                 SnapshotInstaller.resume(store, Snapshot.Plan.decode(installing));
             }
             FinalChain chain = new FinalChain(store, genesis, retention, helper, salt, logsChanges);
-            if (chain.head.height() > 0) { // otherwise they are still needed
+            if (chain.head.height() > 0) { // at height 0, snapshot sync may still reuse the staged chunks
                 new SnapshotStagingArea(store).clear();
             }
             return chain;

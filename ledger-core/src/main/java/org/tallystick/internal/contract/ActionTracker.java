@@ -133,7 +133,8 @@ public final class ActionTracker {
     /** Like {@link #requireNotOverruled}, for an action recorded by another contract. */
     public static void requireNotOverruledIn(ContractId other, CallContext context, String kind, Bytes subject)
             throws ContractRevert {
-        if (isOvertaken(context, ((SystemContext) context).reader(other), overruling(context, kind), subject)) {
+        if (isOvertaken(
+                context, ((SystemContext) context).readOnlyStateOf(other), overruling(context, kind), subject)) {
             throw overtaken();
         }
     }

@@ -69,7 +69,7 @@ public interface SystemContext extends CallContext {
     void moveTokens(AccountId from, AccountId to, Amount amount);
 
     /** Reads the state of a contract. Metered. */
-    StateReader reader(ContractId of);
+    StateReader readOnlyStateOf(ContractId of);
 
     /** Returns this context bound to another contract's state. Used by {@code staking} to burn tokens and schedule epochs. */
     CallContext stateOf(ContractId other);

@@ -37,9 +37,9 @@ public final class DurableEffectQueue {
 
     /**
      * @param watermark raises the signing watermark; called after the sync, so that it never exceeds the journal
-     * @param executor runs one task at a time, without blocking the engine's thread
-     * @param isEngineIdle whether the engine is idle; if so, a fast sync runs on its own thread, since a hand-off takes about
-     *     as long
+     * @param executor runs one task at a time, without blocking the consensus thread
+     * @param isEngineIdle whether the engine is idle; if so, a fast sync runs on the consensus thread, since a hand-off
+     *     to the {@code journal} thread takes about as long
      * @param effectHandler executes all effects other than persisting
      */
     public DurableEffectQueue(
@@ -67,7 +67,7 @@ public final class DurableEffectQueue {
                 || effect instanceof Effect.Finalize;
     }
 
-    /** Enqueues effects in emission order. Call only on the engine thread. */
+    /** Enqueues effects in emission order. Call only on the consensus thread. */
     void submit(List<Effect> effects) {
         boolean wasDraining;
         boolean persists = effects.stream().anyMatch(DurableEffectQueue::isForJournal);

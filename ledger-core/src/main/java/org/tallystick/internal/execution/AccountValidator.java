@@ -70,7 +70,8 @@ public final class AccountValidator {
             return Optional.of(
                     new Violation.SequenceUsed(describePosition(body) + " is used; the next is " + expected));
         }
-        // Before a gap is reported, or an unauthorized signer could occupy a sequence number in the mempool.
+        // The sender is checked before the gap. The mempool keeps transactions behind a gap, so an unauthorized
+        // signer could otherwise occupy a sequence number there.
         violation = checkSender(transaction, state);
         if (violation.isPresent()) {
             return violation;

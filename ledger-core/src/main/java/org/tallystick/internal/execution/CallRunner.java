@@ -34,7 +34,7 @@ final class CallRunner {
     }
 
     /**
-     * Runs a call. The outcome is meaningless if the context has an {@linkplain ContractCallContext#error error} afterwards.
+     * Runs a call. The outcome is meaningless if the context has a {@link ContractCallContext#localFailure()} afterwards.
      *
      * @param knownSteps if present, these steps are billed, and none are counted
      */

@@ -58,7 +58,7 @@ public record CallSimulator(ContractSet contracts, BlockState head, StateReads s
             meter.run(() -> ContractSet.run(contract, body.call(), context));
             return new Estimate(true, meter.used());
         } catch (ContractRevert | RuntimeException | Error e) { // thrown by the contract, as in block execution
-            context.error(); // throws if the store has failed
+            context.rethrowLocalException(); // throws if the store has failed
             return new Estimate(false, meter.used());
         }
     }

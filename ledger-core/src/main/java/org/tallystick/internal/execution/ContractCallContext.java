@@ -230,7 +230,8 @@ final class ContractCallContext implements SystemContext {
     @Override
     public LedgerConfig decidedConfig() {
         StateReader unmetered = new ContractStateReader(contracts, GovernanceContract.ID, this::read);
-        return GovernanceState.decided(reader(GovernanceContract.ID), unmetered).orElse(config());
+        return GovernanceState.decided(readOnlyStateOf(GovernanceContract.ID), unmetered)
+                .orElse(config());
     }
 
     // Events
@@ -292,27 +293,20 @@ final class ContractCallContext implements SystemContext {
         return contracts.codecOf(contract).accept(signed, this);
     }
 
-    @Override
-    public <T extends Event> T accept(Proven<T> proven, String ledger, String emitter) throws ContractRevert {
-        new ContractCallContext(this, BridgeContract.ID, state, AccountCodec.idOf(contract), events)
-                .run(ProvenEvents.acceptance(proven, ledger, emitter, chainId()));
-        return proven.event();
-    }
-
     // Reading other contracts
 
     @Override
     public <R> R query(Query<R> query) throws ContractRevert {
-        return reader(contract).withReader(reader()).query(query);
+        return readOnlyStateOf(contract).withReader(reader()).query(query);
     }
 
     @Override
     public <R> R queryWithoutReader(Query<R> query) throws ContractRevert {
-        return reader(contract).query(query);
+        return readOnlyStateOf(contract).query(query);
     }
 
     @Override
-    public ContractStateReader reader(ContractId of) {
+    public ContractStateReader readOnlyStateOf(ContractId of) {
         return new ContractStateReader(contracts, of, this::read, meter, 0);
     }
 
@@ -335,13 +329,13 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public Membership membership(AccountId account) {
-        return reader(contract).membership(account);
+        return readOnlyStateOf(contract).membership(account);
     }
 
     @Override
     public void requireRole(String role, String scope, Amount amount) throws ContractRevert {
         AccessContract.RequireRole question = new AccessContract.RequireRole(sender, role, scope, amount, timestamp());
-        BuiltInContracts.access().answer(question, reader(AccessContract.ID));
+        BuiltInContracts.access().answer(question, readOnlyStateOf(AccessContract.ID));
     }
 
     /** Reverts a call that is paused by an emergency stop. Not metered. */
@@ -351,17 +345,17 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public Duration stoppedFor(Instant now) {
-        return reader(contract).stoppedFor(now);
+        return readOnlyStateOf(contract).stoppedFor(now);
     }
 
     @Override
     public LocalDate dateOf(Instant instant) {
-        return reader(contract).dateOf(instant);
+        return readOnlyStateOf(contract).dateOf(instant);
     }
 
     @Override
     public Instant startOf(LocalDate date) {
-        return reader(contract).startOf(date);
+        return readOnlyStateOf(contract).startOf(date);
     }
 
     @Override
@@ -371,7 +365,7 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public List<Bytes> dueCalls(ContractId of) throws ContractRevert {
-        return reader(of).dueCalls(timestamp());
+        return readOnlyStateOf(of).dueCalls(timestamp());
     }
 
     @Override
@@ -391,8 +385,9 @@ final class ContractCallContext implements SystemContext {
         return TokenBalances.of(this::read).get(this::read, account);
     }
 
-    // Nested calls
+    // Nested calls and privileges
 
+    /** Runs a call of this context's contract. */
     private Bytes run(Bytes call) throws ContractRevert {
         meter.call(call.size());
         try {
@@ -408,52 +403,25 @@ final class ContractCallContext implements SystemContext {
         }
     }
 
-    /** Registers an attachment of this call. The register verifies its custody. */
-    void register(Deposit deposit, Class<?> personal) throws ContractRevert {
-        ContractCallContext register = new ContractCallContext(this, AttachmentsContract.ID, state, sender, events);
-        register.isAttachmentCall = true;
-        register.run(BuiltInContracts.registration(deposit, personal));
-    }
-
-    @Override
-    public boolean isAttachmentCall() {
-        return isAttachmentCall;
-    }
-
     @Override
     public boolean isOutermost() {
         return caller.isEmpty();
     }
 
-    @Override
-    public Optional<Decision> decision() {
-        return caller.flatMap(outer -> outer.decision.or(outer::decision));
+    private boolean has(Privilege privilege) {
+        return BuiltInContracts.hasPrivilege(contract, privilege);
     }
 
-    @Override
-    public Optional<ApprovedOrder> order() {
-        return caller.flatMap(outer -> outer.stepOf);
-    }
-
-    @Override
-    public void requireApproval() throws ContractRevert {
-        if (order().isEmpty() && !sender.equals(GovernanceContract.ACCOUNT)) {
-            throw new ContractRevert(new ApprovalsContract.NeedsApproval()).from(ApprovalsContract.ID);
+    /** The exception is deterministic, so the call gets a receipt that says that it has failed. */
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalStateException(message);
         }
     }
 
-    @Override
-    public void checkProposedCalls(List<EncodedCall> calls) throws ContractRevert {
-        GatekeeperRevocations.requireAlone(calls);
-    }
+    // Governance
 
-    @Override
-    public void checkConfigChange(LedgerConfig before, LedgerConfig after) throws ContractRevert {
-        StakingConstraints.check(before, after, this);
-    }
-
-    // Privileged operations
-
+    /** Runs a proposal's calls atomically, as the governors' joint account. Each built-in contract may then veto the result. */
     @Override
     public void callAll(List<EncodedCall> calls, Decision on) throws ContractRevert {
         require(
@@ -479,11 +447,29 @@ final class ContractCallContext implements SystemContext {
     }
 
     @Override
+    public Optional<Decision> decision() {
+        return caller.flatMap(outer -> outer.decision.or(outer::decision));
+    }
+
+    @Override
     public boolean approveReleases(Hash proposal) {
         require(has(Privilege.EXECUTE_DECISIONS), "only the contract governance may record approvals");
         return RegistryState.approveLate(new ContractCallContext(this, RegistryContract.ID, state), proposal, sender);
     }
 
+    @Override
+    public void checkProposedCalls(List<EncodedCall> calls) throws ContractRevert {
+        GatekeeperRevocations.requireAlone(calls);
+    }
+
+    @Override
+    public void checkConfigChange(LedgerConfig before, LedgerConfig after) throws ContractRevert {
+        StakingConstraints.check(before, after, this);
+    }
+
+    // Batches and approved orders
+
+    /** Runs one call of a batch or an order step. The call has its own limit on events. */
     @Override
     public Bytes callAs(AccountId from, ContractId called, Bytes call) throws ContractRevert {
         require(
@@ -495,6 +481,7 @@ final class ContractCallContext implements SystemContext {
         return result;
     }
 
+    /** Runs one step of an approved order atomically: its changes and events are kept only if all its calls succeed. */
     @Override
     public List<Bytes> inOrder(ApprovedOrder order, Instant preparedAt, Calls calls) throws ContractRevert {
         require(isOutermost() && has(Privilege.EXECUTE_ORDERS), "only the contract approvals may execute orders");
@@ -507,6 +494,45 @@ final class ContractCallContext implements SystemContext {
         events.addAll(step.events);
         return results;
     }
+
+    /** Returns the order whose step made this call directly. */
+    @Override
+    public Optional<ApprovedOrder> order() {
+        return caller.flatMap(outer -> outer.stepOf);
+    }
+
+    @Override
+    public void requireApproval() throws ContractRevert {
+        if (order().isEmpty() && !sender.equals(GovernanceContract.ACCOUNT)) {
+            throw new ContractRevert(new ApprovalsContract.NeedsApproval()).from(ApprovalsContract.ID);
+        }
+    }
+
+    // Bridge
+
+    /** Has the bridge contract check an event of another ledger, in a nested call whose sender is this contract. */
+    @Override
+    public <T extends Event> T accept(Proven<T> proven, String ledger, String emitter) throws ContractRevert {
+        new ContractCallContext(this, BridgeContract.ID, state, AccountCodec.idOf(contract), events)
+                .run(ProvenEvents.acceptance(proven, ledger, emitter, chainId()));
+        return proven.event();
+    }
+
+    // Attachments
+
+    /** Registers an attachment of this call. The register verifies its custody. */
+    void register(Deposit deposit, Class<?> personal) throws ContractRevert {
+        ContractCallContext register = new ContractCallContext(this, AttachmentsContract.ID, state, sender, events);
+        register.isAttachmentCall = true;
+        register.run(BuiltInContracts.registration(deposit, personal));
+    }
+
+    @Override
+    public boolean isAttachmentCall() {
+        return isAttachmentCall;
+    }
+
+    // Writes outside the contract's own state: accounts, the native token and staking
 
     @Override
     public void setAccount(AccountId account, AccountRecord record) {
@@ -532,17 +558,6 @@ final class ContractCallContext implements SystemContext {
         return new ContractCallContext(this, other, state);
     }
 
-    private boolean has(Privilege privilege) {
-        return BuiltInContracts.hasPrivilege(contract, privilege);
-    }
-
-    /** The exception is deterministic, so the call gets a receipt that says that it has failed. */
-    private static void require(boolean condition, String message) {
-        if (!condition) {
-            throw new IllegalStateException(message);
-        }
-    }
-
     // Failures of this node
 
     /** Records a failure that may not occur on other nodes. The call then has no outcome, even if the contract catches it. */
@@ -551,14 +566,15 @@ final class ContractCallContext implements SystemContext {
         caller.ifPresent(outer -> outer.recordLocalFailure(e));
     }
 
-    /**
-     * Returns the Error that occurred in the call, or null. Throws if the store or the verifier failed, since the result is
-     * then unknown.
-     */
-    Throwable error() {
+    /** Throws the recorded failure if it is an exception, as from the store or the verifier: the call's result is then unknown. */
+    void rethrowLocalException() {
         if (localFailure instanceof RuntimeException own) {
             throw own;
         }
+    }
+
+    /** Returns the first recorded failure, or null. If {@link #rethrowLocalException} has returned, this is an Error. */
+    Throwable localFailure() {
         return localFailure;
     }
 }

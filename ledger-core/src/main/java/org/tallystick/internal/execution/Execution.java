@@ -100,7 +100,8 @@ public final class Execution {
                 block.contracts(), transaction.id(), body, block.parent(), block.timestamp(), callState, meter, hasher);
 
         Outcome outcome = runner.run(transaction.transaction(), context, meter, knownSteps);
-        Throwable error = context.error();
+        context.rethrowLocalException();
+        Throwable error = context.localFailure();
         if (error != null) {
             return Optional.of(onLocalError(transaction, error));
         }

@@ -72,9 +72,13 @@ public final class Mempool {
     private final AdmissionPolicy policy;
     private final MempoolValidator validator;
     private final Map<Hash, MempoolEntry> byId = new HashMap<>();
+
+    /** The same entries by leaf hash, which unlike the id also covers the signatures. */
     private final Map<Hash, MempoolEntry> byLeaf = new HashMap<>();
-    private final Map<PendingLane.Key, PendingLane> lanes =
-            new LinkedHashMap<>(); // none is empty; the next in turn first
+
+    /** The non-empty lanes, in the order in which they take turns. */
+    private final Map<PendingLane.Key, PendingLane> lanes = new LinkedHashMap<>();
+
     private final Set<MempoolEntry> withheld = new HashSet<>();
     private final Set<Hash> recentlyFinal = new LinkedHashSet<>(); // ids and leaf hashes, oldest first
     private Set<AccountId> deferredSenders = Set.of();
@@ -158,17 +162,20 @@ public final class Mempool {
         List<Dropped> dropped = new ArrayList<>();
         List<MempoolEntry> evicted = new ArrayList<>();
         for (Displaced displaced : verdict.displaced()) {
-            dropped.add(new Dropped(displaced.entry().transaction(), displaced.reason(), false));
+            dropped.add(new Dropped(displaced.entry().transaction(), displaced.reason(), /* isPermanent= */ false));
             evicted.add(displaced.entry());
         }
         replaced.ifPresent(evicted::remove);
-        dropped.addAll(remove(evicted, this::discard)); // not counted against their payers
-        replaced.ifPresent(
-                entry -> { // its successors stay, since the new transaction closes the gap
-                    verdict.offer().lane().remove(entry.sequence());
-                    discardUnpaid(entry);
-                });
+        // An eviction is not the payer's doing, so it does not count as a wasted verification. A replacement does.
+        dropped.addAll(remove(evicted, this::discard));
+        replaced.ifPresent(entry -> removeReplaced(verdict.offer().lane(), entry));
         return dropped;
+    }
+
+    /** Unlike {@link #remove}, leaves the successors alone, since the new transaction closes the gap. */
+    private void removeReplaced(PendingLane lane, MempoolEntry entry) {
+        lane.remove(entry.sequence());
+        discardAsWasted(entry);
     }
 
     /** Returns why {@link #add} would reject a transaction even with valid signatures; also empty if it is already present. */
@@ -188,7 +195,10 @@ public final class Mempool {
                 && precheck(transaction, head, now, monotonicMillis).isEmpty();
     }
 
-    /** Counts a verified transaction that will not become final against its payer, which limits the unpaid work of a node. */
+    /**
+     * Records that a transaction was verified but will not become final. No block charges its payer for that work, so the mempool
+     * limits it, for example by keeping the payer's slot occupied for a while ({@link UnpaidSlots}).
+     */
     public synchronized void recordWastedVerification(Payer payer, Transaction body) {
         shares.recordUnpaid(payer, body.sender());
         policy.onWastedVerification(body);
@@ -310,8 +320,9 @@ public final class Mempool {
             entry.reservation().settle();
             discard(entry);
         } else {
-            dropped.add(new Dropped(entry.transaction(), "another transaction took its sequence number", true));
-            discardUnpaid(entry);
+            dropped.add(new Dropped(
+                    entry.transaction(), "another transaction took its sequence number", /* isPermanent= */ true));
+            discardAsWasted(entry);
         }
     }
 
@@ -360,18 +371,21 @@ public final class Mempool {
             return List.of();
         }
         earliestExpiry = Long.MAX_VALUE; // recomputed by the same scan
-        return dropIf("it expired before a block included it", true, entry -> {
-            long validUntil = entry.body().validUntil();
-            earliestExpiry = validUntil < time ? earliestExpiry : Math.min(earliestExpiry, validUntil);
-            return validUntil < time;
-        });
+        return dropIf(
+                "it expired before a block included it",
+                /* isPermanent= */ true,
+                entry -> {
+                    long validUntil = entry.body().validUntil();
+                    earliestExpiry = validUntil < time ? earliestExpiry : Math.min(earliestExpiry, validUntil);
+                    return validUntil < time;
+                });
     }
 
     /** Drops the transactions whose signers may no longer send them, given the accounts that may have changed. */
     public synchronized List<Dropped> dropUnauthorized(Predicate<AccountId> changed, StateReads state) {
         return dropIf(
                 "its account's keys have changed, or the account is no longer admitted",
-                true,
+                /* isPermanent= */ true,
                 entry -> !validator.isStillAuthorized(entry, changed, state));
     }
 
@@ -379,7 +393,7 @@ public final class Mempool {
     synchronized List<Dropped> dropDisallowed(Parameters parameters) {
         return dropIf(
                 "the ledger's parameters no longer allow it",
-                true,
+                /* isPermanent= */ true,
                 entry -> entry.transaction().size() > parameters.maxTransactionBytes()
                         || entry.body().lane() >= parameters.maxLanes()
                         || entry.body().resourceLimit() > parameters.maxResourceLimit());
@@ -389,14 +403,14 @@ public final class Mempool {
     synchronized List<Dropped> dropValidBeyond(long time) {
         return dropIf(
                 "it is valid for longer than the ledger's parameters now allow",
-                false,
+                /* isPermanent= */ false,
                 entry -> entry.body().validUntil() > time);
     }
 
     /** Drops the transactions that can no longer be paid for, so that the engine does not wait for a block with them. */
     public synchronized List<Dropped> dropUnpayable(ChainUpdate update) {
         return policy.afterBlocks(update)
-                .map(eviction -> dropIf(eviction.reason(), false, eviction.evicts()))
+                .map(eviction -> dropIf(eviction.reason(), /* isPermanent= */ false, eviction.evicts()))
                 .orElse(List.of());
     }
 
@@ -407,7 +421,7 @@ public final class Mempool {
      */
     public synchronized List<Dropped> evict(Hash id) {
         MempoolEntry entry = byId.get(id);
-        return entry == null ? List.of() : remove(List.of(entry), this::discardUnpaid);
+        return entry == null ? List.of() : remove(List.of(entry), this::discardAsWasted);
     }
 
     /** Like {@link #evict} for a transaction that this node cannot execute. It is also rejected if it is offered again. */
@@ -427,7 +441,7 @@ public final class Mempool {
                 }
             }
         }
-        dropped.addAll(remove(entries, this::discardUnpaid));
+        dropped.addAll(remove(entries, this::discardAsWasted));
         return dropped;
     }
 
@@ -455,8 +469,8 @@ public final class Mempool {
         for (MempoolEntry parked : lane.parkedLastFirst()) {
             if (shares.isOverParked(parked)) {
                 lane.remove(parked.sequence());
-                discardUnpaid(parked);
-                dropped.add(new Dropped(parked.transaction(), PARKING_LIMIT_EXCEEDED, false));
+                discardAsWasted(parked);
+                dropped.add(new Dropped(parked.transaction(), PARKING_LIMIT_EXCEEDED, /* isPermanent= */ false));
             }
         }
         if (lane.isEmpty()) {
@@ -464,12 +478,13 @@ public final class Mempool {
         }
     }
 
-    private void discardUnpaid(MempoolEntry entry) {
+    /** Discards an entry that was verified in vain; see {@link #recordWastedVerification}. */
+    private void discardAsWasted(MempoolEntry entry) {
         discard(entry);
         recordWastedVerification(entry.payer(), entry.body());
     }
 
-    /** Removes an entry from the indexes and the accounts, once it has left its lane. */
+    /** Removes an entry from the indexes and frees its capacity, once it has left its lane. */
     private void discard(MempoolEntry entry) {
         byId.remove(entry.transaction().id());
         byLeaf.remove(entry.transaction().leaf());

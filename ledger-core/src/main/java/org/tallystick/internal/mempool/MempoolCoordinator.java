@@ -86,11 +86,14 @@ public final class MempoolCoordinator {
         return add(transaction, /* isLocal= */ true);
     }
 
-    /** Offers a peer's verified transaction, and returns whether it was added. */
+    /**
+     * Offers a peer's verified transaction, and returns whether it was added. A rejection counts as a wasted verification, except
+     * for a used sequence number: gossip may simply have arrived after the block.
+     */
     boolean addRemote(EncodedTransaction transaction) {
         Admission admission = addAndNotify(transaction);
         if (admission instanceof Admission.Rejected rejected
-                && rejected.rejection().reason() != Reason.SEQUENCE_USED) { // that may just be a race with a block
+                && rejected.rejection().reason() != Reason.SEQUENCE_USED) {
             Transaction body = transaction.transaction().body();
             mempool.recordWastedVerification(payerOf(body), body);
         }
@@ -113,7 +116,7 @@ public final class MempoolCoordinator {
     private Admission add(EncodedTransaction transaction, boolean isLocal) {
         Admission admission = mempool.add(transaction, isLocal, chain::head, clock.now(), clock.monotonicMillis());
         if (admission instanceof Admission.Added added) {
-            report(added.displaced());
+            notifySubmitters(added.displaced());
         }
         return admission;
     }
@@ -126,12 +129,12 @@ public final class MempoolCoordinator {
         String reason = violation.message();
         if (violation instanceof Violation.ContractError) {
             warnExcluded(id, reason);
-            report(mempool.exclude(id, reason));
+            notifySubmitters(mempool.exclude(id, reason));
         } else {
-            report(mempool.evict(id));
+            notifySubmitters(mempool.evict(id));
         }
         submissions.complete(id, new SubmitResult.Indeterminate(id, reason));
-        notifyEngine(); // fewer are pending, and others may be retried
+        notifyEngine(); // fewer are pending, and the leader may try another build
     }
 
     private void warnExcluded(Hash id, String reason) {
@@ -145,17 +148,18 @@ public final class MempoolCoordinator {
     /**
      * Removes the transactions of final blocks, and completes their submissions.
      *
-     * @param discarded discards the competing blocks, and returns them
+     * @param discardCompetitors discards the competing blocks, and returns them
      */
-    public void onFinalized(List<BlockState> blocks, Supplier<List<BlockState>> discarded) {
+    public void onFinalized(List<BlockState> blocks, Supplier<List<BlockState>> discardCompetitors) {
         BlockState last = blocks.get(blocks.size() - 1);
         List<EncodedTransaction> included =
                 blocks.stream().flatMap(block -> block.transactions().stream()).toList();
-        report(mempool.onFinalized(included, last.header().timestamp()));
+        notifySubmitters(mempool.onFinalized(included, last.header().timestamp()));
         blocks.forEach(block -> block.receipts().forEach(submissions::complete));
-        discarded.get().forEach(block -> requeue(block.transactions()));
+        discardCompetitors.get().forEach(block -> requeue(block.transactions()));
 
-        WritePermissions.changedBy(blocks).ifPresent(changed -> report(mempool.dropUnauthorized(changed, last)));
+        WritePermissions.changedBy(blocks)
+                .ifPresent(changed -> notifySubmitters(mempool.dropUnauthorized(changed, last)));
         if (!last.header().configHash().equals(last.header().nextConfigHash())) { // an epoch has ended
             dropDisallowed();
         }
@@ -166,32 +170,34 @@ public final class MempoolCoordinator {
     }
 
     /** Like {@link #onFinalized} for a snapshot, after which anything may have changed. */
-    public void onSnapshot(BlockState head, Supplier<List<BlockState>> discarded) {
-        for (EncodedTransaction passed : mempool.skipTo(head)) {
+    public void onSnapshot(BlockState head, Supplier<List<BlockState>> discardCompetitors) {
+        for (EncodedTransaction skipped : mempool.skipTo(head)) {
             String reason = "its sequence number was used in blocks that this node skipped; query a node that stores"
                     + " them for the outcome of this transaction";
-            submissions.complete(passed.id(), new SubmitResult.Indeterminate(passed.id(), reason));
+            submissions.complete(skipped.id(), new SubmitResult.Indeterminate(skipped.id(), reason));
         }
-        report(mempool.dropExpired(head.header().timestamp()));
+        notifySubmitters(mempool.dropExpired(head.header().timestamp()));
         dropDisallowed();
-        report(mempool.dropUnauthorized(account -> true, head));
+        notifySubmitters(mempool.dropUnauthorized(account -> true, head));
         dropUnpayable(List.of(), key -> true);
-        discarded.get().forEach(block -> requeue(block.transactions()));
+        discardCompetitors.get().forEach(block -> requeue(block.transactions()));
         notifyEngine();
     }
 
+    /** Drops the transactions that the current parameters no longer allow. */
     private void dropDisallowed() {
         Parameters parameters = chain.head().epochInfo().config().parameters();
-        report(mempool.dropDisallowed(parameters));
-        report(mempool.dropValidBeyond(clock.networkTime() + parameters.maxTransactionLifetimeMs()));
+        notifySubmitters(mempool.dropDisallowed(parameters));
+        notifySubmitters(mempool.dropValidBeyond(clock.networkTime() + parameters.maxTransactionLifetimeMs()));
     }
 
+    /** @param changed whether the value of a state key may have changed */
     private void dropUnpayable(List<EncodedTransaction> included, Predicate<HashedKey> changed) {
-        report(mempool.dropUnpayable(new AdmissionPolicy.ChainUpdate(
+        notifySubmitters(mempool.dropUnpayable(new AdmissionPolicy.ChainUpdate(
                 included, changed, chain.head(), clock.now(), clock.monotonicMillis())));
     }
 
-    private void report(List<Mempool.Dropped> dropped) {
+    private void notifySubmitters(List<Mempool.Dropped> dropped) {
         if (!dropped.isEmpty()) {
             dropped.forEach(submissions::drop);
         }

@@ -60,8 +60,8 @@ public record SubmissionTracker(
         }
     }
 
-    /** Accounts for a permanent rejection in a dry run, since no submission will follow it. */
-    void countDryRun(Payer payer, Reason reason) {
+    /** Accounts for a permanent rejection by {@link TransactionAdmission#checkOnly}, since no submission will follow it. */
+    void countCheckOnly(Payer payer, Reason reason) {
         rejections.count(reason);
         if (isOwn(payer)) {
             rejections.warn(reason, payer);

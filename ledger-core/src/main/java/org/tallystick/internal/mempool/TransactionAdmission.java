@@ -171,7 +171,7 @@ public final class TransactionAdmission {
     }
 
     /** Runs the checks on the caller's thread, without backpressure, and without adding the transaction to the mempool. */
-    public Optional<Rejection> dryRun(SignedTransaction signed) {
+    public Optional<Rejection> checkOnly(SignedTransaction signed) {
         if (!isRunning()) {
             return Optional.of(notRunning());
         }
@@ -181,7 +181,7 @@ public final class TransactionAdmission {
                 .or(() -> checkSignatures(transaction)) // before the stateful checks, which must not leak to a forger
                 .or(() -> coordinator.precheck(transaction));
         if (rejection.isPresent() && !rejection.get().isTransient()) {
-            tracker.countDryRun(payerOf(signed.body()), rejection.get().reason());
+            tracker.countCheckOnly(payerOf(signed.body()), rejection.get().reason());
         }
         return rejection;
     }

@@ -109,14 +109,14 @@ public final class TransactionBroadcaster {
     }
 
     /**
-     * Returns the bytes that the links to the validators can take now. Congested links count only if they lead to most of the
-     * connected voting power, and not only to validators that may be Byzantine.
+     * Returns the bytes that the links to the validators can take now: the capacity of the most congested link that is not
+     * ignored. A few slow or Byzantine validators must not throttle this node, so their links are ignored.
      *
-     * @param ofEveryLink whether a single congested link counts too
+     * @param ofEveryLink whether to ignore no link
      */
     long sendCapacity(boolean ofEveryLink) {
         ValidatorSet validators = chain.head().epochInfo().config().validators();
-        Map<Long, Long> powerByCapacity = new TreeMap<>();
+        Map<Long, Long> powerByCapacity = new TreeMap<>(); // the most congested first
         long connected = 0;
         for (int i = 0; i < validators.size(); i++) {
             LinkStatus status = peerNetwork.linkStatus(validators.get(i).node());
@@ -125,14 +125,20 @@ public final class TransactionBroadcaster {
                 connected += validators.power(i);
             }
         }
-        long ignored = ofEveryLink ? 0 : Math.max(connected / 2, Math.min(validators.maxFaulty(), connected - 1));
+        long powerToIgnore = ofEveryLink ? 0 : ignorablePower(validators, connected);
         for (Map.Entry<Long, Long> links : powerByCapacity.entrySet()) {
-            ignored -= links.getValue();
-            if (ignored < 0) {
+            powerToIgnore -= links.getValue();
+            if (powerToIgnore < 0) {
                 return links.getKey();
             }
         }
         return LinkStatus.UNKNOWN.sendCapacity();
+    }
+
+    /** Returns half of the connected voting power, or the power that may be Byzantine if that is more, but never all of it. */
+    private static long ignorablePower(ValidatorSet validators, long connectedPower) {
+        long possiblyByzantine = Math.min(validators.maxFaulty(), connectedPower - 1);
+        return Math.max(connectedPower / 2, possiblyByzantine);
     }
 
     /** Announces up to one megabyte of transactions again, divided equally among the payers. Skips congested links. */
@@ -180,7 +186,7 @@ public final class TransactionBroadcaster {
                 }
                 publish(next.transaction());
             }
-            delayed.remove(); // already final, so no timer is needed
+            delayed.remove(); // just published, or no longer pending
             next = delayed.peek();
         }
         if (next == null) {

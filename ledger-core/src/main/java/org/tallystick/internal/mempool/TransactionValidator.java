@@ -178,7 +178,9 @@ public final class TransactionValidator {
         try {
             if (BuiltInContracts.runsOnlyOwnCode(contract)) {
                 contract.decode(call);
-            } else if (!watchdog.isOnProbation(id)) { // otherwise unsigned calls could occupy the workers
+            } else if (!watchdog.isOnProbation(id)) {
+                // A contract is on probation after a recent timeout. Its decoder is then skipped: signatures are not
+                // yet verified, so anybody could occupy the workers with slow calls.
                 batchLimiter
                         .orElseGet(() -> limiterFor(call))
                         .run(() -> ContractSet.timed(contract, () -> contract.decode(call)));
@@ -216,7 +218,7 @@ public final class TransactionValidator {
 
     /**
      * Returns, for each transaction, whether all its signatures are valid. CPU-intensive; cheaper in batches, and free for
-     * cached results.
+     * cached results. The cache is keyed by leaf hash, which unlike the id also covers the signatures.
      */
     public boolean[] verifySignatures(List<EncodedTransaction> transactions) {
         boolean[] valid = new boolean[transactions.size()];

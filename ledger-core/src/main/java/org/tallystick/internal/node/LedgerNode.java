@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
@@ -60,7 +61,7 @@ final class LedgerNode implements Ledger {
         this.chain = new NodeChain(supervisor);
         this.governance = new NodeGovernance(this, supervisor);
         this.operations = new NodeOperations(this, supervisor);
-        this.lanes = new AccountLanes(this, () -> node().clock(), supervisor.retryDelays());
+        this.lanes = new AccountLanes(this, () -> parts().clock(), supervisor.retryDelays());
     }
 
     @Override
@@ -79,20 +80,15 @@ final class LedgerNode implements Ledger {
         if (supervisor.isClosed()) {
             return CompletableFuture.failedFuture(new LedgerClosedException());
         }
-        NodeParts parts = node();
-        // A node that has stopped for lack of consent to contract code resumes when its own governor approves that
-        // code.
+        NodeParts parts = parts();
+        // If the node has stopped for lack of consent to contract code, its own governor's approval resumes it.
         List<Hash> approved = supervisor.code().approvedWhileStopped(parts, transaction);
         if (!approved.isEmpty()) {
             return supervisor.acceptCode(approved).thenCompose(resumed -> admit(transaction, client));
         }
         long headHeight = parts.chain().head().ref().height();
         Runnable recordLatency = supervisor.meters().finality.start();
-        CompletableFuture<SubmitResult> outcome = parts.changes()
-                .wrap(
-                        parts.admission().submit(transaction, client),
-                        (response, reason) -> response.complete(new SubmitResult.Indeterminate(
-                                TransactionCodec.id(transaction.body()), reason.getMessage())));
+        CompletableFuture<SubmitResult> outcome = submitTo(parts, transaction, client);
         var unused = outcome.thenAccept(result -> {
             // An already final transaction completes immediately, so it is no measure of the ledger's latency.
             if (result instanceof SubmitResult.Final done && done.receipt().height() > headHeight) {
@@ -102,37 +98,47 @@ final class LedgerNode implements Ledger {
         return outcome;
     }
 
+    /** Submits a transaction, and returns a future that completes as {@code Indeterminate} if these parts shut down first. */
+    private static CompletableFuture<SubmitResult> submitTo(
+            NodeParts parts, SignedTransaction transaction, Optional<String> client) {
+        CompletableFuture<SubmitResult> pending = parts.admission().submit(transaction, client);
+        BiConsumer<CompletableFuture<SubmitResult>, RuntimeException> onShutdown =
+                (response, reason) -> response.complete(
+                        new SubmitResult.Indeterminate(TransactionCodec.id(transaction.body()), reason.getMessage()));
+        return parts.changes().wrap(pending, onShutdown);
+    }
+
     @Override
     public Optional<Rejection> check(SignedTransaction transaction) {
         if (supervisor.isClosed()) {
             throw new LedgerClosedException();
         }
-        return node().admission().dryRun(transaction);
+        return parts().admission().checkOnly(transaction);
     }
 
     @Override
     public Genesis genesis() {
-        return node().genesis();
+        return parts().genesis();
     }
 
     @Override
     public Hash chainId() {
-        return node().chain().head().header().chainId();
+        return parts().chain().head().header().chainId();
     }
 
     @Override
     public NodeId nodeId() {
-        return node().self();
+        return parts().self();
     }
 
     @Override
     public BlockRef head() {
-        return node().chain().head().ref();
+        return parts().chain().head().ref();
     }
 
     @Override
     public LedgerConfig config() {
-        return node().chain().head().epochInfo().config();
+        return parts().chain().head().epochInfo().config();
     }
 
     @Override
@@ -147,7 +153,7 @@ final class LedgerNode implements Ledger {
 
     @Override
     public Instant now() {
-        return Instant.ofEpochMilli(node().clock().now());
+        return Instant.ofEpochMilli(parts().clock().now());
     }
 
     @Override
@@ -212,7 +218,8 @@ final class LedgerNode implements Ledger {
         supervisor.close();
     }
 
-    private NodeParts node() {
+    /** Returns the components of the current node. The supervisor replaces them when it restarts the node. */
+    private NodeParts parts() {
         return supervisor.node();
     }
 

@@ -29,7 +29,7 @@ public sealed interface Effect {
      */
     record RaiseWatermark(SigningPosition position) implements Effect {}
 
-    /** Allow the journal to delete records below a position. */
+    /** Allow the journal to delete records below a position. This affects no block; {@link DiscardBlock} releases those. */
     record Discard(long belowPosition) implements Effect {}
 
     /**
@@ -102,7 +102,8 @@ public sealed interface Effect {
 
     /**
      * Discard a built or checked block and its post-state. Descendants must be discarded first. Blocks are otherwise retained
-     * until their height is finalized, so the engine must bound their number.
+     * until their height is finalized, so the engine must bound their number. Unlike {@link Discard}, this does not affect the
+     * journal.
      */
     record DiscardBlock(Hash block) implements Effect {}
 

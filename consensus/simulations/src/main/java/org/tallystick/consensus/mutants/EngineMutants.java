@@ -91,8 +91,8 @@ final class EngineMutants {
                     "nullify votes not in the journal",
                     new Edit(
                             BFT + "Voter.java",
-                            "core.journal().write(slot.view(), List.of(vote)); core.out().broadcast(List.of(vote), false); slot.setOwn(vote); if",
-                            "core.out().broadcast(List.of(vote), false); slot.setOwn(vote); if")),
+                            "core.journal().write(slot.view(), List.of(vote)); core.out().broadcast(List.of(vote)); slot.setOwn(vote); if",
+                            "core.out().broadcast(List.of(vote)); slot.setOwn(vote); if")),
             Mutant.of(
                     "proposals not in the journal",
                     new Edit(BFT + "Voter.java", "core.journal().write(slot.view(), List.of(proposal));", "")),
@@ -192,8 +192,8 @@ final class EngineMutants {
                     new Edit(BFT + "Proposer.java", "boolean needless = block", "boolean needless = false && block"),
                     new Edit(
                             BFT + "Proposer.java",
-                            "if (core.readyTransactions() == 0 && !empty) { endGathering(); return; }",
-                            "empty = true;")));
+                            "if (core.readyTransactions() == 0 && !evenIfEmpty) { endGathering(); return; }",
+                            "evenIfEmpty = true;")));
 
     private EngineMutants() {}
 }

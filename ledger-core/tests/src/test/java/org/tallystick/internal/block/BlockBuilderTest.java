@@ -56,7 +56,7 @@ class BlockBuilderTest {
     private static long settledMillis(long ofEmptyBlock, long ofFullBlock) {
         long millis = ofEmptyBlock;
         for (int block = 0; block < 100; block++) {
-            double filled = Math.min(1, BlockBuilder.leadAfter(millis, 0));
+            double filled = Math.min(1, PayerLeadLimit.after(millis, 0));
             millis = ofEmptyBlock + Math.round(filled * (ofFullBlock - ofEmptyBlock));
         }
         return millis;
@@ -151,17 +151,17 @@ class BlockBuilderTest {
 
     @Test
     void withQuickBlocksTheLeadIsHalfABlockASecond() {
-        assertThat(BlockBuilder.leadAfter(20, 0)).isEqualTo(0.01);
-        assertThat(BlockBuilder.leadAfter(50, 0)).isEqualTo(0.025);
+        assertThat(PayerLeadLimit.after(20, 0)).isEqualTo(0.01);
+        assertThat(PayerLeadLimit.after(50, 0)).isEqualTo(0.025);
     }
 
     @Test
     void theQuickestBlocksStillHaveALead() {
-        assertThat(BlockBuilder.leadAfter(1, 0)).isEqualTo(1.0 / 128);
+        assertThat(PayerLeadLimit.after(1, 0)).isEqualTo(1.0 / 128);
     }
 
     @Test
     void blocksThatAreMinutesApartCanBeFilled() {
-        assertThat(BlockBuilder.leadAfter(120_000, 0)).isGreaterThan(1);
+        assertThat(PayerLeadLimit.after(120_000, 0)).isGreaterThan(1);
     }
 }
