@@ -110,7 +110,8 @@ abstract class CustodianClusterFixture {
                 .names("town", "neighbour", "archive", "auditor")
                 .governors("council")
                 .genesis(Genesis.Builder::closedNetwork)
-                .builtInContracts(AttachmentsContract.ID)
+                .genesis(genesis -> genesis.contract(AccessContract.ID, AccessContract.VERSION)
+                        .contract(AttachmentsContract.ID, AttachmentsContract.VERSION))
                 .contract(new SchoolCosts())
                 .found();
         open(TOWN);

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -57,6 +62,8 @@ class DocumentsTest {
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(#[^)]*)?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+(?:Test|IT|Contract))(?:#(\\w+))?`");
+    private static final Pattern QUALIFIED_NAME = Pattern.compile("org\\.tallystick(\\.\\w+)+");
+    private static final Pattern TEXT_FILE = Pattern.compile(".*\\.(md|properties|ya?ml|sh)");
 
     @TempDir
     private Path directory;
@@ -106,6 +113,77 @@ class DocumentsTest {
                 }
             }
         }
+    }
+
+    @Test
+    void qualifiedNamesExistInTheSources() throws IOException {
+        List<Path> files = filesOutsideBuildDirectories();
+        Map<String, Path> declarations = declarationsIn(files);
+        List<String> missing = new ArrayList<>();
+        for (Path file : files) {
+            if (TEXT_FILE.matcher(file.toString()).matches()) {
+                Matcher name = QUALIFIED_NAME.matcher(Files.readString(file));
+                while (name.find()) {
+                    if (!isDeclared(name.group(), declarations)) {
+                        missing.add(name.group() + " in " + file);
+                    }
+                }
+            }
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    /** Maps each module, package and top-level type to a source file of it. */
+    private static Map<String, Path> declarationsIn(List<Path> files) throws IOException {
+        Map<String, Path> declarations = new HashMap<>();
+        for (Path file : files) {
+            String dotted = file.toString().replace(file.getFileSystem().getSeparator(), ".");
+            int start = dotted.indexOf("org.tallystick.");
+            if (file.endsWith("module-info.java")) {
+                Pattern.compile("module ([\\w.]+) \\{")
+                        .matcher(Files.readString(file))
+                        .results()
+                        .forEach(module -> declarations.put(module.group(1), file));
+            } else if (start >= 0 && dotted.endsWith(".java")) {
+                for (int dot = dotted.indexOf('.', start); dot >= 0; dot = dotted.indexOf('.', dot + 1)) {
+                    declarations.put(dotted.substring(start, dot), file);
+                }
+            }
+        }
+        return declarations;
+    }
+
+    /** A member or nested type counts as declared if the source of its top-level type has that word. */
+    private static boolean isDeclared(String name, Map<String, Path> declarations) throws IOException {
+        Matcher member =
+                Pattern.compile("([a-z0-9.]+\\.[A-Z]\\w*)\\.(?:.*\\.)?(\\w+)").matcher(name);
+        if (!member.matches()) {
+            return declarations.containsKey(name);
+        }
+        Path source = declarations.get(member.group(1));
+        return source != null
+                && Pattern.compile("\\b" + member.group(2) + "\\b")
+                        .matcher(Files.readString(source))
+                        .find();
+    }
+
+    private static List<Path> filesOutsideBuildDirectories() throws IOException {
+        List<Path> files = new ArrayList<>();
+        Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                return Stream.of("target", ".git", "node_modules").anyMatch(folder::endsWith)
+                        ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                files.add(file);
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return files;
     }
 
     /** The anchors that a renderer of Markdown makes of the headings, each with its {@code #}. */

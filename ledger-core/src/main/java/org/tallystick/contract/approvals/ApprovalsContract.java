@@ -48,6 +48,9 @@ public final class ApprovalsContract extends RecordContract {
     /** The contract id. */
     public static final ContractId ID = Genesis.APPROVALS_CONTRACT;
 
+    /** The contract version. */
+    public static final int VERSION = 1;
+
     /** The role that binds keys to persons. */
     public static final String REGISTRAR = "registrar";
 
@@ -402,7 +405,7 @@ public final class ApprovalsContract extends RecordContract {
 
     /** Has no settings. */
     public ApprovalsContract() {
-        super(ID.name(), 1);
+        super(ID.name(), VERSION);
         labels("en", ApprovalsLabels.ENGLISH);
         labels("nl", ApprovalsLabels.DUTCH);
         StateMap<Hash, Order> orders = table("orders", Hash.class, Order.class);

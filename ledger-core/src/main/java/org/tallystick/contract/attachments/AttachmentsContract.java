@@ -98,6 +98,9 @@ public final class AttachmentsContract extends RecordContract {
     /** The contract's id. It requires the {@code access} contract. */
     public static final ContractId ID = new ContractId("attachments");
 
+    /** The contract version. */
+    public static final int VERSION = 1;
+
     /** The role that acts for a responsible organisation, scoped by the organisation's name. */
     public static final String CONTROLLER = "controller";
 
@@ -153,7 +156,7 @@ public final class AttachmentsContract extends RecordContract {
 
     /** Has no settings. */
     public AttachmentsContract() {
-        super(ID.name(), 1);
+        super(ID.name(), VERSION);
         labels("en", AttachmentsLabels.ENGLISH);
         labels("nl", AttachmentsLabels.DUTCH);
         act(SetClass.class, this::setClass);

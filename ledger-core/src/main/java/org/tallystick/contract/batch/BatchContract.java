@@ -38,6 +38,9 @@ public final class BatchContract extends RecordContract {
     /** The contract's id. */
     public static final ContractId ID = Genesis.BATCH_CONTRACT;
 
+    /** The contract version. */
+    public static final int VERSION = 1;
+
     /** The sender of the calls that {@link RunDue} makes. It has no keys, and belongs to no organisation. */
     public static final AccountId KEEPER = AccountCodec.idOf(ID);
 
@@ -220,7 +223,7 @@ public final class BatchContract extends RecordContract {
 
     /** Has no settings. */
     public BatchContract() {
-        super(ID.name(), 1);
+        super(ID.name(), VERSION);
         labels("en", BatchLabels.ENGLISH);
         labels("nl", BatchLabels.DUTCH);
         call(Batch.class, BatchContract::runAll);

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ class ExtensionGuideIT {
 
         node = run(Map.of());
         assertThat(node.waitFor()).isNotZero();
-        assertThat(log()).contains("there is no setting greeter.salutation");
+        assertThat(log()).contains("there is no setting greeter.", "TALLYSTICK_CLASSPATH");
 
         node = run(Map.of("TALLYSTICK_CLASSPATH", jar.toString()));
         await().atMost(Duration.ofMinutes(2)).until(() -> log().contains("The node listens") || !node.isAlive());
@@ -76,6 +77,9 @@ class ExtensionGuideIT {
         assertThat(greeting).contains("Hello, Anna");
         assertThat(guide).contains("`" + greeting + "`");
         assertThat(get("/metrics")).contains("\ngreetings_total 1");
+        assertThat(get("/greetings/Anna%20Zo%C3%AB")).contains("Hello, Anna Zoë");
+        assertThat(post("/greetings", "Anna")).isEqualTo(greeting);
+        assertThat(get("/v1/openapi.json")).contains("getGreeting", "postGreeting");
     }
 
     /** Compiles against the jars of the node, without those of the CLI and its extensions. */
@@ -130,6 +134,16 @@ class ExtensionGuideIT {
 
     private String log() throws IOException {
         return Files.readString(project.resolve("node.log"));
+    }
+
+    private String post(String path, String body) throws IOException {
+        URLConnection connection =
+                URI.create("http://" + gatewayAddress + path).toURL().openConnection();
+        connection.setDoOutput(true);
+        connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+        try (InputStream response = connection.getInputStream()) {
+            return new String(response.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     private String get(String path) throws IOException {

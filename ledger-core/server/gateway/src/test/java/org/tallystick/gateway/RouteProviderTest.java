@@ -118,6 +118,30 @@ class RouteProviderTest extends SharedPortFixture {
     }
 
     @Test
+    void aPathParameterIsPercentDecodedOnce() {
+        RouteProvider provider = notes(routes -> anyone(routes, "/{name}")
+                .respondJson(Note.class, request -> new Note(request.pathParameter("name"), request.caller())));
+        start(gatewayWith(provider).announce(), delft);
+
+        assertThat(get("/notes/Anna%20Zo%C3%AB")).contains("Anna Zo").doesNotContain("%C3");
+        assertThat(get("/notes/a+b%2F%2541")).endsWith("{\"text\":\"a+b/%41\"}");
+        for (String malformed : List.of("%", "%4", "%zz", "%C3")) {
+            assertThat(outcome(get("/notes/a" + malformed))).as(malformed).isEqualTo("400 MALFORMED");
+        }
+    }
+
+    @Test
+    void aMisspeltPathParameterIsNamed() {
+        RouteProvider provider = notes(routes -> anyone(routes, "/{id}").respondJson(Note.class, request -> {
+            assertThatThrownBy(() -> request.pathParameter("idd")).hasMessageContainingAll("idd", "[id]");
+            return NOTE;
+        }));
+        start(gatewayWith(provider).announce(), delft);
+
+        assertThat(outcome(get("/notes/1"))).isEqualTo("200");
+    }
+
+    @Test
     void aRouteIsForReadersUnlessItsRuleSaysOtherwise() {
         RouteProvider provider = notes(routes -> {
             routes.get("/default", "default", "").respondConstant(NOTE);

@@ -188,7 +188,9 @@ public final class ExtensionRegistry {
         forEach(extension -> extension.validate(node));
     }
 
+    /** Validates with all extensions before it installs the first. */
     void install(InstallContext node) {
+        validate(node.settings());
         forEach(extension -> extension.install(node));
     }
 

@@ -34,7 +34,8 @@ public interface NodeExtension {
     }
 
     /**
-     * Checks a tenant's settings before the host accepts them. The tenant's directory may not exist yet. Must not block or write.
+     * Checks the settings before each {@link #install}. A host also calls it before it accepts a tenant's settings, when the
+     * tenant's directory may not exist yet. Must not block or write.
      *
      * @throws SettingException if a value is invalid
      */

@@ -92,6 +92,35 @@ class NodeExtensionTest {
                 .hasMessageEndingWith("or write signboard.text");
     }
 
+    @Test
+    void aSettingThatResemblesNoneSuggestsAMissingExtension() {
+        assertThatThrownBy(() -> SettingsFile.of(Map.of("greeter.salutation", "a"), Map.of(), ExtensionRegistry.of()))
+                .hasMessageContainingAll("there is no setting greeter.salutation", "extension", "TALLYSTICK_CLASSPATH")
+                .hasMessageNotContaining("or write");
+        assertThat(SettingException.unknown("tallystick.greeter", List.of("tallystick.listen")))
+                .hasMessageNotContaining("or write");
+        assertThat(SettingException.unknown("application.colour", List.of("application.tune")))
+                .hasMessage("there is no setting application.colour; remove it");
+    }
+
+    @Test
+    void settingsAreValidatedBeforeAnExtensionIsInstalled() {
+        NodeExtension strict = new NodeExtension() {
+            @Override
+            public void validate(NodeSettings settings) {
+                throw new SettingException("set the owner");
+            }
+
+            @Override
+            public void install(InstallContext node) {
+                throw new AssertionError("installed without validation");
+            }
+        };
+
+        assertThatThrownBy(() -> settings(Map.of(), strict).addServices(new LedgerBuilder(), Optional.empty()))
+                .hasMessage("set the owner");
+    }
+
     @ParameterizedTest
     @CsvSource({"anchor.minutes, anchor", "trustee, ballot", "other-relays, ballot", "bridges, relay"})
     void aSettingOfAnAbsentExtensionNamesTheArtifact(String key, String artifact) {

@@ -16,8 +16,8 @@ final class LedgerFailureAnalyzer extends AbstractFailureAnalyzer<LedgerExceptio
     protected FailureAnalysis analyze(Throwable root, LedgerException cause) {
         String message = String.valueOf(cause.getMessage());
         if (cause instanceof SettingException) {
-            return new FailureAnalysis(
-                    "The ledger's settings are wrong.", StringUtils.capitalize(message) + ".", cause);
+            String sentence = message.startsWith("tallystick.") ? message : StringUtils.capitalize(message);
+            return new FailureAnalysis("The ledger's settings are wrong.", sentence + ".", cause);
         }
         String action = null;
         if (cause instanceof KeyFileException) {

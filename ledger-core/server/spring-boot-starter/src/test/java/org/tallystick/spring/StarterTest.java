@@ -44,6 +44,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.node.SettingException;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
@@ -188,6 +189,14 @@ class StarterTest {
                                 .analyze(context.getStartupFailure())
                                 .getAction())
                         .endsWith(sentence));
+    }
+
+    @Test
+    void aPropertyAtTheStartOfAnErrorKeepsItsCase() {
+        assertThat(new LedgerFailureAnalyzer()
+                        .analyze(new SettingException("tallystick.anchor.minutes belongs to an extension"))
+                        .getAction())
+                .startsWith("tallystick.anchor.minutes");
     }
 
     @Test

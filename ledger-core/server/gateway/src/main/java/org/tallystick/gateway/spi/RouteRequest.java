@@ -7,7 +7,8 @@ import org.tallystick.model.Bytes;
 /** An authorized request, valid while its handler runs. Parameters and body are untrusted input. Not thread-safe. */
 public interface RouteRequest {
     /**
-     * Returns a parameter of the route's path as the client sent it, without percent-decoding.
+     * Returns a parameter of the route's path, percent-decoded as UTF-8. It can contain any character, including a slash.
+     * A malformed encoding fails the request with status 400.
      *
      * @throws java.util.NoSuchElementException if the route has no such parameter
      */

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import org.tallystick.gateway.internal.response.HttpProblem;
@@ -17,8 +18,10 @@ public final class RequestParameters {
     private static final int MAX_PARAMETERS = 64;
 
     private final Map<String, List<String>> values;
+    private final Map<String, String> ofPath;
 
-    private RequestParameters(Map<String, List<String>> values) {
+    private RequestParameters(Map<String, List<String>> values, Map<String, String> ofPath) {
+        this.ofPath = ofPath;
         this.values = values;
     }
 
@@ -43,7 +46,7 @@ public final class RequestParameters {
         Map<String, List<String>> decoded = new HashMap<>();
         raw.forEach((name, texts) -> decoded.put(
                 name, texts.stream().map(RequestParameters::decodeUtf8).toList()));
-        return new RequestParameters(decoded);
+        return new RequestParameters(decoded, Map.of());
     }
 
     /** Decodes UTF-8 from a string with one character per byte. Netty would silently replace malformed sequences. */
@@ -62,7 +65,7 @@ public final class RequestParameters {
     RequestParameters with(Map<String, String> ofPath) {
         Map<String, List<String>> all = new HashMap<>(values);
         ofPath.forEach((name, value) -> all.put(name, List.of(value)));
-        return new RequestParameters(all);
+        return new RequestParameters(all, ofPath);
     }
 
     public Set<String> names() {
@@ -72,6 +75,24 @@ public final class RequestParameters {
     /** Returns a path parameter, which is always present. */
     public String get(String name) {
         return find(name).orElseThrow();
+    }
+
+    /**
+     * Returns a path parameter, percent-decoded. Unlike in a query string, a plus sign stands for itself.
+     *
+     * @throws NoSuchElementException if the route has no such parameter
+     * @throws HttpProblem if the value is not percent-encoded UTF-8
+     */
+    public String decodedPathParameter(String name) {
+        String raw = ofPath.get(name);
+        if (raw == null) {
+            throw new NoSuchElementException("the route has no path parameter " + name + ", only " + ofPath.keySet());
+        }
+        try {
+            return decodeUtf8(QueryStringDecoder.decodeComponent(raw.replace("+", "%2B"), StandardCharsets.ISO_8859_1));
+        } catch (IllegalArgumentException e) {
+            throw HttpProblem.malformed("the path parameter " + name + " has an invalid percent-encoding");
+        }
     }
 
     /** The first value of an optional parameter. */

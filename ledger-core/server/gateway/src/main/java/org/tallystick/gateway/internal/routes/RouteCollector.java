@@ -191,7 +191,7 @@ final class RouteCollector implements RouteRegistry {
     private record RequestView(AuthorizedRequest request) implements RouteRequest {
         @Override
         public String pathParameter(String name) {
-            return request.parameters().get(name);
+            return request.parameters().decodedPathParameter(name);
         }
 
         @Override
