@@ -1,7 +1,10 @@
 // Hooks of Node's module loader, with which a test imports the modules of a page as a browser would.
 import { existsSync } from 'node:fs';
 
-const GATEWAY_FILES = new URL('../../ledger-core/server/gateway/src/main/resources/org/tallystick/gateway/', import.meta.url);
+const GATEWAY_FILES = new URL(
+  '../../ledger-core/server/gateway/src/main/resources/org/tallystick/gateway/',
+  import.meta.url,
+);
 const KIT_FILES = new URL(
   '../../ledger-core/server/application/src/main/resources/org/tallystick/application/pages/kit/',
   import.meta.url,
