@@ -17,7 +17,9 @@ import { readKnowledge } from '../../main/resources/org/tallystick/examples/muni
 
 export const LEDGER_CORE = new URL('../../../../../ledger-core/', import.meta.url);
 
-const recorded = JSON.parse(readFileSync(new URL('certificates/src/test/resources/cases.json', LEDGER_CORE), 'utf8'));
+const recorded = JSON.parse(
+  readFileSync(new URL('extensions/certificates/src/test/resources/cases.json', LEDGER_CORE), 'utf8'),
+);
 
 /** @type {RecordedCase[]} */
 export const CASES = recorded.cases;

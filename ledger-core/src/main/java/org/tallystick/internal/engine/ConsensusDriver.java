@@ -38,7 +38,7 @@ public final class ConsensusDriver {
     private static final Duration STATUS_INTERVAL = Duration.ofMillis(100);
     private static final int LIGHT_LOAD_THRESHOLD = 4;
 
-    /** Limit on one peer's queued messages: two of the maximum size, 33 MiB each, and 6 MiB of smaller ones such as votes. */
+    /** Limit on one peer's queued messages. It exceeds two messages of the maximum size, 33 MiB each. */
     private static final long MAX_BYTES_PER_PEER = 72L << 20;
 
     private static final long MAX_BYTES_OF_VALIDATORS = 4 * MAX_BYTES_PER_PEER;

@@ -9,7 +9,7 @@ import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Transaction;
 
 /** A stopper's calls that pause or resume a contract have reserved capacity. */
-final class AccessCallRules implements CallRules {
+final class AccessCallRules implements SystemCallRules {
     private static final CallNames PAUSE_CALLS = CallNames.of(AccessContract.Stop.class, AccessContract.Resume.class);
 
     @Override

@@ -9,7 +9,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Transaction;
 
 /** On a ledger with members, an owner's objection to the recovery of its account is free, single-use, and needs no admission. */
-public final class AccountCallRules implements CallRules {
+public final class AccountCallRules implements SystemCallRules {
     private static final CallNames RECOVERY_REQUEST = CallNames.of(AccountsContract.Recover.class);
 
     AccountCallRules() {}

@@ -12,7 +12,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Transaction;
 
 /** Nodes, controllers and legal holds have reserved capacity for {@code attachments}. An admitted node needs no other admission. */
-final class AttachmentCallRules implements CallRules {
+final class AttachmentCallRules implements SystemCallRules {
     /** Calls that a node sends automatically. A batch rejects these. */
     private static final CallNames NODE_CALLS = CallNames.of(
             AttachmentRecords.CheckIn.class,

@@ -131,12 +131,12 @@ public final class BuiltInContracts {
     }
 
     /** Returns the rules for calls to the named contract, whether or not the ledger has it. */
-    static CallRules rulesOf(String name) {
+    static SystemCallRules rulesOf(String name) {
         SystemContract<?> contract = BY_NAME.get(name);
-        return contract == null ? CallRules.ORDINARY : contract.rules();
+        return contract == null ? SystemCallRules.ORDINARY : contract.rules();
     }
 
-    static CallRules rulesOf(Transaction body) {
+    static SystemCallRules rulesOf(Transaction body) {
         return rulesOf(body.contract().name());
     }
 

@@ -9,7 +9,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Transaction;
 
 /** A governor's calls to {@code governance} have reserved capacity, and need no admission. */
-final class GovernanceCallRules implements CallRules {
+final class GovernanceCallRules implements SystemCallRules {
     @Override
     public Optional<Payer> reservedPayer(Transaction body, StateReads state, long time, PayerResolver payers) {
         return payers.isGovernor(body.sender(), state)

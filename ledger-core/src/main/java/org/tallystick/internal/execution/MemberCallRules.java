@@ -15,7 +15,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Transaction;
 
 /** A gatekeeper's removals have reserved capacity, and no decision may leave the validators without an admitted quorum. */
-final class MemberCallRules implements CallRules {
+final class MemberCallRules implements SystemCallRules {
     /** Calls that an organisation needs to act against an account of its own that has exhausted its quota. */
     private static final CallNames GATEKEEPING_CALLS = CallNames.of(
             MembersContract.RemoveAccount.class,

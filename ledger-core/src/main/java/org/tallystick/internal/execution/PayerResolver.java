@@ -21,7 +21,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Transaction;
 
 /**
- * Resolves the payer of a transaction: a reserved payer if the contract's {@link CallRules} name one, and otherwise the sender's
+ * Resolves the payer of a transaction: a reserved payer if the contract's {@link SystemCallRules} name one, and otherwise the sender's
  * organisation. Reserved capacity requires both the matching kind of call and the authority for it, so no account can exhaust
  * the capacity of a role that it lacks. Thread-safe.
  */

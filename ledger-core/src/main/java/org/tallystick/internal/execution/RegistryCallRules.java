@@ -14,7 +14,7 @@ import org.tallystick.model.Transaction;
  * Governors upload code to {@code registry}, and validators announce versions, both with reserved capacity. On a ledger with
  * members it accepts no other calls, and an announcement is single-use.
  */
-final class RegistryCallRules implements CallRules {
+final class RegistryCallRules implements SystemCallRules {
     private static final CallNames UPLOADS =
             CallNames.of(RegistryContract.UploadPart.class, RegistryContract.RemoveUpload.class);
 

@@ -9,7 +9,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Transaction;
 
 /** On a ledger with fees, the calls with which validators advance the staking rounds have reserved capacity. */
-public final class StakingCallRules implements CallRules {
+public final class StakingCallRules implements SystemCallRules {
     /** None of these can succeed repeatedly without limit. */
     private static final CallNames MAINTENANCE_CALLS = CallNames.of(
             StakingRecords.OpenRound.class,

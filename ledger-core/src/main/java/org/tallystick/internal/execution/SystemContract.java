@@ -52,7 +52,7 @@ final class SystemContract<C extends RecordContract> {
     private final EngineFactory engineFactory;
     private final GenesisRows genesisRows;
     private final Set<Privilege> privileges;
-    private final CallRules rules;
+    private final SystemCallRules rules;
     private final AtomicReference<C> shared = new AtomicReference<>();
 
     private SystemContract(Builder<C> builder) {
@@ -102,7 +102,7 @@ final class SystemContract<C extends RecordContract> {
         return has(Privilege.EXECUTE_DECISIONS) || has(Privilege.EXECUTE_ORDERS) || has(Privilege.CALL_FOR_SENDER);
     }
 
-    CallRules rules() {
+    SystemCallRules rules() {
         return rules;
     }
 
@@ -114,7 +114,7 @@ final class SystemContract<C extends RecordContract> {
         private final Set<Privilege> privileges = EnumSet.noneOf(Privilege.class);
         private EngineFactory engineFactory = (genesis, engine) -> Optional.empty();
         private GenesisRows genesisRows = genesis -> Map.of();
-        private CallRules rules = CallRules.ORDINARY;
+        private SystemCallRules rules = SystemCallRules.ORDINARY;
 
         private Builder(String name, Class<C> type, Supplier<C> factory) {
             this.name = name;
@@ -137,7 +137,7 @@ final class SystemContract<C extends RecordContract> {
             return this;
         }
 
-        Builder<C> rules(CallRules value) {
+        Builder<C> rules(SystemCallRules value) {
             rules = value;
             return this;
         }

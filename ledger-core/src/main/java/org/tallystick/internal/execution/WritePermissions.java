@@ -20,7 +20,7 @@ import org.tallystick.model.Transaction;
 
 /**
  * Write permissions in a closed or hybrid network: admitted accounts, plus exemptions that no gatekeeper can revoke. The
- * {@link CallRules} of each built-in contract define its exemptions.
+ * {@link SystemCallRules} of each built-in contract define its exemptions.
  *
  * <ul>
  *   <li>A governor calls {@code governance} and uploads code, and the account of an admitted node calls {@code attachments}.

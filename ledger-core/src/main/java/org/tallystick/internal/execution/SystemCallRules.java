@@ -14,9 +14,9 @@ import org.tallystick.model.Transaction;
  *
  * <p>Most methods run before signatures are verified, so they must be cheap for any input.
  */
-interface CallRules {
+interface SystemCallRules {
     /** The rules of application contracts, and of the built-in ones that have none of their own. */
-    CallRules ORDINARY = new CallRules() {};
+    SystemCallRules ORDINARY = new SystemCallRules() {};
 
     /** Returns the reserved payer, if this is a reserved call and its sender has the authority for it. */
     default Optional<Payer> reservedPayer(Transaction body, StateReads state, long time, PayerResolver payers) {
