@@ -38,7 +38,10 @@ function newBrowser({ isFull = false, genesis = GENESIS } = {}) {
 }
 
 test('the schema that the checker brings along is that of the contract', () => {
-  const text = readFileSync(new URL('contracts/src/test/resources/schemas/certificates-1.json', LEDGER_CORE), 'utf8');
+  const text = readFileSync(
+    new URL('extensions/certificates/src/test/resources/schemas/certificates-1.json', LEDGER_CORE),
+    'utf8',
+  );
   const { tables, types } = JSON.parse(text, (name, value) => (/^(published|listed)$/.test(name) ? undefined : value));
   assert.deepEqual(SCHEMA.tables, tables.slice(0, SCHEMA.tables.length));
   Object.entries(SCHEMA.types).forEach(([name, definition]) => assert.deepEqual(definition, types[name], name));
