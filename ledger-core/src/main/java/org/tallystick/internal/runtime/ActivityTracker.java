@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler;
 
 /** Tracks whether a tenant is idle, and defers its periodic tasks while it is. Thread-safe. */
 final class ActivityTracker {
@@ -40,7 +41,7 @@ final class ActivityTracker {
     }
 
     /** See {@link NodeRuntime#scheduleRoutine}. */
-    NodeRuntime.Scheduled schedule(NodeRuntime runtime, Duration delay, Runnable task) {
+    Scheduler.Scheduled schedule(NodeRuntime runtime, Duration delay, Runnable task) {
         long maxDeferral = MAX_DEFERRAL.toNanos();
         if (!isIdle() || delay.toNanos() >= maxDeferral / 2) {
             return runtime.schedule(delay, task);
@@ -54,11 +55,11 @@ final class ActivityTracker {
     }
 
     /** A deferred task. The caller that removes it from {@link #deferred} owns it. */
-    private final class Routine implements NodeRuntime.Scheduled {
+    private final class Routine implements Scheduler.Scheduled {
         private final NodeRuntime runtime;
         private final long due;
         private final Runnable task;
-        private NodeRuntime.Scheduled timer; // guarded by this
+        private Scheduler.Scheduled timer; // guarded by this
 
         Routine(NodeRuntime runtime, long due, Runnable task) {
             this.runtime = runtime;

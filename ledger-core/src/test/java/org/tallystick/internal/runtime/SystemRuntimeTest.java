@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler;
 
 @Timeout(30)
 class SystemRuntimeTest {
@@ -72,7 +72,7 @@ class SystemRuntimeTest {
         AtomicBoolean cancelledRan = new AtomicBoolean();
         CountDownLatch ran = new CountDownLatch(1);
         long start = runtime.nanoTime();
-        NodeRuntime.Scheduled cancelled = runtime.schedule(Duration.ofMillis(300), () -> cancelledRan.set(true));
+        Scheduler.Scheduled cancelled = runtime.schedule(Duration.ofMillis(300), () -> cancelledRan.set(true));
         runtime.schedule(Duration.ofMillis(400), ran::countDown);
         cancelled.cancel();
         cancelled.cancel();

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler;
 
 /** A watchdog that preempts a writer whose step is overdue and that must yield its slot. Thread-safe. */
 final class WriterWatchdog implements AutoCloseable {
@@ -31,7 +32,7 @@ final class WriterWatchdog implements AutoCloseable {
     private volatile long stepStartNanos;
     private volatile int attempts; // preemption attempts; written by one check at a time
     private volatile boolean closed;
-    private volatile NodeRuntime.Scheduled timer;
+    private volatile Scheduler.Scheduled timer;
 
     /** The supplier is polled about once per second while a step is overdue. */
     WriterWatchdog(

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler;
 
 class WriterWatchdogTest {
     private final List<String> preemptions = new ArrayList<>();
@@ -33,7 +34,7 @@ class WriterWatchdogTest {
     }
 
     /** Cancelling comes too late, as it may. */
-    private NodeRuntime.Scheduled schedule(Duration delay, Runnable task) {
+    private Scheduler.Scheduled schedule(Duration delay, Runnable task) {
         dueAt = now + delay.toNanos();
         due = task;
         return () -> {};

@@ -1,7 +1,7 @@
 package org.tallystick.testkit.sim;
 
 import java.util.function.BooleanSupplier;
-import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler;
 
 /**
  * The discrete-event scheduler, which orders tasks by time and then by insertion. Time is in nanoseconds from 0 and does not
@@ -10,7 +10,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
  */
 public final class SimScheduler {
     /** A cancellable scheduled task. */
-    public final class Entry implements NodeRuntime.Scheduled, Runnable {
+    public final class Entry implements Scheduler.Scheduled, Runnable {
         private Runnable task;
 
         private Entry(Runnable task) {

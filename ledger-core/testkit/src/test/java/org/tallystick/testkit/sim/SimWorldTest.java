@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.support.Scheduler;
 
 class SimWorldTest {
     private final SimScheduler scheduler = new SimScheduler();
@@ -152,7 +152,7 @@ class SimWorldTest {
 
     @Test
     void aCancelledTimerNeverFires() {
-        NodeRuntime.Scheduled scheduled = runtime.schedule(Duration.ofMillis(5), () -> seen.add("timer"));
+        Scheduler.Scheduled scheduled = runtime.schedule(Duration.ofMillis(5), () -> seen.add("timer"));
         scheduled.cancel();
         scheduler.run(1_000_000_000);
         assertThat(seen).isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler;
 import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
@@ -23,7 +24,7 @@ class ActivityTrackerTest {
         scheduler.run(time.plusMillis(1).toNanos());
     }
 
-    private NodeRuntime.Scheduled schedule() {
+    private Scheduler.Scheduled schedule() {
         return activity.schedule(runtime, PACE, () -> runs++);
     }
 

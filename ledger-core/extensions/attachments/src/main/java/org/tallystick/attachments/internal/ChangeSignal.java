@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler;
 
 /** Asynchronous condition variable: conditions are re-evaluated after each signal, without blocking a thread. Thread-safe. */
 final class ChangeSignal {
@@ -29,7 +29,7 @@ final class ChangeSignal {
         CompletableFuture<Boolean> outcome = new CompletableFuture<>();
         Runnable test = () -> test(condition, outcome);
         add(test);
-        NodeRuntime.Scheduled timeout =
+        Scheduler.Scheduled timeout =
                 runtime.schedule(maxWait, () -> runtime.workers().execute(() -> outcome.complete(false)));
         test.run(); // the change may have happened before the check was registered
         return outcome.whenComplete((held, failure) -> {

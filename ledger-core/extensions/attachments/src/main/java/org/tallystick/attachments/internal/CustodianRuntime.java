@@ -14,6 +14,7 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler;
 
 /**
  * The attachment subsystem's view of the node runtime, which closes before the node does. Thread-safe.
@@ -99,12 +100,12 @@ final class CustodianRuntime {
     }
 
     /** Schedules a short, non-blocking task. */
-    NodeRuntime.Scheduled schedule(Duration delay, Runnable task) {
+    Scheduler.Scheduled schedule(Duration delay, Runnable task) {
         return runtime.schedule(delay, () -> runWhileOpen(task));
     }
 
     /** Schedules a task that can be deferred while the ledger is idle; see {@link NodeRuntime#scheduleRoutine}. */
-    NodeRuntime.Scheduled scheduleRoutine(Duration delay, Runnable task) {
+    Scheduler.Scheduled scheduleRoutine(Duration delay, Runnable task) {
         return runtime.scheduleRoutine(delay, () -> runWhileOpen(task));
     }
 

@@ -20,7 +20,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SafeText;
-import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler;
 
 /**
  * Request-response channel between nodes. Responses are encrypted by {@link ResponseCipher}; requests and denials are sent as
@@ -80,7 +80,7 @@ final class SealedChannel {
         CompletableFuture<Bytes> sealed = new CompletableFuture<>();
         open.put(sent, sealed);
         BiConsumer<Duration, Runnable> scheduler = (delay, task) -> {
-            NodeRuntime.Scheduled timer = runtime.schedule(delay, task);
+            Scheduler.Scheduled timer = runtime.schedule(delay, task);
             sealed.whenComplete((response, failure) -> timer.cancel());
         };
         new TransferTimeout(scheduler, () -> bulkBytesReceived.applyAsLong(to), () -> !sealed.isDone())

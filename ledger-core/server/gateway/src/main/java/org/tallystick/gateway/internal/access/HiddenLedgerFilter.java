@@ -22,6 +22,7 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler;
 
 /**
  * Authenticates requests to hidden ledgers without revealing to unauthenticated clients whether a ledger exists. Thread-safe
@@ -135,7 +136,7 @@ public final class HiddenLedgerFilter {
                         lookUpsOf(ledger.chainId()), head.address(), () -> ledger.mayKnow(head, token))
                 .thenCompose(
                         mayKnow -> mayKnow ? ledger.knows(head, progress) : CompletableFuture.completedFuture(false));
-        NodeRuntime.Scheduled giveUp = runtime.schedule(timeout, () -> result.complete(false));
+        Scheduler.Scheduled giveUp = runtime.schedule(timeout, () -> result.complete(false));
         return result.whenComplete((isKnown, fault) -> giveUp.cancel());
     }
 

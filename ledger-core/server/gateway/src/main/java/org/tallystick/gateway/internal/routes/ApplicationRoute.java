@@ -17,6 +17,7 @@ import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.gateway.internal.shares.PayerTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler;
 
 /**
  * Routes for the operations and public documents of a {@link WebApplication}. Thread-safe.
@@ -85,7 +86,7 @@ public final class ApplicationRoute {
             AuthorizedRequest request, Function<AuthorizedRequest, CompletableFuture<T>> work) {
         int bytes = Math.max(MIN_BYTES_PER_CALL, request.progress().bodySize());
         Object token = reserve(request.payer(), bytes);
-        NodeRuntime.Scheduled giveUp = runtime.schedule(callTimeout, () -> release(token));
+        Scheduler.Scheduled giveUp = runtime.schedule(callTimeout, () -> release(token));
         return CompletableFuture.completedFuture(request)
                 .thenCompose(work) // inside the future, so that an exception also releases the capacity
                 .whenComplete((response, fault) -> {
