@@ -51,14 +51,9 @@ final class TenantSlot {
         return problem;
     }
 
-    /** Returns the health of the open ledger. An exception from an application service is recorded as the tenant's error. */
+    /** Returns the health of the open ledger. */
     Optional<Health> health() {
-        try {
-            return open.map(tenant -> tenant.ledger().health());
-        } catch (RuntimeException | LinkageError e) {
-            failed(e);
-            return Optional.empty();
-        }
+        return open.map(tenant -> tenant.ledger().health());
     }
 
     /** Whether the ledger is open and has no failure that reopening could fix. */

@@ -149,7 +149,7 @@ class TenantReconcilerTest {
     }
 
     @Test
-    void aTenantWhoseServiceThrowsForItsHealthHasThatAsItsOwnProblem() throws IOException {
+    void aServiceThatThrowsForItsWarningsIsAWarningOfItsTenantAndStopsNoRound() throws IOException {
         Thread test = Thread.currentThread();
         beforeOpening = (name, node) -> node.service(new LedgerService() {
             @Override
@@ -177,8 +177,8 @@ class TenantReconcilerTest {
             maintenance.round(System.nanoTime() + Duration.ofHours(1).toNanos());
 
             assertThat(register.named("last")).isEmpty();
-            assertThat(slot.problem()).contains("a faulty service");
-            assertThat(slot.health()).isEmpty();
+            assertThat(slot.health().filter(Health::isRunning).toString())
+                    .contains("cannot be read because of java.lang.IllegalStateException");
         });
     }
 
