@@ -32,6 +32,7 @@ import org.tallystick.anchor.HistoryHead;
 import org.tallystick.anchor.SignedNote;
 import org.tallystick.anchor.SignedNote.VerifierKey;
 import org.tallystick.anchor.contract.Anchors;
+import org.tallystick.anchor.server.AnchorRoutes;
 import org.tallystick.anchor.service.AnchorService;
 import org.tallystick.anchor.witness.FakeTimeStampAuthority;
 import org.tallystick.codec.MalformedException;
@@ -103,7 +104,7 @@ class AnchorCommandsIT {
                 .witness(AUTHORITY.witness())
                 .poll(Duration.ofMillis(50))
                 .build();
-        gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("client");
+        gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("client").routes(new AnchorRoutes());
         cluster.start(0, node -> node.service(anchors).service(gateway));
         IntStream.range(1, VALIDATORS).forEach(cluster::start);
         cluster.awaitRunning(IntStream.range(0, VALIDATORS).toArray());
