@@ -57,7 +57,9 @@ class ModulePathIT {
             import java.nio.file.Path;
             import java.security.SecureRandom;
             import java.time.Instant;
+            import org.tallystick.api.ContractRefs;
             import org.tallystick.api.Ledger;
+            import org.tallystick.api.bootstrap.LedgerBuilder;
             import org.tallystick.consensus.bft.BftEngine;
             import org.tallystick.contract.token.TokenContract;
             import org.tallystick.contracts.entitlement.Entitlement;
