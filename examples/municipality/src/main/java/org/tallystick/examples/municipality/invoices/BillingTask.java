@@ -8,9 +8,9 @@ import org.tallystick.application.Clerk;
 import org.tallystick.contracts.agreement.InvoiceRecords.NothingToBill;
 import org.tallystick.contracts.agreement.TermsRecords.SupplierSuspended;
 import org.tallystick.contracts.agreement.WorkRecords.BeyondSilence;
-import org.tallystick.contracts.agreement.WorkRecords.Errand;
 import org.tallystick.contracts.agreement.WorkRecords.ErrandsOf;
 import org.tallystick.contracts.agreement.WorkRecords.NotYetDue;
+import org.tallystick.contracts.agreement.WorkRecords.ScheduledWorkCall;
 import org.tallystick.contracts.agreement.WorkRecords.TermsAmended;
 import org.tallystick.contracts.agreement.WorkRecords.WrongWorkState;
 import org.tallystick.examples.municipality.Organisation;
@@ -35,7 +35,7 @@ final class BillingTask {
         if (now.isBefore(pausedUntil)) {
             return;
         }
-        List<Errand> dueCalls = organisation.kit().query(new ErrandsOf(organisation.party(), now));
+        List<ScheduledWorkCall> dueCalls = organisation.kit().query(new ErrandsOf(organisation.party(), now));
         if (dueCalls.isEmpty()) {
             return;
         }

@@ -12,9 +12,9 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contracts.agreement.InvoiceRecords.IssueInvoice;
 import org.tallystick.contracts.agreement.WorkRecords.AcceptBySilence;
 import org.tallystick.contracts.agreement.WorkRecords.AnnounceSilence;
-import org.tallystick.contracts.agreement.WorkRecords.Errand;
 import org.tallystick.contracts.agreement.WorkRecords.ErrandsOf;
 import org.tallystick.contracts.agreement.WorkRecords.PostponeSilence;
+import org.tallystick.contracts.agreement.WorkRecords.ScheduledWorkCall;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
@@ -30,9 +30,9 @@ record DueCallFinder(AgreementTables tables, TacitAcceptanceRules silence) {
     /** The growth factor between successive reads, which keeps the common case (nothing due) cheap. */
     private static final int GROWTH = 10;
 
-    List<Errand> due(ErrandsOf query, StateReader state) throws ContractRevert {
+    List<ScheduledWorkCall> due(ErrandsOf query, StateReader state) throws ContractRevert {
         String host = query.host().host();
-        List<Errand> dueCalls = new ArrayList<>();
+        List<ScheduledWorkCall> dueCalls = new ArrayList<>();
         List<Hash> blocked = new ArrayList<>();
         List<Hash> toAnnounce =
                 toAnnounce(state, forSilence(state, host, WorkState.ACKNOWLEDGED, query.now(), blocked));
@@ -52,7 +52,7 @@ record DueCallFinder(AgreementTables tables, TacitAcceptanceRules silence) {
         for (StateMap.Entry<Hash, WorkRow> work :
                 dueIn(state, host, WorkState.ACCEPTED, query.now(), MAX_FOR_INVOICES)) {
             WorkEntry entry = work.value().entry();
-            Errand issue = new IssueInvoice(entry.agreement(), entry.version(), entry.period());
+            ScheduledWorkCall issue = new IssueInvoice(entry.agreement(), entry.version(), entry.period());
             if (dueCalls.size() < WorkRecords.MAX_WORKS && !dueCalls.contains(issue)) {
                 dueCalls.add(issue);
             }

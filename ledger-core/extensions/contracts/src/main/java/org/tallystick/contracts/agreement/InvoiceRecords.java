@@ -16,9 +16,9 @@ import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.TermsId;
 import org.tallystick.contracts.agreement.TermsRecords.TermsState;
 import org.tallystick.contracts.agreement.TermsRecords.Vat;
-import org.tallystick.contracts.agreement.WorkRecords.Errand;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.contracts.agreement.WorkRecords.PricedItem;
+import org.tallystick.contracts.agreement.WorkRecords.ScheduledWorkCall;
 import org.tallystick.contracts.agreement.WorkRecords.WorkTrail;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -69,7 +69,8 @@ public final class InvoiceRecords {
     }
 
     /** Invoices up to 50 accepted work statements of one period and version, once due. Any account may call this. */
-    public record IssueInvoice(Hash agreement, int version, YearMonth period) implements Call<Void>, Errand {}
+    public record IssueInvoice(Hash agreement, int version, YearMonth period)
+            implements Call<Void>, ScheduledWorkCall {}
 
     /** Queries an invoice or credit note. */
     public record InvoiceOf(InvoiceId invoice) implements Query<Optional<InvoiceRow>> {}

@@ -279,20 +279,20 @@ public final class WorkRecords {
     public record RejectLines(@MaxItems(MAX_WORKS) List<Hash> works, boolean missing) implements Call<Void> {}
 
     /** A scheduled call that a service submits automatically when it is due. */
-    public sealed interface Errand extends Call<Void>
+    public sealed interface ScheduledWorkCall extends Call<Void>
             permits AnnounceSilence, AcceptBySilence, PostponeSilence, InvoiceRecords.IssueInvoice {}
 
     /** The clerk of either party gives notice that acknowledged work statements will be accepted tacitly. */
-    public record AnnounceSilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, Errand {}
+    public record AnnounceSilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, ScheduledWorkCall {}
 
     /** Accepts work statements whose tacit acceptance period has expired. Any account may call it. */
-    public record AcceptBySilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, Errand {}
+    public record AcceptBySilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, ScheduledWorkCall {}
 
     /**
      * The supplier's clerk defers by a day the due work statements that cannot currently be accepted tacitly, so that they do
      * not block others in {@link ErrandsOf}. Other work statements are unchanged.
      */
-    public record PostponeSilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, Errand {}
+    public record PostponeSilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, ScheduledWorkCall {}
 
     /** Queries a work statement or credit. */
     public record WorkOf(Hash work) implements Query<Optional<WorkRow>> {}
@@ -307,7 +307,7 @@ public final class WorkRecords {
      * Returns, for a keeper, the calls that are due for the work of a member and its external suppliers. A notice is due a day
      * after the acknowledgement. Query again after submitting the calls.
      */
-    public record ErrandsOf(Party host, Instant now) implements Query<List<Errand>> {}
+    public record ErrandsOf(Party host, Instant now) implements Query<List<ScheduledWorkCall>> {}
 
     /** Returns the total time for which the contract has been paused. */
     public record TimeStopped(Instant now) implements Query<Duration> {}

@@ -15,7 +15,6 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booked;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.Cancel;
-import org.tallystick.contracts.entitlement.PaymentRecords.Chore;
 import org.tallystick.contracts.entitlement.PaymentRecords.Confirm;
 import org.tallystick.contracts.entitlement.PaymentRecords.Deadline;
 import org.tallystick.contracts.entitlement.PaymentRecords.Due;
@@ -23,6 +22,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.LimitReached;
 import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PaymentRecords.Sale;
+import org.tallystick.contracts.entitlement.PaymentRecords.ScheduledPaymentCall;
 import org.tallystick.contracts.entitlement.PaymentRecords.SoldOut;
 import org.tallystick.contracts.entitlement.PaymentRecords.WrongBooking;
 import org.tallystick.contracts.entitlement.PayoutRecords.Balance;
@@ -162,9 +162,9 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
         return !running(context, context.timestamp()).isBefore(reservation.due().orElseThrow());
     }
 
-    List<Chore> due(Due query, StateReader state) {
+    List<ScheduledPaymentCall> due(Due query, StateReader state) {
         Instant now = running(state, query.now());
-        List<Chore> dueCalls = new ArrayList<>();
+        List<ScheduledPaymentCall> dueCalls = new ArrayList<>();
         for (StateMap.Entry<Deadline, Boolean> deadline :
                 tables.deadlines().entries(state).first(MAX_DUE)) {
             if (!now.isBefore(deadline.key().at())) {

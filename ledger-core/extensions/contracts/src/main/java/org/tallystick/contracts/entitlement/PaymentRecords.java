@@ -150,7 +150,7 @@ public final class PaymentRecords {
     public record Bill(AccountId right, Hash request) {}
 
     /** A maintenance call that any account may submit once it is due. */
-    public sealed interface Chore extends Call<Void> permits Confirm, PayoutRecords.Offset {}
+    public sealed interface ScheduledPaymentCall extends Call<Void> permits Confirm, PayoutRecords.Offset {}
 
     /**
      * Books a shop's sale. A duplicate reverts with {@link AlreadyBooked}.
@@ -181,7 +181,7 @@ public final class PaymentRecords {
      * Releases a held payment (clerk or issuer) or confirms a reservation (issuer, or any account after 14 days). If the shop
      * is suspended or no longer participates, the payment is cancelled instead.
      */
-    public record Confirm(PaymentId payment) implements Call<Void>, Chore {}
+    public record Confirm(PaymentId payment) implements Call<Void>, ScheduledPaymentCall {}
 
     /** Cancels a pending payment. Sent by the shop or an issuer; a clerk may cancel only held payments and claims. */
     public record Cancel(PaymentId payment) implements Call<Void> {}
@@ -205,7 +205,7 @@ public final class PaymentRecords {
     public record ScanOf(AccountId card, AccountId shop, Instant now) implements Query<AtTill> {}
 
     /** Lists keeper tasks: up to 100 reservations past their 14-day term, and up to 100 payees with counter-claims to offset. */
-    public record Due(Instant now) implements Query<List<Chore>> {}
+    public record Due(Instant now) implements Query<List<ScheduledPaymentCall>> {}
 
     /** A payment was made, or its booking status changed. */
     public record Booked(PaymentId payment, AccountId payee, Quantity amount, Basis basis, Booking booking)

@@ -10,8 +10,8 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.Unit;
-import org.tallystick.contracts.entitlement.PaymentRecords.Chore;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PaymentRecords.ScheduledPaymentCall;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Town;
@@ -100,7 +100,7 @@ public final class PayoutRecords {
     public record Refund(PaymentId payment, Quantity amount) implements Call<Void> {}
 
     /** Offsets up to four more counter-claims against a payee's earnings. Open to any account; a keeper sends it when needed. */
-    public record Offset(Payee payee) implements Call<Void>, Chore {}
+    public record Offset(Payee payee) implements Call<Void>, ScheduledPaymentCall {}
 
     /** Books a payee's repayment of counter-claims. Requires a payer. */
     public record Repay(Payee payee, @Unit(CENTS) Amount amount, Hash entry) implements Call<Void> {}

@@ -23,7 +23,7 @@ import org.tallystick.contracts.agreement.TermsRecords.SignTerms;
 import org.tallystick.contracts.agreement.TermsRecords.SigningLimits;
 import org.tallystick.contracts.agreement.WorkRecords.AcceptBySilence;
 import org.tallystick.contracts.agreement.WorkRecords.AnnounceSilence;
-import org.tallystick.contracts.agreement.WorkRecords.Errand;
+import org.tallystick.contracts.agreement.WorkRecords.ScheduledWorkCall;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
@@ -129,7 +129,7 @@ final class AgreementModel {
     }
 
     /** Applies a scheduled call; the time is on the clock that excludes emergency stops. */
-    void ran(Errand dueCall, Instant running) {
+    void ran(ScheduledWorkCall dueCall, Instant running) {
         if (dueCall instanceof AnnounceSilence notice) {
             notice.works().stream().map(works::get).forEach(work -> noticed(work, running));
         } else if (dueCall instanceof AcceptBySilence silence) {

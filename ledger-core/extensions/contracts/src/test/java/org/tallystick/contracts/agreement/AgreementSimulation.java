@@ -41,9 +41,9 @@ import org.tallystick.contracts.agreement.TermsRecords.VatCategory;
 import org.tallystick.contracts.agreement.WorkRecords.AcceptBySilence;
 import org.tallystick.contracts.agreement.WorkRecords.AcknowledgeWork;
 import org.tallystick.contracts.agreement.WorkRecords.AnnounceSilence;
-import org.tallystick.contracts.agreement.WorkRecords.Errand;
 import org.tallystick.contracts.agreement.WorkRecords.ErrandsOf;
 import org.tallystick.contracts.agreement.WorkRecords.RejectLines;
+import org.tallystick.contracts.agreement.WorkRecords.ScheduledWorkCall;
 import org.tallystick.contracts.agreement.WorkRecords.TimeStopped;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
@@ -270,7 +270,7 @@ final class AgreementSimulation extends WorkFixture {
         Optional<WorkStatementModel> found = anyWork(state -> state.awaitsClient() || state == WorkState.ACCEPTED);
         if (found.isPresent()) {
             WorkEntry entry = found.get().entry;
-            Errand dueCall = switch (found.get().state) {
+            ScheduledWorkCall dueCall = switch (found.get().state) {
                 case ACKNOWLEDGED -> new AnnounceSilence(List.of(entry.id()));
                 case ACCEPTED -> new IssueInvoice(entry.agreement(), entry.version(), entry.period());
                 default -> new AcceptBySilence(List.of(entry.id()));
@@ -282,7 +282,7 @@ final class AgreementSimulation extends WorkFixture {
     }
 
     private void runDueCalls(MemberFixture member) throws ContractRevert {
-        for (Errand dueCall : harness.query(new ErrandsOf(member.party, harness.now()))) {
+        for (ScheduledWorkCall dueCall : harness.query(new ErrandsOf(member.party, harness.now()))) {
             Instant running = harness.now().minus(stopped);
             assertThatNoException().as("an errand that is due").isThrownBy(() -> member.send(dueCall));
             reached.add(dueCall.getClass().getSimpleName());

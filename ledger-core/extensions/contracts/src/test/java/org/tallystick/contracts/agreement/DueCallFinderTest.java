@@ -17,9 +17,9 @@ import org.tallystick.contracts.agreement.TermsRecords.SuspendSupplier;
 import org.tallystick.contracts.agreement.WorkRecords.AcceptBySilence;
 import org.tallystick.contracts.agreement.WorkRecords.AcknowledgeWork;
 import org.tallystick.contracts.agreement.WorkRecords.AnnounceSilence;
-import org.tallystick.contracts.agreement.WorkRecords.Errand;
 import org.tallystick.contracts.agreement.WorkRecords.ErrandsOf;
 import org.tallystick.contracts.agreement.WorkRecords.PostponeSilence;
+import org.tallystick.contracts.agreement.WorkRecords.ScheduledWorkCall;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
@@ -28,12 +28,12 @@ import org.tallystick.model.Hash;
 
 @Tag("slow")
 class DueCallFinderTest extends WorkFixture {
-    private List<Errand> due() throws ContractRevert {
+    private List<ScheduledWorkCall> due() throws ContractRevert {
         return harness.query(new ErrandsOf(supplier.party, harness.now()));
     }
 
     private void runAll() throws ContractRevert {
-        for (Errand dueCall : due()) {
+        for (ScheduledWorkCall dueCall : due()) {
             supplier.send(dueCall);
         }
     }
