@@ -26,7 +26,7 @@ public final class CallResult<R> {
     private final Call<?> call;
     private final ContractCodec codec;
     private final ResultDecoder<R> resultDecoder;
-    private final LedgerState state;
+    private final ContractCodecs codecs;
 
     private interface ResultDecoder<R> {
         R read(ContractCodec codec, Bytes result) throws MalformedException;
@@ -36,35 +36,35 @@ public final class CallResult<R> {
      * Decodes the result of a transaction. {@link AccountClient} does this automatically for the calls it sends.
      *
      * @param call the call in the transaction
-     * @param state the state of the ledger the transaction was submitted to
+     * @param codecs those of the ledger the transaction was submitted to
      * @throws IllegalArgumentException if no contract on the ledger declares the call
      */
-    public CallResult(SubmitResult submitted, Call<R> call, LedgerState state) {
-        this(submitted, call, state, (codec, result) -> codec.decodeResult(call, result));
+    public CallResult(SubmitResult submitted, Call<R> call, ContractCodecs codecs) {
+        this(submitted, call, codecs, (codec, result) -> codec.decodeResult(call, result));
     }
 
-    private CallResult(SubmitResult submitted, Call<?> call, LedgerState state, ResultDecoder<R> resultDecoder) {
+    private CallResult(SubmitResult submitted, Call<?> call, ContractCodecs codecs, ResultDecoder<R> resultDecoder) {
         this.resultDecoder = resultDecoder;
         this.submitted = Objects.requireNonNull(submitted, "submitted");
         this.call = call;
-        this.codec = state.codec(call.getClass());
-        this.state = state;
+        this.codec = codecs.codec(call.getClass());
+        this.codecs = codecs;
     }
 
     /**
      * Decodes the result of a batch transaction, as {@link AccountClient#callAll} does.
      *
      * @param calls the calls in the batch, in order
-     * @param state the state of the ledger the transaction was submitted to
+     * @param codecs those of the ledger the transaction was submitted to
      */
     public static CallResult<BatchContract.Results> ofAll(
-            SubmitResult submitted, List<? extends Call<?>> calls, LedgerState state) {
+            SubmitResult submitted, List<? extends Call<?>> calls, ContractCodecs codecs) {
         List<Call<?>> all = List.copyOf(calls);
         return new CallResult<>(
                 submitted,
-                BatchContract.Batch.of(all, state::codec),
-                state,
-                (codec, result) -> new BatchContract.Results(all, state::codec, result));
+                BatchContract.Batch.of(all, codecs::codec),
+                codecs,
+                (codec, result) -> new BatchContract.Results(all, codecs::codec, result));
     }
 
     /** Returns the submission result, with the receipt if the call is final. */
@@ -87,7 +87,7 @@ public final class CallResult<R> {
         try {
             if (submitted instanceof SubmitResult.Final ended
                     && ended.receipt().outcome() instanceof Outcome.Reverted reverted) {
-                throw RevertedException.of(reverted, codec, state);
+                throw RevertedException.of(reverted, codec, codecs);
             }
             return resultDecoder.read(codec, submitted.resultOrThrow());
         } catch (MalformedException e) {
@@ -107,16 +107,17 @@ public final class CallResult<R> {
     public List<Event> events() {
         List<Event> events = new ArrayList<>();
         for (ContractEvent event : receiptOrThrow().events()) {
-            findCodec(event.contract(), event.name(), codec, state).ifPresent(known -> events.add(read(known, event)));
+            findCodec(event.contract(), event.name(), codec, codecs).ifPresent(known -> events.add(read(known, event)));
         }
         return events;
     }
 
     /** Finds the codec that defines an event or reason, preferring the caller's codec. */
-    static Optional<ContractCodec> findCodec(ContractId contract, String name, ContractCodec own, LedgerState state) {
+    static Optional<ContractCodec> findCodec(
+            ContractId contract, String name, ContractCodec own, ContractCodecs codecs) {
         return own.id().equals(contract) && own.defines(name)
                 ? Optional.of(own)
-                : state.codec(contract).filter(other -> other.defines(name));
+                : codecs.codec(contract).filter(other -> other.defines(name));
     }
 
     static Event read(ContractCodec codec, ContractEvent event) {

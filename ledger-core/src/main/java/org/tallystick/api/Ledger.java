@@ -2,17 +2,11 @@ package org.tallystick.api;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.tallystick.codec.AccountCodec;
-import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
-import org.tallystick.crypto.Signer;
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
@@ -21,19 +15,14 @@ import org.tallystick.model.SignedTransaction;
 
 /**
  * A blockchain node embedded in this application, opened by a {@link org.tallystick.api.bootstrap.LedgerBuilder}.
+ * Code that also has to run without a node uses only its {@link LedgerClient} methods.
  * Thread-safe. Methods do not block unless documented otherwise;
  * {@link #close()} does, and futures then fail with {@link LedgerClosedException}.
  *
  * <p>Up to 1,000 callbacks and listeners may block concurrently without delaying others. A warning identifies any that has not
  * returned after five seconds. Inside a callback, compose futures or wait with a timeout.
  */
-public interface Ledger extends AutoCloseable {
-    /** The genesis. */
-    Genesis genesis();
-
-    /** The chain id: the hash of the genesis. */
-    Hash chainId();
-
+public interface Ledger extends LedgerClient {
     /** The id of this node on the network. */
     NodeId nodeId();
 
@@ -42,6 +31,7 @@ public interface Ledger extends AutoCloseable {
      * has an unknown outcome (see {@link SubmitResult.Indeterminate}). Idempotent: resubmitting gives the same outcome. Use
      * {@link #relay} for transactions received from third parties.
      */
+    @Override
     CompletableFuture<SubmitResult> submit(SignedTransaction transaction);
 
     /**
@@ -70,7 +60,17 @@ public interface Ledger extends AutoCloseable {
     /** Returns the validators and parameters in effect for the block after this node's head. */
     LedgerConfig config();
 
-    /** Queries a contract's state as of the latest final block. Fails with {@link RevertedException} if the query reverts. */
+    @Override
+    default CompletableFuture<TransactionStatus> status(Hash transactionId) {
+        return chain().status(transactionId);
+    }
+
+    @Override
+    default ContractCodecs codecs() {
+        return state();
+    }
+
+    @Override
     default <R> CompletableFuture<R> query(Query<R> query) {
         TypedQuery<R> typed = new TypedQuery<>(state(), query);
         return state().query(typed.contract(), typed.request()).thenApply(typed::decodeResult);
@@ -99,21 +99,13 @@ public interface Ledger extends AutoCloseable {
     /** Returns this node's first service of the given type. */
     <S extends LedgerService> Optional<S> service(Class<S> type);
 
-    /** Creates a proof that anyone can verify offline with a {@link org.tallystick.proof.LightClient}. */
-    CompletableFuture<ProofResult> prove(ProofRequest request);
-
-    /** Creates a proof of a query result; see {@link org.tallystick.proof.VerificationResult.Verified#answer}. */
-    default CompletableFuture<ProofResult> prove(Query<?> query) {
-        ContractCodec codec = state().codec(query.getClass());
-        return prove(ProofRequest.answer(codec.id(), codec.encode(query)));
-    }
-
     /**
      * Delivers each event of the given type from final blocks, once and in order. Otherwise behaves like
      * {@link LedgerChain#subscribe(FinalEvent.Position, BlockListener)}.
      *
      * @param from the start position: {@link FinalEvent.Position#START}, or the {@code next()} of the last event handled
      */
+    @Override
     default <E extends Event> Subscription subscribe(
             Class<E> type, FinalEvent.Position from, Consumer<FinalEvent<E>> listener) {
         return chain().subscribe(
@@ -145,22 +137,6 @@ public interface Ledger extends AutoCloseable {
      * {@link LedgerException} when the node fails. Has no time limit.
      */
     CompletableFuture<Void> ready();
-
-    /**
-     * Returns a client for a single-key account. Cheap enough to call per request.
-     *
-     * @param signer the account's only key
-     */
-    default AccountClient account(Signer signer) {
-        return account(AccountCodec.idOf(signer.publicKey()), List.of(signer));
-    }
-
-    /**
-     * Returns a client for a multi-signature account.
-     *
-     * @param signers enough of the account's keys to meet its threshold; at least one
-     */
-    AccountClient account(AccountId account, List<Signer> signers);
 
     /**
      * Stops the node and returns once its ports and files are released. In-flight submissions complete as indeterminate. Does

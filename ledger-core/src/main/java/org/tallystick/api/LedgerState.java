@@ -2,10 +2,8 @@ package org.tallystick.api;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Payer;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.StateReader;
@@ -18,14 +16,13 @@ import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.support.Experimental;
 
 /**
  * Low-level access to contract state: historical queries, and encoded access for callers without the contracts' classes. See
  * {@link Ledger#state()}. Thread-safe.
  */
-public interface LedgerState {
+public interface LedgerState extends ContractCodecs {
     /** A key-value pair of contract state. The value is empty if a block deleted the key. */
     record StateEntry(String contract, Bytes key, Optional<Bytes> value) {}
 
@@ -43,13 +40,6 @@ public interface LedgerState {
         @Override
         void close();
     }
-
-    /**
-     * Returns the active schemas and labels by contract name, each
-     * {@linkplain SchemaDecoder#withHistory merged with its earlier versions}. They come from the ledger's state, so every
-     * node can decode all calls, events, reasons and attachments ever written. The first call after a release reads the store.
-     */
-    SortedMap<String, SchemaDecoder> schemas();
 
     /** Returns all current and former versions of a contract, oldest first; empty if the ledger has no such contract. */
     CompletableFuture<List<Versions.InForce>> versions(ContractId contract);
@@ -78,18 +68,6 @@ public interface LedgerState {
 
     /** As {@link #keys}, but {@linkplain #queryBlocking(ContractId, Bytes) on the calling thread}. */
     Optional<AccountRecord> keysBlocking(AccountId account);
-
-    /**
-     * Returns the codec of the contract that declares a call, query or event.
-     *
-     * @throws IllegalArgumentException if the ledger has no such contract
-     * @throws org.tallystick.model.LedgerException if this application's classes define a name differently from the ledger, so
-     *     data would be decoded incorrectly. Classes from an earlier or later contract version are compatible.
-     */
-    ContractCodec codec(Class<?> type);
-
-    /** Returns the codec of this node's newest version of a contract; empty if it has no version whose records match the ledger's. */
-    Optional<ContractCodec> codec(ContractId contract);
 
     /**
      * Queries a contract's state as of the latest final block, which the result identifies.

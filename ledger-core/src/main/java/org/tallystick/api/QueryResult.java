@@ -58,11 +58,11 @@ public sealed interface QueryResult {
     /**
      * Decodes the result of the given query.
      *
-     * @param state provides the contracts' codecs
+     * @param codecs those of the ledger
      * @throws RevertedException if the contract rejected the query, with its typed reason
      * @throws LedgerException if the requested state is unavailable, or the result does not match the query
      */
-    default <R> R answerTo(Query<R> query, LedgerState state) {
-        return new TypedQuery<>(state, query).decodeResult(this);
+    default <R> R answerTo(Query<R> query, ContractCodecs codecs) {
+        return new TypedQuery<>(codecs, query).decodeResult(this);
     }
 }

@@ -40,11 +40,11 @@ public final class RevertedException extends LedgerException {
      * Creates the exception for a record contract. The text comes from the on-chain schema, so the application does not need
      * the record class.
      */
-    static RevertedException of(Outcome.Reverted reverted, ContractCodec own, LedgerState state) {
-        Reason reason = CallResult.findCodec(reverted.contract(), reverted.code(), own, state)
+    static RevertedException of(Outcome.Reverted reverted, ContractCodec own, ContractCodecs codecs) {
+        Reason reason = CallResult.findCodec(reverted.contract(), reverted.code(), own, codecs)
                 .flatMap(codec -> read(codec, reverted))
                 .orElse(null);
-        SchemaDecoder decoder = state.schemas().get(reverted.contract().name());
+        SchemaDecoder decoder = codecs.schemas().get(reverted.contract().name());
         return new RevertedException(
                 reverted.code(), reason, language -> describe(reverted, decoder, language), reverted.call());
     }

@@ -9,14 +9,14 @@ import org.tallystick.model.LedgerException;
 
 /** Encodes a query record as a request, and decodes its result. */
 final class TypedQuery<R> {
-    private final LedgerState state;
+    private final ContractCodecs codecs;
     private final Query<R> query;
     private final ContractCodec codec;
 
-    TypedQuery(LedgerState state, Query<R> query) {
-        this.state = state;
+    TypedQuery(ContractCodecs codecs, Query<R> query) {
+        this.codecs = codecs;
         this.query = query;
-        this.codec = state.codec(query.getClass());
+        this.codec = codecs.codec(query.getClass());
     }
 
     ContractId contract() {
@@ -30,7 +30,7 @@ final class TypedQuery<R> {
     /** Decodes the result; throws {@link RevertedException} with the decoded reason if the query reverted. */
     R decodeResult(QueryResult result) {
         if (result instanceof QueryResult.Reverted reverted && reverted.reason().isPresent()) {
-            throw RevertedException.of(reverted.reason().get(), codec, state);
+            throw RevertedException.of(reverted.reason().get(), codec, codecs);
         }
         try {
             return codec.decodeResult(query, result.resultOrThrow());

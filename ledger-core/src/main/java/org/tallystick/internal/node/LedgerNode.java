@@ -24,6 +24,7 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.crypto.Signer;
@@ -36,8 +37,12 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.VerificationResult;
 
 /**
  * The {@link Ledger} that an application holds: a facade over whichever node its {@link NodeSupervisor} is currently running.
@@ -190,6 +195,38 @@ final class LedgerNode implements Ledger {
     public CompletableFuture<ProofResult> prove(ProofRequest request) {
         Objects.requireNonNull(request, "request");
         return supervisor.read(parts -> parts.queries().prove(request));
+    }
+
+    @Override
+    public CompletableFuture<VerificationResult.Verified> proveAndVerify(ProofRequest request) {
+        // The node's own checkpoint needs no epoch transitions, but it can attest nothing until its epoch has a block.
+        Checkpoint own = governance.checkpoint();
+        Hash attesting = parts().chain().head().header().configHash();
+        LightClient client = attesting.equals(ConfigCodec.hash(own.config())) ? lightClientAt(own) : lightClient();
+        long epoch = client.trusted().config().epoch();
+        return prove(request.since(epoch).linking()).thenApply(result -> {
+            VerificationResult verdict = client.verify(result.resultOrThrow());
+            if (verdict instanceof VerificationResult.Rejected rejected) {
+                throw new LedgerException("the proof is invalid, " + rejected.reason() + ": " + rejected.message());
+            }
+            return (VerificationResult.Verified) verdict;
+        });
+    }
+
+    @Override
+    public LightClient lightClient() {
+        return lightClientAt(
+                genesis().trustingPeriod().isPresent() ? governance.checkpoint() : Checkpoint.of(genesis()));
+    }
+
+    private LightClient lightClientAt(Checkpoint trusted) {
+        return LightClient.at(trusted, supervisor.engine()::finalityVerifier).with(this::now);
+    }
+
+    @Override
+    public CompletableFuture<BlockRef> latestBlock() {
+        return supervisor.read(
+                parts -> CompletableFuture.completedFuture(parts.chain().head().ref()));
     }
 
     @Override

@@ -41,6 +41,7 @@ import org.tallystick.spi.attachments.AttachmentLink;
 import org.tallystick.spi.attachments.AttachmentProvider;
 import org.tallystick.spi.attachments.CustodianService;
 import org.tallystick.spi.attachments.CustodianSetup;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.support.Backoff;
@@ -451,6 +452,10 @@ public final class NodeSupervisor {
     <T> CompletableFuture<T> read(Function<NodeParts, CompletableFuture<T>> request) {
         NodeParts running = node();
         return running.reads().submit(() -> request.apply(running));
+    }
+
+    ConsensusEngine engine() {
+        return config.engine();
     }
 
     /** Like {@link #read}, for an operation that changes something. */

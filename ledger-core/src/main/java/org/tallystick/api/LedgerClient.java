@@ -1,0 +1,104 @@
+package org.tallystick.api;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Query;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.VerificationResult;
+
+/**
+ * What an application does with a ledger: calls, queries, event subscriptions and proofs. An embedded {@link Ledger} implements
+ * it, and so does the remote client of the artifact {@code tallystick-client}. Code that uses only this interface runs with both.
+ *
+ * <p>Thread-safe. Methods do not block unless documented otherwise. A read sees every call whose result this client has
+ * reported. After {@link #close()}, futures fail with {@link LedgerClosedException}.
+ */
+public interface LedgerClient extends AutoCloseable {
+    /** The genesis. That of a remote client has the hashes of the contracts' code, but not the code. */
+    Genesis genesis();
+
+    /** The chain id: the hash of the genesis. */
+    Hash chainId();
+
+    /**
+     * Returns a client for a single-key account. Cheap enough to call per request.
+     *
+     * @param signer the account's only key
+     */
+    default AccountClient account(Signer signer) {
+        return account(AccountCodec.idOf(signer.publicKey()), List.of(signer));
+    }
+
+    /**
+     * Returns a client for a multi-signature account.
+     *
+     * @param signers enough of the account's keys to meet its threshold; at least one
+     */
+    AccountClient account(AccountId account, List<Signer> signers);
+
+    /**
+     * Submits a signed transaction. The future completes when the transaction is in a final block, is rejected, or has an
+     * unknown outcome (see {@link SubmitResult.Indeterminate}). Idempotent: a transaction is executed at most once, however
+     * often it is submitted.
+     */
+    CompletableFuture<SubmitResult> submit(SignedTransaction transaction);
+
+    /** Returns the status of a transaction. Use it to resolve an indeterminate outcome. */
+    CompletableFuture<TransactionStatus> status(Hash transactionId);
+
+    /** Returns the latest final block. To receive only later events, subscribe {@linkplain FinalEvent.Position#after after} it. */
+    CompletableFuture<BlockRef> latestBlock();
+
+    /** Queries a contract's state as of the latest final block. Fails with {@link RevertedException} if the query reverts. */
+    <R> CompletableFuture<R> query(Query<R> query);
+
+    /**
+     * Delivers each event of the given type from final blocks, once and in order. The listener may block, which delays only
+     * this subscription. If the position's block is not in the ledger's history, the subscription
+     * {@linkplain Subscription#ended() ends} with {@link HistoryMismatchException} and delivers nothing.
+     *
+     * @param from the start position: {@link FinalEvent.Position#START}, or the {@code next()} of the last event handled
+     * @throws BlocksPrunedException if an embedded node has pruned the first block; a remote subscription ends with it instead
+     */
+    <E extends Event> Subscription subscribe(Class<E> type, FinalEvent.Position from, Consumer<FinalEvent<E>> listener);
+
+    /** Creates a proof that anyone can verify offline with a {@link LightClient}. Does not verify it. */
+    CompletableFuture<ProofResult> prove(ProofRequest request);
+
+    /** Creates a proof of a query result; see {@link VerificationResult.Verified#answer}. */
+    default CompletableFuture<ProofResult> prove(Query<?> query) {
+        ContractCodec codec = codecs().codec(query.getClass());
+        return prove(ProofRequest.answer(codec.id(), codec.encode(query)));
+    }
+
+    /**
+     * Creates a proof, and verifies that this ledger's validators attest it and that it has the requested subject. The client
+     * chooses the request's epoch and links.
+     *
+     * @return fails with {@link org.tallystick.model.LedgerException} if there is no valid proof; the message gives the reason
+     */
+    CompletableFuture<VerificationResult.Verified> proveAndVerify(ProofRequest request);
+
+    /**
+     * Returns an offline verifier for this ledger's proofs, whoever has created them. It trusts the genesis, or the checkpoint
+     * that a remote client was built with. On a ledger with staking, where a genesis expires, a node's verifier trusts its
+     * latest block.
+     */
+    LightClient lightClient();
+
+    /** Returns the encodings of the ledger's contracts, for decoding receipts and for {@link CallResult}. */
+    ContractCodecs codecs();
+
+    /** Releases all threads, connections and files. In-flight submissions complete as indeterminate. Idempotent. */
+    @Override
+    void close();
+}
