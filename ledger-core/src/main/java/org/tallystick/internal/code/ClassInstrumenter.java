@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.ClassVisitor;
@@ -40,7 +41,7 @@ final class ClassInstrumenter extends ClassVisitor {
     private record Bridge(String name, String descriptor, Handle target, int line) {}
 
     private ClassInstrumenter(ClassReader reader, ClassWriter out, MemberResolver members) {
-        super(Opcodes.ASM9, out);
+        super(Opcodes.ASM9, new TypeSubstitution(out, members));
         this.members = members;
         this.self = reader.getClassName();
         this.isInterface = (reader.getAccess() & Opcodes.ACC_INTERFACE) != 0;
@@ -113,6 +114,10 @@ final class ClassInstrumenter extends ClassVisitor {
         return members.charge(owner, name, descriptor);
     }
 
+    Optional<String> substitute(String owner, String name, String descriptor) {
+        return members.substitute(owner, name, descriptor);
+    }
+
     /** The descriptor of the static method that replaces a member. */
     String replacement(String owner, String name, String descriptor, boolean hasReceiver) {
         return hasReceiver
@@ -129,7 +134,10 @@ final class ClassInstrumenter extends ClassVisitor {
     Handle counted(Handle target, String factory, int line) {
         boolean isOwn =
                 !target.getOwner().startsWith("[") && !ClassNames.isProvided(ClassNames.binary(target.getOwner()));
-        if (isOwn && charge(target.getOwner(), target.getName(), target.getDesc()) == Charge.NONE) {
+        if (isOwn
+                && charge(target.getOwner(), target.getName(), target.getDesc()) == Charge.NONE
+                && substitute(target.getOwner(), target.getName(), target.getDesc())
+                        .isEmpty()) {
             return target;
         }
         Type owner = Type.getObjectType(target.getOwner());

@@ -26,7 +26,10 @@ final class CodeLoader extends ClassLoader {
                 .forEach((name, classFile) ->
                         undefined.put(name, ClassInstrumenter.instrument(name, classFile, members)));
         clearAssertionStatus(); // -ea is host-specific
-        ExecutionLimiter.class.getModule().addExports(ExecutionLimiter.class.getPackageName(), getUnnamedModule());
+        Module core = ExecutionLimiter.class.getModule();
+        core.getPackages().stream()
+                .filter(name -> name.startsWith(ExecutionLimiter.class.getPackageName())) // with the substitutes
+                .forEach(name -> core.addExports(name, getUnnamedModule()));
     }
 
     ContractCode code() {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -14,7 +15,6 @@ import org.objectweb.asm.Type;
 import org.tallystick.internal.code.check.Charge;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.RecordMethods;
-import org.tallystick.internal.limiter.Replacements;
 import org.tallystick.internal.limiter.Sizes;
 
 /**
@@ -39,7 +39,6 @@ final class MethodInstrumenter extends StepCounter {
     private static final int FRAMES_PER_INITIALISER = 4;
 
     private static final int ADDED_STACK = 8;
-    private static final String REPLACEMENTS = Type.getInternalName(Replacements.class);
     private static final String RECORD_METHODS = Type.getInternalName(RecordMethods.class);
 
     private final ClassInstrumenter owner;
@@ -225,18 +224,30 @@ final class MethodInstrumenter extends StepCounter {
         if (method.equals("<init>") && type.startsWith("java/") && type.endsWith("Exception")) {
             charges.stackTrace();
         }
-        if (charge == Charge.REPLACED) {
-            String replacement = owner.replacement(type, method, signature, hasReceiver);
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, REPLACEMENTS, method, replacement, false);
-        } else {
-            charges.invocation(
-                    charge,
-                    hasReceiver,
-                    type,
-                    method,
-                    signature,
-                    () -> super.visitMethodInsn(opcode, type, method, signature, isInterface));
-        }
+        Optional<String> substitute = owner.substitute(type, method, signature);
+        charges.invocation(charge, hasReceiver, type, method, signature, () -> {
+            if (substitute.isEmpty()) {
+                super.visitMethodInsn(opcode, type, method, signature, isInterface);
+            } else if (method.equals("<init>")) {
+                callFactory(substitute.get(), type, signature);
+            } else {
+                String replacement = owner.replacement(type, method, signature, hasReceiver);
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, substitute.get(), method, replacement, false);
+            }
+        });
+    }
+
+    /**
+     * Calls the substitute of a constructor, and drops the two references to the uninitialised object that {@code new} and
+     * {@code dup} have left. The object is never initialised, so the verifier rejects any use of another reference to it.
+     */
+    private void callFactory(String substitute, String type, String signature) {
+        String factory = "new" + type.substring(Math.max(type.lastIndexOf('/'), type.lastIndexOf('$')) + 1);
+        String returning = Type.getMethodDescriptor(Type.getObjectType(type), Type.getArgumentTypes(signature));
+        super.visitMethodInsn(Opcodes.INVOKESTATIC, substitute, factory, returning, false);
+        mv.visitInsn(Opcodes.DUP_X2);
+        mv.visitInsn(Opcodes.POP);
+        mv.visitInsn(Opcodes.POP2);
     }
 
     @Override

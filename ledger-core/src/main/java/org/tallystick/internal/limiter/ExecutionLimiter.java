@@ -109,7 +109,8 @@ public final class ExecutionLimiter {
         }
     }
 
-    static ExecutionLimiter current() {
+    /** Returns this thread's limiter, or throws an {@link ExecutionLimitError} if it has none. */
+    public static ExecutionLimiter current() {
         ExecutionLimiter limiter = CURRENT.get();
         if (limiter == null) {
             CURRENT.remove();
@@ -319,6 +320,16 @@ public final class ExecutionLimiter {
                 throw tooDeep();
             }
         }
+    }
+
+    /**
+     * Aborts the call, because a substitute cannot give plain Java's result. Returns the error to throw, which contract code
+     * cannot mistake for an exception that plain Java would throw.
+     *
+     * @param reason continues "the code", and names a remedy
+     */
+    public ExecutionLimitError unsupported(String reason) {
+        return abort(reason);
     }
 
     ExecutionLimitError noValue(String kind) {

@@ -10,7 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The JDK and library types and members that contract code may use. It never inspects the running JDK, so its result is the
@@ -20,6 +22,17 @@ import java.util.Set;
  * and after {@code extends} the listed type whose members it inherits. An indented line is a member of that type: its name, its
  * descriptor as {@code javap -s} prints it, {@code pure} if it is so, its {@link Charge} and its {@link Condition}.
  *
+ * <p>The word {@code replaced:Name} names the class that holds a substitute, relative to the package of the execution limiter, as
+ * in {@code replaced:text/Strings}. {@code replaced} alone stands for {@code replaced:Replacements}. A substitute charges for its
+ * own work, in addition to the line's charge. It also applies to method references.
+ *
+ * <ul>
+ *   <li>For a method, it is the static method of the same name, which takes the receiver first.
+ *   <li>For a constructor of {@code T}, it is the static method {@code newT}, which returns a {@code T}.
+ *   <li>For a constant, it is the static field of the same name and type.
+ *   <li>For a type, it is the class itself, which takes the type's place throughout the code and has all its listed members.
+ * </ul>
+ *
  * <p>A member belongs on the list only if its result and the calls that it makes to contract code are the same on every JDK, and
  * its charge bounds its work and its memory.
  */
@@ -28,8 +41,13 @@ final class AllowList {
     static final String ENUM = "java/lang/Enum";
     static final String RECORD = "java/lang/Record";
 
+    private static final String REPLACED = "replaced";
+    private static final String SUBSTITUTES = "org/tallystick/internal/limiter/";
     private static final List<String> FILES = List.of("lang", "util", "stream", "time", "library");
     private static final Map<String, Listed> TYPES = read();
+    private static final Map<String, Listed> BY_SUBSTITUTE = TYPES.values().stream()
+            .filter(listed -> listed.substitute().isPresent())
+            .collect(Collectors.toUnmodifiableMap(listed -> listed.substitute().orElseThrow(), listed -> listed));
 
     private AllowList() {}
 
@@ -64,9 +82,14 @@ final class AllowList {
      * A method, constructor or static final field.
      *
      * @param pure whether it has no side effects, costs no resource units, and calls only pure code
+     * @param substitute the internal name of the class that holds its substitute
      */
-    record Member(boolean pure, Charge charge, Condition condition) {
+    record Member(boolean pure, Charge charge, Condition condition, Optional<String> substitute) {
         static final Member FREE = new Member(true, Charge.NONE, Condition.ALWAYS);
+
+        Member(boolean pure, Charge charge, Condition condition) {
+            this(pure, charge, condition, Optional.empty());
+        }
     }
 
     /**
@@ -74,8 +97,13 @@ final class AllowList {
      *
      * @param parent the type whose members it inherits; null for Object
      * @param members the members, keyed by {@link AllowList#key}
+     * @param substitute the internal name of the class that takes its place
      */
-    record Listed(Set<Trait> traits, String parent, Map<String, Member> members) {
+    record Listed(Set<Trait> traits, String parent, Map<String, Member> members, Optional<String> substitute) {
+        Listed(Set<Trait> traits, String parent, Map<String, Member> members) {
+            this(traits, parent, members, Optional.empty());
+        }
+
         Listed {
             traits = Set.copyOf(traits);
             members = Map.copyOf(members);
@@ -85,6 +113,12 @@ final class AllowList {
     /** Returns the types listed in the resource files, by internal name. */
     static Map<String, Listed> types() {
         return TYPES;
+    }
+
+    /** Returns the entry of a class at run time, which may be a listed type or its substitute. */
+    static Optional<Listed> of(Class<?> type) {
+        String name = type.getName().replace('.', '/');
+        return Optional.ofNullable(TYPES.getOrDefault(name, BY_SUBSTITUTE.get(name)));
     }
 
     /** Returns the key that identifies a member within its type. */
@@ -120,10 +154,37 @@ final class AllowList {
                 String name = words.get(0);
                 String parent = header.length > 1 ? header[1] : OBJECT;
                 Set<Trait> traits = traits(words.subList(1, words.size()));
-                types.put(name, new Listed(traits, name.equals(OBJECT) ? null : parent, members));
+                Listed listed = new Listed(traits, name.equals(OBJECT) ? null : parent, members, substitute(words));
+                types.merge(name, listed, AllowList::extend);
             }
         }
         return Map.copyOf(types);
+    }
+
+    /** A later entry for a type adds members and traits, so that each file can cover one subject. */
+    private static Listed extend(Listed first, Listed later) {
+        Map<String, Member> members = new HashMap<>(first.members());
+        later.members().forEach((key, member) -> {
+            if (members.put(key, member) != null) {
+                throw new IllegalStateException("the allow list has the member " + key + " twice");
+            }
+        });
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        traits.addAll(first.traits());
+        traits.addAll(later.traits());
+        return new Listed(traits, first.parent(), members, first.substitute());
+    }
+
+    private static Optional<String> substitute(List<String> words) {
+        return words.stream()
+                .filter(AllowList::namesSubstitute)
+                .map(word -> word.equals(REPLACED) ? "Replacements" : word.substring(REPLACED.length() + 1))
+                .map(name -> SUBSTITUTES + name)
+                .findFirst();
+    }
+
+    private static boolean namesSubstitute(String word) {
+        return word.equals(REPLACED) || word.startsWith(REPLACED + ":");
     }
 
     static List<String> words(String line) {
@@ -132,7 +193,9 @@ final class AllowList {
 
     private static Set<Trait> traits(List<String> words) {
         Set<Trait> traits = EnumSet.noneOf(Trait.class);
-        words.forEach(word -> traits.add(Trait.valueOf(word.toUpperCase(Locale.ROOT))));
+        words.stream()
+                .filter(word -> !namesSubstitute(word))
+                .forEach(word -> traits.add(Trait.valueOf(word.toUpperCase(Locale.ROOT))));
         if (traits.contains(Trait.ENUM)) {
             traits.addAll(List.of(Trait.TEXT, Trait.IMMUTABLE));
         }
@@ -150,10 +213,10 @@ final class AllowList {
             } else if (Arrays.stream(Charge.values())
                     .anyMatch(known -> known.name().equals(constant))) {
                 charge = Charge.valueOf(constant);
-            } else {
+            } else if (!namesSubstitute(word)) {
                 condition = Condition.valueOf(constant);
             }
         }
-        return new Member(pure, charge, condition);
+        return new Member(pure, charge, condition, substitute(words));
     }
 }

@@ -23,7 +23,5 @@ public enum Charge {
     /** The result is a comparator, predicate or collector. Each invocation is charged, and its length counts towards the depth. */
     LINK,
     /** The result is a stream with one more stage. Each element is charged for it, and it counts towards the depth. */
-    STAGE,
-    /** No charge in advance: the method of the same name in {@code Replacements} is called instead, and charges incrementally. */
-    REPLACED
+    STAGE
 }

@@ -155,8 +155,8 @@ public final class ImmutabilityCheck {
 
     /** JDK comparators hide their key extractors, but {@link Purity} has verified that those are pure. */
     private static boolean isImmutable(Object value) {
-        Listed listed = AllowList.types().get(Type.getInternalName(value.getClass()));
-        return (listed != null && listed.traits().contains(Trait.IMMUTABLE))
+        Optional<Listed> listed = AllowList.of(value.getClass());
+        return (listed.isPresent() && listed.get().traits().contains(Trait.IMMUTABLE))
                 || value instanceof Enum<?>
                 || value instanceof Comparator<?>
                 || value.getClass() == Object.class;

@@ -59,6 +59,19 @@ public final class MemberResolver {
                 : Charge.NONE;
     }
 
+    /** Returns the class that holds the substitute of a method, constructor or constant, if it has one. */
+    public Optional<String> substitute(String owner, String name, String descriptor) {
+        return resolve(owner, AllowList.key(name, descriptor)) instanceof Target.Allowed allowed
+                ? allowed.member().substitute()
+                : Optional.empty();
+    }
+
+    /** Returns the class that takes the place of a type, or the type itself. */
+    public static String substitute(String type) {
+        Listed listed = AllowList.types().get(type);
+        return listed == null ? type : listed.substitute().orElse(type);
+    }
+
     /** Returns the type that declares a member in the allow list. The member must be listed. */
     public String declarer(String owner, String name, String descriptor) {
         return ((Target.Allowed) resolve(owner, AllowList.key(name, descriptor))).declarer();

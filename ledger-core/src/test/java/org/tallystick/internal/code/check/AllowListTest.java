@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +26,6 @@ import org.tallystick.contract.StateValue;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.code.check.AllowList.Listed;
 import org.tallystick.internal.code.check.MemberResolver.Target;
-import org.tallystick.internal.limiter.Replacements;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
@@ -128,14 +129,48 @@ class AllowListTest {
     }
 
     @Test
-    void everyReplacedMemberHasItsReplacement() {
-        Set<String> replacements = declaredMembers(Replacements.class);
-        AllowList.types()
-                .forEach((owner, listed) -> listed.members().forEach((member, rule) -> {
-                    if (rule.charge() == Charge.REPLACED) {
-                        assertThat(replacements).containsAnyOf(member, member.replace("(", "(L" + owner + ";"));
-                    }
-                }));
+    void everyReplacedMemberHasItsSubstitute() throws Exception {
+        for (var type : AllowList.types().entrySet()) {
+            String owner = type.getKey();
+            for (var line : type.getValue().members().entrySet()) {
+                String member = withSubstitutes(line.getKey());
+                if (line.getValue().substitute().isPresent()) {
+                    String self = withSubstitutes("L" + owner + ";");
+                    String factory = member.replace(
+                                    "<init>", "new" + load(owner).getSimpleName())
+                            .replace(")V", ")" + self);
+                    assertThat(publicMembers(line.getValue().substitute().get(), Modifier.STATIC))
+                            .containsAnyOf(member.startsWith("<") ? factory : member, member.replace("(", "(" + self));
+                } else if (type.getValue().substitute().isPresent()) {
+                    assertThat(publicMembers(type.getValue().substitute().get(), 0))
+                            .contains(member);
+                }
+            }
+        }
+    }
+
+    private static String withSubstitutes(String member) {
+        return Pattern.compile("L([\\w/$]+/[\\w$]+);")
+                .matcher(member)
+                .replaceAll(type -> Matcher.quoteReplacement("L" + MemberResolver.substitute(type.group(1)) + ";"));
+    }
+
+    private static Set<String> publicMembers(String name, int modifiers) throws ClassNotFoundException {
+        Class<?> type = load(name);
+        assertThat(type).isPublic();
+        Set<String> found = new TreeSet<>();
+        for (Method method : type.getMethods()) {
+            if ((method.getModifiers() & modifiers) == modifiers) {
+                found.add(AllowList.key(method.getName(), Type.getMethodDescriptor(method)));
+            }
+        }
+        for (Constructor<?> constructor : type.getConstructors()) {
+            found.add(AllowList.key("<init>", Type.getConstructorDescriptor(constructor)));
+        }
+        for (Field field : type.getFields()) {
+            found.add(AllowList.key(field.getName(), Type.getDescriptor(field.getType())));
+        }
+        return found;
     }
 
     /**
@@ -144,13 +179,13 @@ class AllowListTest {
      */
     @Test
     void theListChangesOnlyWithTheProtocol() {
-        Map<Integer, String> digestsByProtocol = Map.of(2, "c947e9def239");
+        Map<Integer, String> digestsByProtocol = Map.of(2, "93e795b835da");
         Set<String> lines = new TreeSet<>();
         AllowList.types().forEach((owner, listed) -> {
-            lines.add(owner + " " + new TreeSet<>(listed.traits()) + " " + listed.parent());
+            lines.add(owner + " " + new TreeSet<>(listed.traits()) + " " + listed.parent() + listed.substitute());
             listed.members()
-                    .forEach((member, rule) ->
-                            lines.add(List.of(owner, member, rule.pure(), rule.condition(), rule.charge())
+                    .forEach((member, rule) -> lines.add(
+                            List.of(owner, member, rule.pure(), rule.condition(), rule.charge(), rule.substitute())
                                     .toString()));
         });
 
