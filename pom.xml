@@ -53,6 +53,7 @@
     <!-- Of the modules that are ready, the first starts first. The acceptance tests wait longest for the examples. -->
     <module>examples</module>
     <module>ledger-core/server/node</module>
+    <module>ledger-core/server/embedded</module>
     <module>ledger-core/server/cli</module>
     <module>ledger-core/server/application</module>
     <module>ledger-core/server/office-files</module>
@@ -225,6 +226,11 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
+      <artifactId>tallystick</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-contracts</artifactId>
     </dependency>
     <dependency>
@@ -59,13 +63,14 @@
                 <macrodef name="collect">
                   <attribute name="from" />
                   <attribute name="as" />
+                  <attribute name="artifact" default="tallystick-@{as}" />
                   <sequential>
-                    <copy todir="target/all/org/tallystick/tallystick-@{as}/${project.version}">
+                    <copy todir="target/all/org/tallystick/@{artifact}/${project.version}">
                       <fileset dir="../../@{from}" includes="pom.xml target/*.jar target/bom.json" excludes="target/*-tests.jar" />
                       <firstmatchmapper>
-                        <regexpmapper from="pom.xml" to="tallystick-@{as}-${project.version}.pom" />
-                        <regexpmapper from="bom.json" to="tallystick-@{as}-${project.version}-cyclonedx.json" />
-                        <regexpmapper from="((-sources|-javadoc)?\.jar)" to="tallystick-@{as}-${project.version}\1" />
+                        <regexpmapper from="pom.xml" to="@{artifact}-${project.version}.pom" />
+                        <regexpmapper from="bom.json" to="@{artifact}-${project.version}-cyclonedx.json" />
+                        <regexpmapper from="((-sources|-javadoc)?\.jar)" to="@{artifact}-${project.version}\1" />
                       </firstmatchmapper>
                     </copy>
                   </sequential>
@@ -84,6 +89,7 @@
                 <collect from="ledger-core/extensions/ballot" as="ballot" />
                 <collect from="ledger-core/extensions/certificates" as="certificates" />
                 <collect from="ledger-core/server/node" as="node" />
+                <collect from="ledger-core/server/embedded" as="tallystick" artifact="tallystick" />
                 <collect from="ledger-core/server/cli" as="cli" />
                 <collect from="ledger-core/server/spring-boot-starter" as="spring-boot-starter" />
                 <collect from="storage" as="storage" />

@@ -52,11 +52,14 @@ module org.tallystick.core {
     exports org.tallystick.internal.chain to
             org.tallystick.testkit;
     exports org.tallystick.internal.code to
+            org.tallystick,
             org.tallystick.cli,
             org.tallystick.gateway,
+            org.tallystick.node,
             org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.codec to
+            org.tallystick,
             org.tallystick.anchor,
             org.tallystick.application,
             org.tallystick.ballot,
@@ -115,6 +118,7 @@ module org.tallystick.core {
     exports org.tallystick.internal.policy to
             org.tallystick.testkit;
     exports org.tallystick.internal.runtime to
+            org.tallystick,
             org.tallystick.anchor,
             org.tallystick.application,
             org.tallystick.attachments,
@@ -139,6 +143,7 @@ module org.tallystick.core {
     exports org.tallystick.internal.sync to
             org.tallystick.testkit;
     exports org.tallystick.internal.text to
+            org.tallystick,
             org.tallystick.cli;
     exports org.tallystick.internal.trie to
             org.tallystick.testkit;

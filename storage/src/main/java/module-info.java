@@ -7,6 +7,7 @@ module org.tallystick.storage {
 
     exports org.tallystick.storage.attachments;
     exports org.tallystick.storage.internal to
+            org.tallystick,
             org.tallystick.node;
     exports org.tallystick.storage.rocksdb;
 }

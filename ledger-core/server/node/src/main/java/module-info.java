@@ -15,8 +15,11 @@ module org.tallystick.node {
     exports org.tallystick.node;
     exports org.tallystick.node.cluster;
     exports org.tallystick.node.internal to
-            org.tallystick.cli;
+            org.tallystick,
+            org.tallystick.cli,
+            org.tallystick.spring;
     exports org.tallystick.node.internal.tenant to
+            org.tallystick,
             org.tallystick.cli;
 
     uses org.tallystick.node.NodeApplication;

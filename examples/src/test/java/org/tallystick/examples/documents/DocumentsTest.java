@@ -31,6 +31,8 @@ class DocumentsTest {
     private static final List<String> DOCUMENTS_FOR_USERS = List.of(
             "../../README.md",
             "start/quickstart.md",
+            "start/grow.md",
+            "start/builder.md",
             "start/block-explorer.md",
             "start/attachments.md",
             "start/several-calls.md",

@@ -33,9 +33,7 @@ class ModulePathIT {
     /** As the quickstart has it. */
     private static final String DESCRIPTOR = """
             module example {
-                requires org.tallystick.consensus;
-                requires org.tallystick.p2p;
-                requires org.tallystick.storage;
+                requires org.tallystick;
 
                 opens org.tallystick.examples.quickstart; // the package of your contracts
             }
@@ -200,7 +198,7 @@ class ModulePathIT {
                 .filter(module -> module.name().contains("tallystick"))
                 .toList();
 
-        assertThat(modules).hasSize(17).noneMatch(ModuleDescriptor::isAutomatic);
+        assertThat(modules).hasSize(18).noneMatch(ModuleDescriptor::isAutomatic);
         assertThat(modules.stream().flatMap(module -> module.exports().stream()))
                 .filteredOn(export -> export.source().contains(".internal"))
                 .isNotEmpty()

@@ -44,7 +44,8 @@ class ModuleListsTest {
     void theBundleCollectsExactlyThePublishedModules() throws IOException {
         List<String> expected = Stream.concat(Stream.of(MavenModule.at("."), bom), libraries.stream())
                 .map(module -> "from=\"%s\" as=\"%s\""
-                        .formatted(module.path(), module.artifactId().replace("tallystick-", "")))
+                                .formatted(module.path(), module.artifactId().replace("tallystick-", ""))
+                        + (module.artifactId().equals("tallystick") ? " artifact=\"tallystick\"" : ""))
                 .toList();
 
         assertThat(bundle.find("<collect (.*) />")).containsExactlyInAnyOrderElementsOf(expected);

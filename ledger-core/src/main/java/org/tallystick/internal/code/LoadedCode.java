@@ -144,6 +144,12 @@ public final class LoadedCode {
         });
     }
 
+    /** Like {@link #complete}, with the draft's encoded settings. */
+    static ContractCode redescribe(ContractCode draft) {
+        return open(
+                draft, (constructors, classes) -> describe(construct(constructors, draft.settings(), classes), draft));
+    }
+
     private static IllegalArgumentException settingsMissing(ContractConstructors constructors) {
         String name =
                 constructors.withSettings().orElseThrow().getDeclaringClass().getName();

@@ -17,6 +17,7 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.chain.Backup;
+import org.tallystick.internal.code.VersionRewriter;
 import org.tallystick.internal.execution.CodeConsent;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
@@ -43,8 +44,11 @@ final class OperatorConsent {
     private final Optional<Path> markerDirectory;
     private final Optional<AccountId> governor;
     private final Set<Hash> accepted = ConcurrentHashMap.newKeySet();
-    /** Code hashes of the host's copies, by index; empty if a copy cannot be packaged. */
-    private final Map<Integer, Optional<Hash>> hashesOfCopies = new ConcurrentHashMap<>();
+    /** Code hashes of the host's copies; empty if a copy cannot be packaged. */
+    private final Map<CopyVersion, Optional<Hash>> hashesOfCopies = new ConcurrentHashMap<>();
+
+    /** The index of one of the host's copies, and a version number under which it may have been released. */
+    private record CopyVersion(int index, int version) {}
 
     OperatorConsent(CodePolicy policy, Genesis genesis, NodeId self, Optional<Path> markerDirectory) {
         this.policy = policy;
@@ -119,18 +123,22 @@ final class OperatorConsent {
                 .toArray();
     }
 
+    /** Development mode releases a copy under a higher number than the one in its source. */
     private boolean isOfHost(String name, int version, Hash code) {
         List<Contract<?>> copies = policy.hostCopies();
         return IntStream.range(0, copies.size())
                 .filter(i ->
-                        copies.get(i).id().name().equals(name) && copies.get(i).version() == version)
-                .mapToObj(i -> hashesOfCopies.computeIfAbsent(i, unused -> hashOf(copies.get(i))))
+                        copies.get(i).id().name().equals(name) && copies.get(i).version() <= version)
+                .mapToObj(i -> hashesOfCopies.computeIfAbsent(
+                        new CopyVersion(i, version), unused -> hashOf(copies.get(i), version)))
                 .anyMatch(Optional.of(code)::equals);
     }
 
-    private static Optional<Hash> hashOf(Contract<?> copy) {
+    private static Optional<Hash> hashOf(Contract<?> copy, int version) {
         try {
-            return ContractRefs.of(copy).codeHash();
+            return ContractRefs.of(copy)
+                    .code()
+                    .map(code -> VersionRewriter.withVersion(code, version).hash());
         } catch (RuntimeException e) {
             LOG.warn(
                     "the application's copy of {} does not count as consent to any code: {}",

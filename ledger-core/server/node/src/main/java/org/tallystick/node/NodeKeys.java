@@ -163,7 +163,7 @@ final class NodeKeys {
     /** Generates a passphrase only for a node without keys. Otherwise a new passphrase would mask the loss of the old one. */
     private char[] passphraseForNewFile() {
         Path file = settings.path(Setting.PASSPHRASE_FILE);
-        if (!Files.exists(file) && !Files.exists(settings.path(Setting.KEYS))) {
+        if (settings.usesPassphraseFile() && !Files.exists(file) && !Files.exists(settings.path(Setting.KEYS))) {
             byte[] random = new byte[PASSPHRASE_BYTES];
             JdkProvider.random().nextBytes(random);
             try {

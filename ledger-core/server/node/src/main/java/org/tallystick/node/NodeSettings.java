@@ -88,6 +88,7 @@ public final class NodeSettings implements AutoCloseable {
     private final ExtensionRegistry extensions;
     private final Optional<NodeSettings> host; // present for a tenant, which uses the host's keys
     private final NodeKeys keys = new NodeKeys(this);
+    private volatile Optional<char[]> passphrase = Optional.empty(); // replaces the passphrase file
     private LoadedApplication application; // guarded by this
 
     /**
@@ -215,6 +216,20 @@ public final class NodeSettings implements AutoCloseable {
         return node;
     }
 
+    /**
+     * Returns a copy that protects the node's keys with this passphrase, and neither reads nor creates
+     * {@link Setting#PASSPHRASE_FILE}. The array is copied. Not for a multi-tenant host.
+     */
+    public NodeSettings withPassphrase(char[] value) {
+        NodeSettings copy = new NodeSettings(prefix, values(), extensions, host);
+        copy.passphrase = Optional.of(value.clone());
+        return copy;
+    }
+
+    boolean usesPassphraseFile() {
+        return passphrase.isEmpty();
+    }
+
     NodeKeys keys() {
         return keys;
     }
@@ -256,6 +271,9 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Reads the first line of the file that a setting specifies, without caching. Rejects a world-accessible file. */
     public char[] secret(Setting setting) {
+        if (setting.equals(Setting.PASSPHRASE_FILE) && passphrase.isPresent()) {
+            return passphrase.get().clone();
+        }
         try {
             return OwnerOnlyFile.readSecretText(path(setting))
                     .lines()

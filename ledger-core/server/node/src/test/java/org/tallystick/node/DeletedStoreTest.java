@@ -26,7 +26,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
-/** The quickstart runs again with its keys, but without its store. */
+/** A node from the builder runs again with its keys, but without its store. */
 @Tag("slow")
 @Isolated("captures the log")
 class DeletedStoreTest {

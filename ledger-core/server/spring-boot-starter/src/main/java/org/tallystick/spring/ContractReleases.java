@@ -1,12 +1,8 @@
 package org.tallystick.spring;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.SmartLifecycle;
@@ -15,10 +11,6 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.registry.RegistryContract;
-import org.tallystick.contract.registry.Versions;
-import org.tallystick.internal.code.DebugInformation;
-import org.tallystick.internal.runtime.ServiceFutures;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.LedgerException;
@@ -26,6 +18,8 @@ import org.tallystick.model.SafeText;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
+import org.tallystick.node.internal.DevelopmentReleases;
+import org.tallystick.node.internal.ReleaseProposer;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
@@ -46,8 +40,6 @@ final class ContractReleases implements SmartLifecycle {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofSeconds(30);
-    private static final Duration ACTIVATION_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** Lower than the listener and web server phases, since both use the contracts. */
     private static final int PHASE = DEFAULT_PHASE - 8_192;
@@ -78,7 +70,7 @@ final class ContractReleases implements SmartLifecycle {
     @Override
     public void start() {
         if (isDevelopmentLedger()) {
-            releaseNow(codes());
+            releaseNow();
         } else if (proposes) {
             if (ledger.genesis().governance().isEmpty()) {
                 throw new SettingException("remove " + PROPERTY + ": this ledger has no governors");
@@ -92,10 +84,7 @@ final class ContractReleases implements SmartLifecycle {
     private boolean isDevelopmentLedger() {
         return settings.flag(Setting.DEVELOPMENT)
                 && ledger.genesis().network().equals(NodeSettings.DEVELOPMENT_NETWORK)
-                && ledger.config()
-                        .governance()
-                        .filter(governance -> governance.governors().size() == 1)
-                        .isPresent();
+                && developmentReleases().obstacle().isEmpty();
     }
 
     private List<ContractCode> codes() {
@@ -104,58 +93,17 @@ final class ContractReleases implements SmartLifecycle {
                 .toList();
     }
 
-    private void releaseNow(List<ContractCode> codes) {
-        codes.forEach(this::requireVersionBumpIfEdited);
-        if (areActive(codes)) {
-            return;
-        }
+    private DevelopmentReleases developmentReleases() {
+        return new DevelopmentReleases(ledger, account.getObject());
+    }
+
+    private void releaseNow() {
         try {
-            ServiceFutures.join(ledger.ready(), ACTIVATION_TIMEOUT);
-            new ReleaseProposer(ledger, account.getObject(), codes).step();
-            awaitActive(codes);
-        } catch (CompletionException | IllegalArgumentException | IllegalStateException | LedgerException e) {
-            throw startupFailure("fix the contract, as its release has failed: " + reasonOf(e));
-        }
-    }
-
-    /** Without a version bump, the ledger would keep executing the class as it was before the edit. */
-    private void requireVersionBumpIfEdited(ContractCode code) {
-        for (Versions.InForce active : versions().inForce()) {
-            boolean needsNumber = active.name().equals(code.id().name())
-                    && active.version() >= code.version()
-                    && active.code()
-                            .flatMap(hash -> ledger.governance().code(hash).join())
-                            .filter(released -> DebugInformation.isOnlyDifference(released, code))
-                            .isEmpty();
-            if (needsNumber) {
-                throw startupFailure("raise the version in " + code.mainClass() + " to " + (active.version() + 1)
-                        + ", as the development ledger runs other code as version " + active.version());
-            }
-        }
-    }
-
-    private SettingException startupFailure(String remedy) {
-        return new SettingException(remedy + ". For an empty ledger instead, delete the directory "
-                + settings.path(Setting.DIRECTORY) + " and the ledger's SQL tables");
-    }
-
-    private Versions versions() {
-        return ledger.query(new RegistryContract.AllVersions()).join();
-    }
-
-    private boolean areActive(List<ContractCode> codes) {
-        Versions versions = versions();
-        return codes.stream().allMatch(code -> versions.versionOf(code.id().name()) >= code.version());
-    }
-
-    private void awaitActive(List<ContractCode> codes) {
-        Instant deadline = ledger.now().plus(ACTIVATION_TIMEOUT);
-        CountDownLatch never = new CountDownLatch(1);
-        while (!areActive(codes)) {
-            if (ledger.now().isAfter(deadline) || !pause(never, POLL_INTERVAL)) {
-                throw new IllegalStateException(
-                        "it has not become active. " + ledger.health().describe());
-            }
+            developmentReleases().release(ContractBeans.unwrap(beans));
+        } catch (LedgerException e) {
+            throw new SettingException("fix the contract, as its release has failed: " + reasonOf(e)
+                    + ". For an empty ledger instead, delete the directory " + settings.path(Setting.DIRECTORY)
+                    + " and the ledger's SQL tables");
         }
     }
 
@@ -171,16 +119,6 @@ final class ContractReleases implements SmartLifecycle {
                 .build(() -> ledger.health().isRunning() && proposer.step() ? BackgroundTask.UNTIL_WOKEN : INTERVAL);
         task.wake();
         return new Run(task, threads);
-    }
-
-    /** Waits, and returns whether to continue. */
-    private static boolean pause(CountDownLatch stopping, Duration time) {
-        try {
-            return !stopping.await(time.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 
     private static String reasonOf(Throwable failure) {

@@ -42,6 +42,7 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.node.internal.ReleaseProposer;
 import org.tallystick.testkit.node.NoTransport;
 import org.tallystick.testkit.store.InMemoryStorage;
 
@@ -108,15 +109,19 @@ class ContractReleasesTest {
 
         String edited = SOURCE.replace("41", "42");
         developmentHostWith(edited)
+                .run(context -> assertThat(versionOf("answer", context.getBean(Ledger.class)))
+                        .isEqualTo(3));
+        developmentHostWith(edited.replace("Ask", "Request"))
                 .run(context -> assertThat(new LedgerFailureAnalyzer()
                                 .analyze(context.getStartupFailure())
                                 .getAction())
-                        .startsWith("Raise the version in Answer to 2"));
-        developmentHostWith(edited.replace("\", 1)", "\", 2)"))
+                        .startsWith("Fix the contract")
+                        .contains("the query Ask existed", "delete the directory"));
+        developmentHostWith(edited.replace("\", 1)", "\", 7)"))
                 .withBean(Bell.class)
                 .run(context -> {
                     assertThat(versionOf("answer", context.getBean(Ledger.class)))
-                            .isEqualTo(2);
+                            .isEqualTo(7);
                     Hosts.ring(context, 1);
                 });
     }

@@ -1,0 +1,136 @@
+package org.tallystick;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.Validator;
+import org.tallystick.node.internal.ProposalSubmitter;
+import org.tallystick.node.internal.ReleaseProposer;
+
+/** A change that one governor votes for, and then waits for. Used by one thread at a time. */
+interface GovernanceGoal {
+    /**
+     * Votes if that is still needed, and returns whether the change is in effect on this node. Blocks.
+     *
+     * @throws RuntimeException if the change cannot be made
+     */
+    boolean advance();
+
+    /** Returns the goal of activating contract code. */
+    static GovernanceGoal release(Ledger ledger, AccountClient governor, List<ContractCode> codes) {
+        ContractComparison comparison = new ContractComparison(ledger);
+        ReleaseProposer proposer = new ReleaseProposer(ledger, governor, codes);
+        return () -> {
+            Versions versions = comparison.versions();
+            boolean isComplete = true;
+            for (ContractCode code : codes) {
+                int active = versions.versionOf(code.id().name());
+                if (code.version() <= active && !comparison.isActive(code)) {
+                    throw new LedgerException("the ledger runs other code as version " + active + " of " + code.id()
+                            + "; set the version in " + code.mainClass() + " to " + (active + 1));
+                }
+                isComplete &= code.version() <= active;
+            }
+            if (!isComplete) {
+                proposer.step();
+            }
+            return isComplete;
+        };
+    }
+
+    /** Returns the goal of adding the validators that the ledger lacks. */
+    static GovernanceGoal addValidators(Ledger ledger, AccountClient governor, List<Validator> validators) {
+        return reconfigure(ledger, governor, config -> {
+            List<Call<?>> calls = new ArrayList<>();
+            for (Validator validator : validators) {
+                if (!config.validators().validators().contains(validator)) {
+                    requireMember(
+                            ledger,
+                            validator.name(),
+                            () -> ledger.query(new MembersContract.AllMembers())
+                                    .join()
+                                    .organisationOf(validator.node()));
+                    calls.add(new Change.AddValidator(validator));
+                }
+            }
+            return calls;
+        });
+    }
+
+    /** Returns the goal of adding the governors that the ledger lacks, with a threshold of at least a majority. */
+    static GovernanceGoal addGovernors(Ledger ledger, AccountClient governor, List<Governor> governors) {
+        return reconfigure(ledger, governor, config -> {
+            Governance current = config.governance().orElseThrow();
+            List<Call<?>> calls = new ArrayList<>();
+            for (Governor added : governors) {
+                if (!current.governors().contains(added)) {
+                    requireMember(
+                            ledger,
+                            added.name(),
+                            () -> ledger.query(new MembersContract.OrganisationOf(added.account()))
+                                    .join());
+                    calls.add(new Change.AddGovernor(added));
+                }
+            }
+            if (!calls.isEmpty()) {
+                int majority = (current.governors().size() + calls.size()) / 2 + 1;
+                calls.add(new Change.SetThresholds(
+                        Math.max(majority, current.threshold()), Math.max(majority, current.recoveryThreshold())));
+            }
+            return calls;
+        });
+    }
+
+    /** A member writes its own card, and must not gain a second vote under another name. */
+    private static void requireMember(Ledger ledger, String name, Supplier<Optional<String>> owner) {
+        if (ledger.genesis().lists(MembersContract.ID) && !owner.get().equals(Optional.of(name))) {
+            throw new LedgerException("the keys on the card of " + name + " do not belong to a member of that name;"
+                    + " admit it first, with tallystick propose admit CARD");
+        }
+    }
+
+    /** @param missing returns the calls that a configuration still needs */
+    private static GovernanceGoal reconfigure(
+            Ledger ledger, AccountClient governor, Function<LedgerConfig, List<Call<?>>> missing) {
+        ProposalSubmitter submitter = new ProposalSubmitter(ledger, governor);
+        return () -> {
+            LedgerConfig decided =
+                    ledger.governance().status().join().orElseThrow().activeConfig(Long.MAX_VALUE);
+            List<Call<?>> calls = missing.apply(decided);
+            if (calls.isEmpty()) {
+                return ledger.config().epoch() >= decided.epoch();
+            } else if (ledger.config().epoch() >= decided.epoch()) { // otherwise another change must take effect first
+                Proposal proposal = ledger.governance().proposal(calls.toArray(Call<?>[]::new));
+                submitter.vote(
+                        open -> open.proposal().calls().equals(proposal.calls()),
+                        open -> false,
+                        () -> propose(ledger, governor, proposal));
+            }
+            return false;
+        };
+    }
+
+    private static Hash propose(Ledger ledger, AccountClient governor, Proposal proposal) {
+        ledger.governance().preview(proposal, Locale.ENGLISH).join().obstacle().ifPresent(obstacle -> {
+            throw new LedgerException("nothing was proposed, as it would revert: " + obstacle);
+        });
+        return governor.call(new GovernanceContract.Propose(proposal)).join().resultOrThrow();
+    }
+}

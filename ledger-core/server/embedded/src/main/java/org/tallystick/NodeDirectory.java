@@ -1,0 +1,162 @@
+package org.tallystick;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Contract;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.LedgerException;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.SettingsFile;
+import org.tallystick.node.internal.MemberCard;
+import org.tallystick.node.internal.tenant.TenantFiles;
+import org.tallystick.spi.storage.StorageException;
+import org.tallystick.storage.internal.DirectoryLock;
+import org.tallystick.support.AtomicFiles;
+
+/**
+ * A locked node directory, with the files that the CLI's {@code init}, {@code found} and {@code join} would write.
+ *
+ * <p>Each file is written atomically, and the store is created last. Until then a missing file is the result of an interrupted
+ * creation, and is created. From then on it is a loss, and is never replaced.
+ */
+final class NodeDirectory implements AutoCloseable {
+    private static final int NAME_SUFFIX_LENGTH = 8;
+
+    private final NodeSettings settings;
+    private final DirectoryLock lock;
+
+    private NodeDirectory(NodeSettings settings, DirectoryLock lock) {
+        this.settings = settings;
+        this.lock = lock;
+    }
+
+    /** Locks the directory, and creates it if it is missing. One that exists keeps its permissions, as it may have other uses. */
+    static NodeDirectory lock(NodeSettings settings) throws IOException {
+        Path path = settings.path(Setting.DIRECTORY);
+        if (!Files.isDirectory(path)) {
+            AtomicFiles.createOwnerOnlyDirectory(path);
+        }
+        return new NodeDirectory(settings, DirectoryLock.acquire(path));
+    }
+
+    NodeSettings settings() {
+        return settings;
+    }
+
+    Path path() {
+        return settings.path(Setting.DIRECTORY);
+    }
+
+    Path cardFile() {
+        return settings.file(MemberCard.FILE);
+    }
+
+    Path genesisFile() {
+        return settings.path(Setting.GENESIS);
+    }
+
+    /** Whether a node has run here, even if its store is missing now. The watermarks may be shared, if they are elsewhere. */
+    private boolean hasRun() {
+        Path watermarks = settings.path(Setting.WATERMARKS);
+        return settings.storage().hasDatabase()
+                || Files.exists(settings.file(TenantFiles.STORE_MARKER))
+                || (watermarks.startsWith(path()) && Files.exists(watermarks) && Files.exists(genesisFile()));
+    }
+
+    /**
+     * Creates the keys and a ledger with this node as its validator and governor, unless they exist.
+     *
+     * @param name of the validator and governor; derived from the node's key if empty
+     */
+    void createIfAbsent(
+            Optional<String> name, String network, List<Contract<?>> contracts, Consumer<Genesis.Builder> customizer)
+            throws IOException {
+        if (hasRun()) {
+            requireFile(genesisFile());
+            requireFile(settings.path(Setting.KEYS));
+        } else if (Files.exists(genesisFile())) {
+            cardOrNewKeys(name);
+        } else {
+            Genesis.Builder genesis = settings.genesisBuilderWithApplication(network, contracts);
+            MemberCard card = cardOrNewKeys(name);
+            genesis.validator(card.validator()).governance(new Governance(List.of(card.governor()), 1, 1));
+            customizer.accept(genesis);
+            GenesisFile.save(genesisFile(), genesis.build());
+        }
+    }
+
+    /** Stores the genesis of an existing ledger and the peers' addresses, so that a later start needs neither. */
+    void join(Genesis genesis) throws IOException {
+        if (Files.exists(genesisFile())) {
+            if (!settings.genesis().equals(genesis)) {
+                throw new LedgerException(path() + " has another ledger; join in an empty directory");
+            }
+            return;
+        }
+        if (hasRun()) {
+            requireFile(genesisFile());
+        }
+        if (Files.exists(cardFile())
+                && MemberCard.read(cardFile()).accountSharedBy(genesis).isPresent()) {
+            throw new LedgerException("the genesis has other keys or delegates for this node's account, which can act"
+                    + " in its name; if they are yours, run tallystick join --accept-other-keys");
+        }
+        String peers = settings.text(Setting.PEERS).replaceAll("[,\\s]+", ",");
+        if (!peers.isEmpty()) {
+            AtomicFiles.appendLine(settings.file(SettingsFile.NAME), "\npeers=" + peers);
+        }
+        GenesisFile.save(genesisFile(), genesis);
+    }
+
+    private MemberCard cardOrNewKeys(Optional<String> name) throws IOException {
+        if (!settings.hasKey(Setting.KEYS) || !settings.hasKey(Setting.ACCOUNT)) {
+            Files.deleteIfExists(cardFile()); // it lists keys that no longer exist
+        }
+        if (Files.exists(cardFile())) {
+            return MemberCard.read(cardFile());
+        }
+        String keyHash =
+                Sha256.hash(settings.createKeys().nodeId().key().encoded()).toHex();
+        String member = name.orElse("node-" + keyHash.substring(0, NAME_SUFFIX_LENGTH));
+        Governor governor = new Governor(
+                member,
+                AccountCodec.idOf(settings.account().publicKey()),
+                settings.recoveryKey(true).publicKey());
+        MemberCard card = new MemberCard(settings.validator(member), governor);
+        AtomicFiles.replaceText(cardFile(), JsonText.print(card.json()));
+        return card;
+    }
+
+    private void requireFile(Path file) {
+        if (!Files.exists(file)) {
+            throw lost(
+                    file + " is missing, although a node has run in this directory. Restore it from a backup.", null);
+        }
+    }
+
+    /** Creates the exception for lost data, and adds the remedy for a developer who wanted an empty ledger. */
+    StorageException lost(String finding, Throwable cause) {
+        return new StorageException(
+                StorageException.Kind.LOST,
+                finding + " For a new, empty ledger instead, delete the whole directory " + path(),
+                cause);
+    }
+
+    @Override
+    public void close() {
+        try (lock) {
+            settings.close();
+        }
+    }
+}

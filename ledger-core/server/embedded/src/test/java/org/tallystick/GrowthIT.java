@@ -1,0 +1,133 @@
+package org.tallystick;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.tallystick.CounterBuilds.activeVersion;
+import static org.tallystick.CounterBuilds.count;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Health;
+import org.tallystick.contract.Contract;
+import org.tallystick.model.Hash;
+
+/** A ledger that began with one statement gains validators and governors, on real sockets and disks. */
+@Timeout(300)
+class GrowthIT {
+    private static final String ANY_PORT = "127.0.0.1:0";
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    @TempDir
+    private Path temporary;
+
+    private final List<Tallystick> nodes = new ArrayList<>();
+    private CounterBuilds builds;
+
+    @BeforeEach
+    void createBuilds() {
+        builds = new CounterBuilds(temporary);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        nodes.forEach(Tallystick::close);
+        builds.close();
+    }
+
+    private TallystickBuilder node(String name, Contract<?> contract) {
+        return Tallystick.builder(temporary.resolve(name)).contracts(contract);
+    }
+
+    private Tallystick track(Tallystick node) {
+        nodes.add(node);
+        return node;
+    }
+
+    private Tallystick join(TallystickBuilder builder, Tallystick peer) {
+        return track(builder.peers(peer.operations().listenAddress()).join(peer.genesisFile()));
+    }
+
+    @Test
+    void aLedgerGrowsToFourValidatorsReleasesAVersionAndSurvivesAFailure() throws Exception {
+        Contract<?> counter = builds.counter(1, 1);
+        Hash chainId;
+        try (Tallystick alone = node("first", counter).open()) {
+            chainId = alone.chainId();
+            count(alone, counter);
+        }
+        Tallystick first = track(node("first", counter).listen(ANY_PORT).open());
+        Tallystick second = join(node("second", counter).acceptDecidedCode(), first);
+        Tallystick third = join(node("third", counter).acceptDecidedCode(), first);
+        Tallystick fourth = join(node("fourth", counter).acceptDecidedCode(), first);
+
+        first.addValidators(second.card(), third.card(), fourth.card()).join();
+        first.addValidators(second.card()).join();
+        assertThat(first.config().validators().validators()).hasSize(4);
+        assertThat(count(fourth, counter)).isEqualTo(2);
+        assertThat(fourth.chainId()).isEqualTo(chainId);
+
+        Contract<?> next = builds.counter(2, 10);
+        assertThatThrownBy(second.release(next)::join).hasMessageContaining("is not a governor");
+        first.release(next).join();
+        assertThat(count(third, counter)).isEqualTo(12);
+
+        fourth.close();
+        Tallystick reopened = track(node("fourth", next).acceptDecidedCode().open());
+        await().atMost(TIMEOUT).until(() -> reopened.operations().peers().size() == 3);
+        first.close();
+        reopened.ready().join();
+        assertThat(count(reopened, next)).isEqualTo(22);
+    }
+
+    @Test
+    void aPartnerJoinsADevelopedLedgerAndThenMustApproveEachRelease() throws Exception {
+        node("first", builds.counter(1, 1)).open().close();
+        node("first", builds.counter(1, 2)).development(true).open().close();
+        Contract<?> edited = builds.counter(1, 3);
+        Tallystick first =
+                track(node("first", edited).development(true).listen(ANY_PORT).open());
+        assertThat(activeVersion(first)).isEqualTo(3);
+
+        Tallystick partner = join(node("partner", edited).name("breda"), first);
+        first.addValidators(partner.card()).join();
+        first.addGovernors(partner.card()).join();
+        assertThat(count(partner, edited)).isEqualTo(3);
+        assertThat(first.config().governance().orElseThrow().threshold()).isEqualTo(2);
+
+        Contract<?> next = builds.counter(4, 10);
+        CompletableFuture<Void> proposed = first.release(next);
+        await().atMost(TIMEOUT)
+                .until(() -> !partner.governance()
+                        .status()
+                        .join()
+                        .orElseThrow()
+                        .open()
+                        .isEmpty());
+        assertThat(activeVersion(first)).isEqualTo(3);
+        partner.release(next).join();
+        proposed.join();
+        assertThat(count(first, edited)).isEqualTo(13);
+        assertThat(partner.health().warningsOf(Health.MissingVersion.class)).isEmpty();
+
+        assertThatThrownBy(() -> node("partner", edited).peers("127.0.0.1:1").join(otherGenesis()))
+                .hasMessageContaining("another process");
+        partner.close();
+        assertThatThrownBy(() -> node("partner", edited).join(otherGenesis())).hasMessageContaining("another ledger");
+    }
+
+    private Path otherGenesis() {
+        try (Tallystick other = Tallystick.open(temporary.resolve("other"))) {
+            return other.genesisFile();
+        }
+    }
+}
