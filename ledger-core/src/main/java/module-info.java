@@ -31,6 +31,7 @@ module org.tallystick.core {
     exports org.tallystick.contract.members;
     exports org.tallystick.contract.registry;
     exports org.tallystick.contract.staking;
+    exports org.tallystick.contract.store;
     exports org.tallystick.contract.token;
     exports org.tallystick.crypto;
     exports org.tallystick.model;

@@ -8,6 +8,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
+import org.tallystick.contract.Reason;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
@@ -93,6 +94,17 @@ public final class CallResult<R> {
         } catch (MalformedException e) {
             throw new LedgerException("the result of " + call + " cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns false if the call reverted with the given reason, and otherwise true or throws as {@link #resultOrThrow} does. */
+    boolean succeededUnless(Class<? extends Reason> expected) {
+        if (receiptOrThrow().outcome() instanceof Outcome.Reverted reverted
+                && reverted.contract().equals(codec.id())
+                && reverted.code().equals(expected.getSimpleName())) {
+            return false;
+        }
+        resultOrThrow();
+        return true;
     }
 
     /** Returns the receipt, even if the contract reverted; throws as {@link SubmitResult#receiptOrThrow} does. */

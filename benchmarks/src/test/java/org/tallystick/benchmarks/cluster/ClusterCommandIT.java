@@ -104,7 +104,7 @@ class ClusterCommandIT {
                         "--data",
                         directory.resolve("cluster").toString()))
                 .isEqualTo(3);
-        assertThat(err.toString()).contains("lacks the contract kv");
+        assertThat(err.toString()).contains("lacks the contract ycsb");
     }
 
     /** A part of the peak that was offered to the same nodes afterwards. */

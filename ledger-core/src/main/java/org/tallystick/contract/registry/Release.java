@@ -56,7 +56,10 @@ public record Release(
         return new Release(code.id().name(), code.version(), Optional.of(code.hash()), 0);
     }
 
-    /** Adds {@code access}, {@code accounts}, {@code attachments}, {@code bridge} or {@code token} to a ledger that lacks it. */
+    /**
+     * Adds {@code access}, {@code accounts}, {@code approvals}, {@code attachments}, {@code bridge}, {@code kv}, {@code log} or
+     * {@code token} to a ledger that lacks it.
+     */
     public static Release builtIn(ContractId contract) {
         return new Release(contract.name(), 1, Optional.empty(), 0);
     }

@@ -10,13 +10,22 @@ public final class ReleaseRules {
 
     /** These can be added after genesis, but from then on also change only with the protocol version. */
     private static final List<String> ADDED_ONCE =
-            List.of("access", "accounts", "approvals", "attachments", "bridge", "token");
+            List.of("access", "accounts", "approvals", "attachments", "bridge", "kv", "log", "token");
 
     private ReleaseRules() {}
 
     /** Returns whether a name is reserved for a built-in contract. */
     public static boolean isBuiltIn(String name) {
         return FROM_GENESIS.contains(name) || ADDED_ONCE.contains(name);
+    }
+
+    /** Says that a ledger lacks a contract, and how to add it if it is built in. */
+    public static String describeMissing(String name) {
+        String missing = "the ledger lists no contract " + name;
+        return ADDED_ONCE.contains(name)
+                ? missing + "; governors can activate it with Release.builtIn, or with: tallystick propose call"
+                        + " registry Release name=" + name + " version=1 height=0"
+                : missing;
     }
 
     /** Returns whether a release without code can activate this version. */

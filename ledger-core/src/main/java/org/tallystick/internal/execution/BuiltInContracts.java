@@ -23,6 +23,8 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.staking.StakingContract;
+import org.tallystick.contract.store.KeyValueContract;
+import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.execution.SystemContract.Privilege;
@@ -83,6 +85,12 @@ public final class BuiltInContracts {
             .rules(new GovernanceCallRules())
             .build();
 
+    private static final SystemContract<KeyValueContract> KEY_VALUE =
+            SystemContract.named("kv", KeyValueContract.class, KeyValueContract::new).build();
+
+    private static final SystemContract<LogContract> LOG =
+            SystemContract.named("log", LogContract.class, LogContract::new).build();
+
     private static final SystemContract<MembersContract> MEMBERS = SystemContract.named(
                     "members", MembersContract.class, MembersContract::new)
             .genesisState(InitialStates::members)
@@ -110,7 +118,7 @@ public final class BuiltInContracts {
 
     /** The contracts that a ledger can list. Every ledger also has {@code batch}. */
     private static final List<SystemContract<?>> LISTABLE = List.of(
-            ACCESS, ACCOUNTS, ATTACHMENTS, BRIDGE, FEES, MEMBERS, REGISTRY, STAKING, TOKEN, APPROVALS, GOVERNANCE);
+            ACCESS, ACCOUNTS, ATTACHMENTS, BRIDGE, FEES, MEMBERS, REGISTRY, STAKING, TOKEN, APPROVALS, GOVERNANCE, LOG, KEY_VALUE);
 
     private static final List<SystemContract<?>> ALL =
             Stream.concat(LISTABLE.stream(), Stream.of(BATCH)).toList();

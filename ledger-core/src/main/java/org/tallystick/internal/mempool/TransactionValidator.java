@@ -18,6 +18,7 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ContractSet;
@@ -173,7 +174,7 @@ public final class TransactionValidator {
     private Optional<Rejection> checkCall(ContractId id, Bytes call, Optional<ExecutionLimiter> batchLimiter) {
         Contract<?> contract = contracts.get().byId().get(id);
         if (contract == null) {
-            return reject(Reason.UNKNOWN_CONTRACT, "the ledger lists no contract " + id);
+            return reject(Reason.UNKNOWN_CONTRACT, ReleaseRules.describeMissing(id.name()));
         }
         try {
             if (BuiltInContracts.runsOnlyOwnCode(contract)) {

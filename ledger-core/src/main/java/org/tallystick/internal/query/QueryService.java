@@ -29,6 +29,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.ProofGenerator;
+import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.ContractSet;
@@ -222,7 +223,9 @@ public final class QueryService {
         Contract<?> contract = all.find(id).orElse(null);
         if (contract == null) {
             return new QueryResult.Reverted(
-                    "unknown-contract", "the ledger lists no contract " + id + ", or this node lacks its version");
+                    "unknown-contract",
+                    ReleaseRules.describeMissing(id.name())
+                            + (ReleaseRules.isBuiltIn(id.name()) ? "" : ", or this node lacks its version"));
         }
         StateReader nodeReads = new ContractStateReader(all, id, state::get).withReader(reader);
         try {

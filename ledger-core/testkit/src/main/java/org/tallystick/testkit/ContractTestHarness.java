@@ -32,6 +32,8 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.store.KeyValueContract;
+import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
@@ -74,6 +76,8 @@ public final class ContractTestHarness {
             AttachmentsContract.ID,
             BridgeContract.ID,
             GovernanceContract.ID,
+            KeyValueContract.ID,
+            LogContract.ID,
             TokenContract.ID);
 
     private final HarnessContracts contracts;
@@ -85,8 +89,8 @@ public final class ContractTestHarness {
 
     /**
      * Creates a harness with four validators, one governor, and the built-in contracts {@code access}, {@code accounts},
-     * {@code approvals}, {@code attachments}, {@code bridge}, {@code governance} and {@code token}. Every account exists and
-     * can send, until {@link #admit} is used or a {@link MembersContract} is given.
+     * {@code approvals}, {@code attachments}, {@code bridge}, {@code governance}, {@code kv}, {@code log} and {@code token}.
+     * Every account exists and can send, until {@link #admit} is used or a {@link MembersContract} is given.
      *
      * @throws IllegalArgumentException with all findings, if a node would reject a contract's code
      */

@@ -36,6 +36,8 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.store.KeyValueContract;
+import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.runtime.ThrottledErrorLog;
 import org.tallystick.model.Hash;
@@ -231,6 +233,8 @@ public final class SqlProjection implements Projection {
                 new AttachmentsContract(),
                 new BridgeContract(),
                 new GovernanceContract(),
+                new KeyValueContract(),
+                new LogContract(),
                 new MembersContract(),
                 new RegistryContract(),
                 new TokenContract());

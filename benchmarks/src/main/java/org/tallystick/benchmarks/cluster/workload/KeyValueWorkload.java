@@ -1,7 +1,7 @@
 package org.tallystick.benchmarks.cluster.workload;
 
-import static org.tallystick.benchmarks.cluster.workload.KeyValueStore.FIELDS;
-import static org.tallystick.benchmarks.cluster.workload.KeyValueStore.FIELD_BYTES;
+import static org.tallystick.benchmarks.cluster.workload.YcsbContract.FIELDS;
+import static org.tallystick.benchmarks.cluster.workload.YcsbContract.FIELD_BYTES;
 
 import java.nio.ByteBuffer;
 import java.util.BitSet;
@@ -11,10 +11,10 @@ import java.util.SplittableRandom;
 import java.util.function.IntToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import org.tallystick.benchmarks.cluster.workload.KeyValueStore.Insert;
-import org.tallystick.benchmarks.cluster.workload.KeyValueStore.Read;
-import org.tallystick.benchmarks.cluster.workload.KeyValueStore.Row;
-import org.tallystick.benchmarks.cluster.workload.KeyValueStore.Update;
+import org.tallystick.benchmarks.cluster.workload.YcsbContract.Insert;
+import org.tallystick.benchmarks.cluster.workload.YcsbContract.Read;
+import org.tallystick.benchmarks.cluster.workload.YcsbContract.Row;
+import org.tallystick.benchmarks.cluster.workload.YcsbContract.Update;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
@@ -22,11 +22,11 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
 /**
- * YCSB core workloads A, B and C on a {@link KeyValueStore}: a write replaces one field and a read fetches all fields. A
+ * YCSB core workloads A, B and C on a {@link YcsbContract}: a write replaces one field and a read fetches all fields. A
  * field's random bytes are derived from its first eight (the seed), so the model stores only the seed.
  */
 final class KeyValueWorkload implements Workload {
-    private final ContractCodec codec = new KeyValueStore().codec();
+    private final ContractCodec codec = new YcsbContract().codec();
     private final int records;
     private final Zipf popularity;
 
@@ -103,7 +103,7 @@ final class KeyValueWorkload implements Workload {
             return Batches.missing(
                     inserted,
                     records,
-                    KeyValueStore.MAX_INSERTED,
+                    YcsbContract.MAX_INSERTED,
                     (first, end) -> new Insert(
                             first,
                             IntStream.range(first, end)

@@ -41,7 +41,7 @@ public enum WorkloadKind {
         return switch (this) {
             case TRANSFER -> Optional.empty();
             case SMALLBANK -> Optional.of(new Smallbank());
-            case KV -> Optional.of(new KeyValueStore());
+            case KV -> Optional.of(new YcsbContract());
         };
     }
 }

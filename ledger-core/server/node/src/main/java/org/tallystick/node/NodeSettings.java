@@ -30,6 +30,8 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.store.KeyValueContract;
+import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.Signer;
@@ -439,7 +441,9 @@ public final class NodeSettings implements AutoCloseable {
                 AccessContract.ID,
                 AccountsContract.ID,
                 ApprovalsContract.ID,
-                AttachmentsContract.ID)) {
+                AttachmentsContract.ID,
+                LogContract.ID,
+                KeyValueContract.ID)) {
             genesis.contract(builtIn, 1);
         }
         contracts.forEach(contract -> genesis.contract(ContractRefs.of(contract)));

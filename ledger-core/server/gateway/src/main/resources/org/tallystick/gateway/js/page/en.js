@@ -293,6 +293,8 @@ export const EN = {
   'about.batch': 'Makes several calls in one transaction, and calls that are due.',
   'about.bridge': 'Follows other ledgers, and verifies their events.',
   'about.governance': 'Executes approved governance proposals.',
+  'about.kv': 'Key-value stores with owned keys.',
+  'about.log': 'Append-only logs.',
   'about.members': 'Admits organisations, nodes and accounts.',
   'about.registry': 'Stores the smart contract versions.',
   'about.staking': 'Elects the validators by their stake, and shares the fees among them.',

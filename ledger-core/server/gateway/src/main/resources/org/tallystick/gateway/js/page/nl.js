@@ -301,6 +301,8 @@ export const NL = {
   'about.batch': 'Voert meerdere opdrachten in één transactie uit, en opdrachten waarvan de termijn is verstreken.',
   'about.bridge': 'Volgt andere grootboeken en controleert hun gebeurtenissen.',
   'about.governance': 'Voert uit wat de bestuurders besluiten.',
+  'about.kv': 'Bewaart waarden onder sleutels die een eigenaar hebben.',
+  'about.log': 'Logboeken waaraan alleen regels worden toegevoegd.',
   'about.members': 'Laat organisaties, nodes en accounts toe.',
   'about.registry': 'Bewaart de versies van de contracten.',
   'about.staking': 'Kiest de validators naar hun inzet, en verdeelt de vergoedingen onder hen.',

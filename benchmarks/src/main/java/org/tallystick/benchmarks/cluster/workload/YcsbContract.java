@@ -15,7 +15,7 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /** The YCSB table (Cooper et al., SoCC 2010). Each record is one state value, which any sender may update. */
-public final class KeyValueStore extends RecordContract {
+public final class YcsbContract extends RecordContract {
     static final int FIELDS = 10;
     static final int FIELD_BYTES = 100;
 
@@ -41,8 +41,8 @@ public final class KeyValueStore extends RecordContract {
     private final StateMap<Integer, Row> rows = lookup("usertable", Integer.class, Row.class);
 
     /** Registers the call and query handlers. */
-    public KeyValueStore() {
-        super("kv", 1);
+    public YcsbContract() {
+        super("ycsb", 1);
         act(Insert.class, this::insert);
         act(Update.class, this::update);
         query(Read.class, (read, state) -> rows.get(state, read.key()));

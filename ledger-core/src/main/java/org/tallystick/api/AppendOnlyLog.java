@@ -1,0 +1,157 @@
+package org.tallystick.api;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.store.Content;
+import org.tallystick.contract.store.LogContract;
+import org.tallystick.contract.store.LogEntry;
+import org.tallystick.contract.store.StoreRecords;
+import org.tallystick.contract.store.WriteAccess;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.proof.LogEntryProof;
+
+/**
+ * A named append-only log on a ledger; see {@link LedgerClient#log}. The first account that writes to a name owns the log, and
+ * decides who else may append. Immutable and thread-safe; no method blocks.
+ *
+ * <p>A write completes when it is final. Its future fails with {@link RevertedException} if the ledger refuses it, and with
+ * {@link SubmitException} if it is not known to be final. Concurrent appends get their indexes in any order. An argument beyond
+ * its limit throws {@link IllegalArgumentException}.
+ */
+public final class AppendOnlyLog {
+    private final LedgerClient ledger;
+    private final String name;
+    private final Optional<AccountClient> writer;
+
+    AppendOnlyLog(LedgerClient ledger, String name, Optional<AccountClient> writer) {
+        this.ledger = ledger;
+        this.name = StoreRecords.requireName(name);
+        this.writer = writer;
+    }
+
+    /** The name of the log. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the same log, with the account that signs its writes. */
+    public AppendOnlyLog as(AccountClient account) {
+        return new AppendOnlyLog(ledger, name, Optional.of(account));
+    }
+
+    /**
+     * Appends text, such as JSON, and returns its index, from 0.
+     *
+     * @param text at most {@link Content#MAX_BYTES} bytes of UTF-8, without the character U+0000
+     */
+    public CompletableFuture<Long> append(String text) {
+        return send(new LogContract.Append(name, text));
+    }
+
+    /** Appends at most {@link Content#MAX_BYTES} bytes, and returns their index. */
+    public CompletableFuture<Long> append(Bytes bytes) {
+        return send(new LogContract.Append(name, Content.of(bytes), Optional.empty()));
+    }
+
+    /**
+     * Appends text only if it gets the given index, which is the current {@link #size}. Safe to repeat after an unknown outcome.
+     *
+     * @return false if the log has another size, in which case nothing is appended
+     */
+    public CompletableFuture<Boolean> appendAt(long index, String text) {
+        return appendAt(index, Content.of(text));
+    }
+
+    /** Like {@link #appendAt(long, String)}, for bytes. */
+    public CompletableFuture<Boolean> appendAt(long index, Bytes bytes) {
+        return appendAt(index, Content.of(bytes));
+    }
+
+    private CompletableFuture<Boolean> appendAt(long index, Content content) {
+        return writer().call(new LogContract.Append(name, content, Optional.of(index)))
+                .thenApply(result -> result.succeededUnless(LogContract.IndexMismatch.class));
+    }
+
+    /** Returns the entry at an index; empty if there is none yet. */
+    public CompletableFuture<Optional<LogEntry>> get(long index) {
+        return ledger.query(new LogContract.Get(name, index));
+    }
+
+    /**
+     * Returns a page of entries. Pass its {@code next} as {@code from} to continue.
+     *
+     * @param from the index of the first entry
+     * @param limit from 1 to {@link StoreRecords#MAX_PAGE_SIZE}; a page of large entries is shorter
+     */
+    public CompletableFuture<LogContract.Page> read(long from, int limit) {
+        return ledger.query(new LogContract.Read(name, from, limit));
+    }
+
+    /** Returns the number of entries, which is also the index of the next one; 0 if the log does not exist. */
+    public CompletableFuture<Long> size() {
+        return ledger.query(new LogContract.SizeOf(name));
+    }
+
+    /**
+     * Delivers the existing entries from an index onwards, and then each new one, once and in order. Works after blocks are
+     * pruned. The listener may block; an exception from it {@linkplain Subscription#ended() ends} the subscription.
+     *
+     * @param from 0, or the index after the last entry that was handled
+     */
+    public Subscription subscribe(long from, Consumer<LogEntry> listener) {
+        return LogSubscription.start(ledger, this, from, Objects.requireNonNull(listener, "listener"));
+    }
+
+    /**
+     * Creates a proof of an entry, which anyone can {@linkplain LogEntryProof#verify verify} offline. Does not verify it.
+     *
+     * @return fails with {@link org.tallystick.model.LedgerException} if the log has no such entry, or no proof is available
+     */
+    public CompletableFuture<LogEntryProof> prove(long index) {
+        return ledger.prove(ProofRequest.value(LogContract.ID, LogEntryProof.stateKey(name, index)))
+                .thenApply(result -> LogEntryProof.of(name, index, result.resultOrThrow()));
+    }
+
+    /** Returns the owner and the writers; empty if no account has written to this name. */
+    public CompletableFuture<Optional<WriteAccess>> access() {
+        return ledger.query(new LogContract.AccessTo(name));
+    }
+
+    /** Allows an account to append. For the owner; at most {@link WriteAccess#MAX_WRITERS} accounts. */
+    public CompletableFuture<Void> allow(AccountId account) {
+        return send(new LogContract.SetWriter(name, account, true));
+    }
+
+    /** Undoes {@link #allow}. The account's entries stay. */
+    public CompletableFuture<Void> revoke(AccountId account) {
+        return send(new LogContract.SetWriter(name, account, false));
+    }
+
+    /** Allows every account of the ledger to append, or only the owner and those that it has allowed. For the owner. */
+    public CompletableFuture<Void> setOpen(boolean open) {
+        return send(new LogContract.SetOpen(name, open));
+    }
+
+    /** Makes another account the owner. The previous owner may then append only if it is allowed to. */
+    public CompletableFuture<Void> transferTo(AccountId owner) {
+        return send(new LogContract.SetOwner(name, owner));
+    }
+
+    private <R> CompletableFuture<R> send(Call<R> call) {
+        return writer().call(call).thenApply(CallResult::resultOrThrow);
+    }
+
+    private AccountClient writer() {
+        return writer.orElseThrow(() -> new IllegalStateException(
+                "writing to the log " + name + " needs an account; use ledger.log(name).as(ledger.account(key))"));
+    }
+
+    @Override
+    public String toString() {
+        return "log " + name;
+    }
+}

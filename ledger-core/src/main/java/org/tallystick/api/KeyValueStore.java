@@ -1,0 +1,189 @@
+package org.tallystick.api;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.store.Content;
+import org.tallystick.contract.store.KeyValue;
+import org.tallystick.contract.store.KeyValueContract;
+import org.tallystick.contract.store.KeyValueContract.KeyChanged;
+import org.tallystick.contract.store.KeyValueContract.VersionMismatch;
+import org.tallystick.contract.store.StoreRecords;
+import org.tallystick.contract.store.WriteAccess;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.proof.KeyValueProof;
+
+/**
+ * A named key-value store on a ledger; see {@link LedgerClient#keyValueStore}. The first account that writes to a name owns the
+ * store, and decides who else may write. A key belongs to the writer that created it. Immutable and thread-safe; no method
+ * blocks.
+ *
+ * <p>A key has 1 to {@link KeyValueContract#MAX_KEY} bytes of UTF-8, and a value at most {@link Content#MAX_BYTES}. Text must not
+ * contain U+0000. An argument beyond its limit throws {@link IllegalArgumentException}.
+ *
+ * <p>A write completes when it is final. Its future fails with {@link RevertedException} if the ledger refuses it, and with
+ * {@link SubmitException} if it is not known to be final.
+ */
+public final class KeyValueStore {
+    /** The version to expect of a key that must not exist. */
+    public static final long ABSENT = KeyValueContract.ABSENT;
+
+    private final LedgerClient ledger;
+    private final String name;
+    private final Optional<AccountClient> writer;
+
+    KeyValueStore(LedgerClient ledger, String name, Optional<AccountClient> writer) {
+        this.ledger = ledger;
+        this.name = StoreRecords.requireName(name);
+        this.writer = writer;
+    }
+
+    /** The name of the store. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the same store, with the account that signs its writes. */
+    public KeyValueStore as(AccountClient account) {
+        return new KeyValueStore(ledger, name, Optional.of(account));
+    }
+
+    /** Sets a key to a text, such as JSON, and returns its new {@linkplain KeyValue#version() version}. */
+    public CompletableFuture<Long> put(String key, String text) {
+        return send(new KeyValueContract.Put(name, key, text));
+    }
+
+    /** Sets a key to bytes, and returns its new version. */
+    public CompletableFuture<Long> put(String key, Bytes bytes) {
+        return send(new KeyValueContract.Put(name, key, Content.of(bytes), Optional.empty()));
+    }
+
+    /**
+     * Sets a key only if it still has a version.
+     *
+     * @param expectedVersion that of the value that was read, or {@link #ABSENT} to create the key
+     * @return false if it has another version, in which case nothing changes
+     */
+    public CompletableFuture<Boolean> compareAndSet(String key, long expectedVersion, String text) {
+        return sendIfCurrent(new KeyValueContract.Put(name, key, Content.of(text), Optional.of(expectedVersion)));
+    }
+
+    /** Like {@link #compareAndSet(String, long, String)}, for bytes. */
+    public CompletableFuture<Boolean> compareAndSet(String key, long expectedVersion, Bytes bytes) {
+        return sendIfCurrent(new KeyValueContract.Put(name, key, Content.of(bytes), Optional.of(expectedVersion)));
+    }
+
+    /** Deletes a key, and returns whether it existed. Its earlier values remain in the ledger's blocks. */
+    public CompletableFuture<Boolean> delete(String key) {
+        return send(new KeyValueContract.Delete(name, key, Optional.empty()));
+    }
+
+    /** Deletes a key only if it still has a version; returns false if it has another, or no longer exists. */
+    public CompletableFuture<Boolean> compareAndDelete(String key, long expectedVersion) {
+        return sendIfCurrent(new KeyValueContract.Delete(name, key, Optional.of(expectedVersion)));
+    }
+
+    /** Gives a key to another account, and returns its new version. For the owner of the key or of the store. */
+    public CompletableFuture<Long> transferKey(String key, AccountId owner) {
+        return send(new KeyValueContract.SetKeyOwner(name, key, owner));
+    }
+
+    /** Returns a key with its value and version; empty if it does not exist. */
+    public CompletableFuture<Optional<KeyValue>> get(String key) {
+        return ledger.query(new KeyValueContract.Get(name, key));
+    }
+
+    /**
+     * Returns the first page of the keys with a prefix and their values, in the order of their UTF-8 bytes.
+     *
+     * @param prefix empty for all keys
+     * @param limit from 1 to {@link StoreRecords#MAX_PAGE_SIZE}; a page of large values is shorter
+     */
+    public CompletableFuture<KeyValueContract.Page> list(String prefix, int limit) {
+        return ledger.query(new KeyValueContract.ListKeys(name, prefix, Optional.empty(), limit));
+    }
+
+    /**
+     * Returns a later page of {@link #list(String, int)}. Each page shows the latest state.
+     *
+     * @param after the {@code next} of the previous page
+     */
+    public CompletableFuture<KeyValueContract.Page> list(String prefix, String after, int limit) {
+        return ledger.query(new KeyValueContract.ListKeys(name, prefix, Optional.of(after), limit));
+    }
+
+    /**
+     * Delivers each change of a key with a prefix, once and in order; otherwise as {@link LedgerClient#subscribe}. An event
+     * contains the value only up to {@link Content#MAX_BYTES_IN_EVENT} bytes; {@link #get} a larger one.
+     *
+     * @param prefix empty for all keys
+     * @param from {@link FinalEvent.Position#START}, or the {@code at().next()} of the last change that was handled
+     */
+    public Subscription subscribe(String prefix, FinalEvent.Position from, Consumer<FinalEvent<KeyChanged>> listener) {
+        Objects.requireNonNull(prefix, "prefix");
+        Objects.requireNonNull(listener, "listener");
+        return ledger.subscribe(KeyChanged.class, from, change -> {
+            if (change.event().store().equals(name) && change.event().key().startsWith(prefix)) {
+                listener.accept(change);
+            }
+        });
+    }
+
+    /**
+     * Creates a proof of a key's current value or of its absence, which anyone can {@linkplain KeyValueProof#verify verify}
+     * offline. Does not verify it.
+     *
+     * @return fails with {@link org.tallystick.model.LedgerException} if no proof is available
+     */
+    public CompletableFuture<KeyValueProof> prove(String key) {
+        return ledger.prove(ProofRequest.value(KeyValueContract.ID, KeyValueProof.stateKey(name, key)))
+                .thenApply(result -> KeyValueProof.of(name, key, result.resultOrThrow()));
+    }
+
+    /** Returns the owner and the writers; empty if no account has written to this name. */
+    public CompletableFuture<Optional<WriteAccess>> access() {
+        return ledger.query(new KeyValueContract.AccessTo(name));
+    }
+
+    /** Allows an account to create keys and change its own. For the owner; at most {@link WriteAccess#MAX_WRITERS} accounts. */
+    public CompletableFuture<Void> allow(AccountId account) {
+        return send(new KeyValueContract.SetWriter(name, account, true));
+    }
+
+    /** Undoes {@link #allow}. The account's keys stay, and it can no longer change them. */
+    public CompletableFuture<Void> revoke(AccountId account) {
+        return send(new KeyValueContract.SetWriter(name, account, false));
+    }
+
+    /** Allows every account of the ledger to write, or only the owner and those that it has allowed. For the owner. */
+    public CompletableFuture<Void> setOpen(boolean open) {
+        return send(new KeyValueContract.SetOpen(name, open));
+    }
+
+    /** Makes another account the owner of the store. The keys keep their owners. */
+    public CompletableFuture<Void> transferTo(AccountId owner) {
+        return send(new KeyValueContract.SetOwner(name, owner));
+    }
+
+    private <R> CompletableFuture<R> send(Call<R> call) {
+        return writer().call(call).thenApply(CallResult::resultOrThrow);
+    }
+
+    private CompletableFuture<Boolean> sendIfCurrent(Call<?> call) {
+        return writer().call(call)
+                .thenApply(result -> result.succeededUnless(VersionMismatch.class));
+    }
+
+    private AccountClient writer() {
+        return writer.orElseThrow(() -> new IllegalStateException("writing to the store " + name
+                + " needs an account; use ledger.keyValueStore(name).as(ledger.account(key))"));
+    }
+
+    @Override
+    public String toString() {
+        return "key-value store " + name;
+    }
+}

@@ -1,0 +1,366 @@
+package org.tallystick.contract.store;
+
+import static org.tallystick.contract.store.StoreRecords.MAX_NAME;
+import static org.tallystick.contract.store.StoreRecords.requireName;
+import static org.tallystick.contract.store.StoreRecords.requireNotNegative;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Label;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.RecordGroups;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.store.StoreRecords.Name;
+import org.tallystick.internal.text.TextBounds;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.MaxBytes;
+
+/**
+ * The built-in contract with named key-value stores. Any writer of a store may create a key, and then owns it. Versions come from
+ * one counter per store, so a deleted key needs no tombstone to keep its versions from being reused. {@link StoreRecords} says
+ * who owns a name.
+ */
+@RecordGroups(StoreRecords.class)
+public final class KeyValueContract extends RecordContract {
+    /** The contract id. */
+    public static final ContractId ID = new ContractId("kv");
+
+    /** The contract version. */
+    public static final int VERSION = 1;
+
+    /** The maximum size of a key, in bytes of UTF-8. */
+    public static final int MAX_KEY = 128;
+
+    /** The version that a compare-and-set expects of a key that does not exist. */
+    public static final long ABSENT = 0;
+
+    /** A listing reads this many rows at a time, since a page of large values is full after a few. */
+    private static final int ROWS_PER_READ = 8;
+
+    /**
+     * Sets the value of a key, and returns its new version. The first key creates the store.
+     *
+     * @param key 1 to {@link #MAX_KEY} bytes of UTF-8, without the character U+0000
+     * @param expectedVersion if present, the call reverts unless the key has this version, or is {@link #ABSENT}
+     */
+    @Label(in = "en", value = "Set the key {key} in the store {store}.")
+    @Label(in = "nl", value = "Schrijf de sleutel {key} in de opslag {store}.")
+    public record Put(
+            @MaxBytes(MAX_NAME) String store,
+            @MaxBytes(MAX_KEY) String key,
+            Content content,
+            Optional<Long> expectedVersion)
+            implements Call<Long> {
+        /** Checks the name, the key and the version. */
+        public Put {
+            requireKey(store, key);
+            requireNotNegative("a version", expectedVersion.orElse(ABSENT));
+        }
+
+        /** Sets a text value unconditionally. */
+        public Put(String store, String key, String text) {
+            this(store, key, Content.of(text), Optional.empty());
+        }
+    }
+
+    /**
+     * Deletes a key, and returns whether it existed. Any writer may then create it again.
+     *
+     * @param expectedVersion as for {@link Put}
+     */
+    @Label(in = "en", value = "Delete the key {key} from the store {store}.")
+    @Label(in = "nl", value = "Verwijder de sleutel {key} uit de opslag {store}.")
+    public record Delete(
+            @MaxBytes(MAX_NAME) String store, @MaxBytes(MAX_KEY) String key, Optional<Long> expectedVersion)
+            implements Call<Boolean> {
+        /** Checks the name, the key and the version. */
+        public Delete {
+            requireKey(store, key);
+            requireNotNegative("a version", expectedVersion.orElse(ABSENT));
+        }
+    }
+
+    /** Transfers a key to another account, and returns its new version. For the owner of the key or of the store. */
+    @Label(in = "en", value = "Make {owner} the owner of the key {key} in the store {store}.")
+    @Label(in = "nl", value = "Maak {owner} eigenaar van de sleutel {key} in de opslag {store}.")
+    public record SetKeyOwner(@MaxBytes(MAX_NAME) String store, @MaxBytes(MAX_KEY) String key, AccountId owner)
+            implements Call<Long> {
+        /** Checks the name and the key. */
+        public SetKeyOwner {
+            requireKey(store, key);
+        }
+    }
+
+    /** Allows an account to create keys and change its own, or revokes that. For the owner of the store. */
+    @Label(in = "en", value = "Account {account} {allowed} write to the store {store}.")
+    @Label(in = "nl", value = "Account {account} {allowed} schrijven in de opslag {store}.")
+    public record SetWriter(@MaxBytes(MAX_NAME) String store, AccountId account, boolean allowed)
+            implements Call<Void> {
+        /** Checks the name. */
+        public SetWriter {
+            requireName(store);
+        }
+    }
+
+    /** Makes every account a writer, or only the owner and the listed writers. For the owner of the store. */
+    @Label(in = "en", value = "Let {open} write to the store {store}.")
+    @Label(in = "nl", value = "Laat {open} schrijven in de opslag {store}.")
+    public record SetOpen(@MaxBytes(MAX_NAME) String store, boolean open) implements Call<Void> {
+        /** Checks the name. */
+        public SetOpen {
+            requireName(store);
+        }
+    }
+
+    /** Transfers a store, but none of its keys. For its owner, and for the governors unless the name is reserved. */
+    @Label(in = "en", value = "Make {owner} the owner of the store {store}.")
+    @Label(in = "nl", value = "Maak {owner} eigenaar van de opslag {store}.")
+    public record SetOwner(@MaxBytes(MAX_NAME) String store, AccountId owner) implements Call<Void> {
+        /** Checks the name. */
+        public SetOwner {
+            requireName(store);
+        }
+    }
+
+    /** Returns a key with its value; empty if it does not exist. */
+    public record Get(@MaxBytes(MAX_NAME) String store, @MaxBytes(MAX_KEY) String key)
+            implements Query<Optional<KeyValue>> {
+        /** Checks the name and the key. */
+        public Get {
+            requireKey(store, key);
+        }
+    }
+
+    /**
+     * Returns the keys with a prefix and their values, in the order of their UTF-8 bytes.
+     *
+     * @param prefix empty for all keys
+     * @param after the {@code next} of the previous page; it starts with the prefix
+     * @param limit from 1 to {@link StoreRecords#MAX_PAGE_SIZE}; a page of large values is shorter
+     */
+    public record ListKeys(
+            @MaxBytes(MAX_NAME) String store,
+            @MaxBytes(MAX_KEY) String prefix,
+            Optional<@MaxBytes(MAX_KEY) String> after,
+            int limit)
+            implements Query<Page> {
+        /** Checks the name, the position and the limit. */
+        public ListKeys {
+            requireName(store);
+            StoreRecords.requirePageSize(limit);
+            if (!after.orElse(prefix).startsWith(prefix)) {
+                throw new IllegalArgumentException(
+                        "after must start with the prefix; pass the next of the previous page");
+            }
+        }
+    }
+
+    /** Returns who may write; empty if the name is free. */
+    public record AccessTo(@MaxBytes(MAX_NAME) String store) implements Query<Optional<WriteAccess>> {}
+
+    /**
+     * A page of keys.
+     *
+     * @param next the key after which the next page starts; empty if there are no more
+     */
+    public record Page(List<KeyValue> entries, Optional<String> next) {}
+
+    /** How a key has changed. */
+    public enum ChangeKind {
+        /** It has a new value. */
+        PUT,
+        /** It no longer exists. */
+        DELETE,
+        /** It has a new owner. */
+        TRANSFER
+    }
+
+    /**
+     * A key has changed. After a {@code PUT}, its text or bytes are included up to {@link Content#MAX_BYTES_IN_EVENT}; else both
+     * are empty.
+     *
+     * @param version the number of this change in the store, from 1 and without gaps
+     * @param account the account that made the change
+     */
+    @Label(in = "en", value = "{account} changed the key {key} in the store {store}: {kind}.")
+    @Label(in = "nl", value = "{account} wijzigde de sleutel {key} in de opslag {store}: {kind}.")
+    public record KeyChanged(
+            @MaxBytes(MAX_NAME) String store,
+            @MaxBytes(MAX_KEY) String key,
+            ChangeKind kind,
+            long version,
+            AccountId account,
+            Optional<@MaxBytes(Content.MAX_BYTES_IN_EVENT) String> text,
+            Optional<@MaxBytes(Content.MAX_BYTES_IN_EVENT) Bytes> bytes)
+            implements Event {}
+
+    /** A compare-and-set found another version; {@link #ABSENT} stands for a key that does not exist. */
+    @Label(in = "en", value = "The key {key} has version {actual}, not {expected}. Read it and try again.")
+    @Label(in = "nl", value = "De sleutel {key} heeft versie {actual}, niet {expected}. Lees hem en probeer het opnieuw.")
+    public record VersionMismatch(@MaxBytes(MAX_KEY) String key, long expected, long actual) implements Reason {}
+
+    /** The key belongs to another account. */
+    @Label(in = "en", value = "The key {key} belongs to account {owner}. Ask it to transfer the key, or use another key.")
+    @Label(in = "nl", value = "De sleutel {key} is van account {owner}. Vraag om overdracht, of kies een andere sleutel.")
+    public record NotTheKeyOwner(@MaxBytes(MAX_KEY) String key, AccountId owner) implements Reason {}
+
+    /** A key that does not exist cannot be transferred. */
+    @Label(in = "en", value = "The key {key} does not exist.")
+    @Label(in = "nl", value = "De sleutel {key} bestaat niet.")
+    public record UnknownKey(@MaxBytes(MAX_KEY) String key) implements Reason {}
+
+    /** The key of the table {@code entries}. */
+    public record Key(@MaxBytes(MAX_NAME) String store, @MaxBytes(MAX_KEY) String key) {}
+
+    /** The value of the table {@code entries}; see {@link KeyValue}. */
+    public record Entry(Content content, long version, AccountId owner, AccountId sender, Instant time) {}
+
+    private final StateMap<Key, Entry> entries = table("entries", Key.class, Entry.class);
+    private final StateMap<Name, Long> versions = lookup("versions", Name.class, Long.class);
+    private final WriteAccessRules access = new WriteAccessRules(lookup("stores", Name.class, WriteAccess.class));
+
+    /** Creates the contract. Instances are stateless. */
+    public KeyValueContract() {
+        super(ID.name(), VERSION);
+        labels("en", StoreLabels.ENGLISH + StoreLabels.KEY_VALUE_ENGLISH);
+        labels("nl", StoreLabels.DUTCH + StoreLabels.KEY_VALUE_DUTCH);
+        call(Put.class, this::put);
+        call(Delete.class, this::delete);
+        call(SetKeyOwner.class, this::setKeyOwner);
+        act(
+                SetWriter.class,
+                (call, context) -> access.setWriter(context, call.store(), call.account(), call.allowed()));
+        act(SetOpen.class, (call, context) -> access.setOpen(context, call.store(), call.open()));
+        act(SetOwner.class, (call, context) -> access.setOwner(context, call.store(), call.owner()));
+        query(Get.class, (query, state) -> find(state, new Key(query.store(), query.key())));
+        query(ListKeys.class, this::list);
+        query(AccessTo.class, (query, state) -> access.find(state, query.store()));
+    }
+
+    /** Returns the table of keys and values, for proofs and histories. */
+    public StateMap<Key, Entry> entries() {
+        return entries;
+    }
+
+    private static void requireKey(String store, String key) {
+        requireName(store);
+        TextBounds.requireUtf8(key, 1, MAX_KEY, "a key");
+    }
+
+    private long put(Put call, CallContext context) throws ContractRevert {
+        access.requireWriter(context, call.store());
+        Key key = new Key(call.store(), call.key());
+        requireChangeable(context, key, call.expectedVersion());
+        long version = recordChange(context, key, ChangeKind.PUT, Optional.of(call.content()));
+        entries.put(
+                context,
+                key,
+                new Entry(call.content(), version, context.sender(), context.sender(), context.timestamp()));
+        return version;
+    }
+
+    private boolean delete(Delete call, CallContext context) throws ContractRevert {
+        requireWriterIfExists(context, call.store());
+        Key key = new Key(call.store(), call.key());
+        boolean exists = requireChangeable(context, key, call.expectedVersion());
+        if (exists) {
+            recordChange(context, key, ChangeKind.DELETE, Optional.empty());
+            entries.remove(context, key);
+        }
+        return exists;
+    }
+
+    /** A deletion does not claim a free name. */
+    private void requireWriterIfExists(CallContext context, String store) throws ContractRevert {
+        if (access.find(context, store).isPresent()) {
+            access.requireWriter(context, store);
+        }
+    }
+
+    /** The owner of the store may reassign any key, so that those of a revoked writer do not stay locked. */
+    private long setKeyOwner(SetKeyOwner call, CallContext context) throws ContractRevert {
+        AccountId storeOwner = access.requireWriter(context, call.store()).owner();
+        Key key = new Key(call.store(), call.key());
+        Entry old = entries.get(context, key).orElseThrow(() -> new ContractRevert(new UnknownKey(call.key())));
+        if (!context.sender().equals(old.owner()) && !context.sender().equals(storeOwner)) {
+            throw new ContractRevert(new NotTheKeyOwner(call.key(), old.owner()));
+        }
+        long version = recordChange(context, key, ChangeKind.TRANSFER, Optional.empty());
+        entries.put(context, key, new Entry(old.content(), version, call.owner(), old.sender(), old.time()));
+        return version;
+    }
+
+    /**
+     * Returns whether the key exists. The version is checked first, so that the loser of a race for a new key learns that it
+     * has lost, whoever has won.
+     */
+    private boolean requireChangeable(CallContext context, Key key, Optional<Long> expected) throws ContractRevert {
+        Optional<Entry> old = entries.get(context, key);
+        long actual = old.map(Entry::version).orElse(ABSENT);
+        if (expected.isPresent() && expected.get() != actual) {
+            throw new ContractRevert(new VersionMismatch(key.key(), expected.get(), actual));
+        }
+        if (old.isPresent() && !old.get().owner().equals(context.sender())) {
+            throw new ContractRevert(new NotTheKeyOwner(key.key(), old.get().owner()));
+        }
+        return old.isPresent();
+    }
+
+    /** Takes the store's next version, and emits the event. */
+    private long recordChange(CallContext context, Key key, ChangeKind kind, Optional<Content> content) {
+        long version = versions.update(context, new Name(key.store()), ABSENT, last -> last + 1);
+        context.emit(new KeyChanged(
+                key.store(),
+                key.key(),
+                kind,
+                version,
+                context.sender(),
+                content.flatMap(Content::textForEvent),
+                content.flatMap(Content::bytesForEvent)));
+        return version;
+    }
+
+    private Optional<KeyValue> find(StateReader state, Key key) {
+        return entries.get(state, key).map(entry -> keyValue(key, entry));
+    }
+
+    private static KeyValue keyValue(Key key, Entry entry) {
+        return new KeyValue(key.key(), entry.content(), entry.version(), entry.owner(), entry.sender(), entry.time());
+    }
+
+    /** The keys with a prefix are the prefix itself, and those that directly follow it. */
+    private Page list(ListKeys query, StateReader state) {
+        List<KeyValue> page = new ArrayList<>();
+        Key last = new Key(query.store(), query.after().orElse(query.prefix()));
+        if (query.after().isEmpty()) {
+            find(state, last).ifPresent(page::add);
+        }
+        int bytes = page.isEmpty() ? 0 : page.get(0).content().size();
+        List<StateMap.Entry<Key, Entry>> rows;
+        do {
+            rows = entries.entries(state).under(query.store()).after(last).first(ROWS_PER_READ);
+            for (StateMap.Entry<Key, Entry> row : rows) {
+                if (!row.key().key().startsWith(query.prefix())) {
+                    return new Page(page, Optional.empty());
+                } else if (page.size() == query.limit() || bytes >= StoreRecords.FULL_PAGE_BYTES) {
+                    return new Page(page, Optional.of(last.key()));
+                }
+                last = row.key();
+                page.add(keyValue(last, row.value()));
+                bytes += row.value().content().size();
+            }
+        } while (rows.size() == ROWS_PER_READ);
+        return new Page(page, Optional.empty());
+    }
+}

@@ -1,0 +1,92 @@
+package org.tallystick.contract.store;
+
+/** Localised labels of the contracts {@code log} and {@code kv}, in addition to those on their records. */
+final class StoreLabels {
+    static final String ENGLISH = """
+            accessTo = who may write
+            allowed.false = may no longer
+            allowed.true = may
+            open.false = only the owner and the listed writers
+            open.true = every account
+            """;
+
+    static final String DUTCH = """
+            accessTo = wie mag schrijven
+            account = account
+            actual = werkelijk
+            allowed = toegestaan
+            allowed.false = mag niet meer
+            allowed.true = mag
+            bytes = bytes
+            content = inhoud
+            expected = verwacht
+            limit = maximum
+            name = naam
+            next = volgende
+            open = open voor iedereen
+            open.false = alleen de eigenaar en de genoemde schrijvers
+            open.true = elk account
+            owner = eigenaar
+            sender = afzender
+            setOpen = openstellen of sluiten
+            setOwner = overdragen
+            setWriter = schrijver instellen
+            text = tekst
+            time = tijdstip
+            writers = schrijvers
+            """;
+
+    static final String LOG_ENGLISH = """
+            get = look up an entry
+            read = read entries
+            sizeOf = number of entries
+            """;
+
+    static final String LOG_DUTCH = """
+            append = toevoegen
+            appended = toegevoegd
+            entries = regels
+            expectedIndex = verwacht nummer
+            from = vanaf nummer
+            get = een regel opzoeken
+            index = nummer
+            log = logboek
+            logs = logboeken
+            read = regels lezen
+            sizeOf = aantal regels
+            sizes = aantallen regels
+            transaction = transactie
+            """;
+
+    static final String KEY_VALUE_ENGLISH = """
+            ChangeKind.DELETE = deleted
+            ChangeKind.PUT = new value
+            ChangeKind.TRANSFER = new owner
+            get = look up a key
+            listKeys = list keys
+            """;
+
+    static final String KEY_VALUE_DUTCH = """
+            ChangeKind.DELETE = verwijderd
+            ChangeKind.PUT = nieuwe waarde
+            ChangeKind.TRANSFER = nieuwe eigenaar
+            after = na sleutel
+            delete = verwijderen
+            entries = sleutels en waarden
+            expectedVersion = verwachte versie
+            get = een sleutel opzoeken
+            key = sleutel
+            keyChanged = sleutel gewijzigd
+            kind = soort
+            listKeys = sleutels opsommen
+            prefix = voorvoegsel
+            put = schrijven
+            setKeyOwner = sleutel overdragen
+            store = opslag
+            stores = opslagen
+            version = versie
+            versions = laatste versies
+            """;
+
+    private StoreLabels() {}
+}

@@ -1,0 +1,83 @@
+package org.tallystick.contract.store;
+
+import org.tallystick.contract.Label;
+import org.tallystick.contract.Reason;
+import org.tallystick.internal.text.TextBounds;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.MaxBytes;
+
+/**
+ * The names, limits and revert reasons that {@link LogContract} and {@link KeyValueContract} share.
+ *
+ * <p>A log or store belongs to the first account that writes to its name. A name that starts with an account id and a slash is
+ * reserved for that account.
+ */
+public final class StoreRecords {
+    /** The maximum length of the name of a log or store. */
+    public static final int MAX_NAME = 120;
+
+    /** The maximum number of items in a page. */
+    public static final int MAX_PAGE_SIZE = 500;
+
+    /** A page ends with the item that brings its content to this size, in bytes. */
+    public static final int FULL_PAGE_BYTES = 256 << 10;
+
+    /** The key of a table with one row per log or store. */
+    public record Name(@MaxBytes(MAX_NAME) String name) {}
+
+    /** The sender may not write to this log or store. */
+    @Label(
+            in = "en",
+            value = "Account {account} may not write to {name}. Ask its owner {owner} to allow it, or use another name.")
+    @Label(
+            in = "nl",
+            value = "Account {account} mag niet schrijven in {name}. Vraag eigenaar {owner} om toegang, of kies een"
+                    + " andere naam.")
+    public record NotAWriter(@MaxBytes(MAX_NAME) String name, AccountId account, AccountId owner) implements Reason {}
+
+    /** Only the owner may change who writes. */
+    @Label(in = "en", value = "Only the owner of {name}, account {owner}, can change who may write to it.")
+    @Label(in = "nl", value = "Alleen de eigenaar van {name}, account {owner}, bepaalt wie erin mag schrijven.")
+    public record NotTheOwner(@MaxBytes(MAX_NAME) String name, AccountId owner) implements Reason {}
+
+    /** The name starts with the id of another account, which has not used it yet. */
+    @Label(in = "en", value = "The name {name} is reserved for the account that it starts with. Use another name.")
+    @Label(in = "nl", value = "De naam {name} is gereserveerd voor het account waarmee hij begint. Kies een andere naam.")
+    public record NameReserved(@MaxBytes(MAX_NAME) String name) implements Reason {}
+
+    /** The list of writers is full. */
+    @Label(in = "en", value = "{name} already has {limit} writers. Revoke one, or open it to all accounts.")
+    @Label(in = "nl", value = "{name} heeft al {limit} schrijvers. Trek er een in, of stel het open voor alle accounts.")
+    public record TooManyWriters(@MaxBytes(MAX_NAME) String name, int limit) implements Reason {}
+
+    private StoreRecords() {}
+
+    /**
+     * Checks the name of a log or store, and returns it.
+     *
+     * @throws IllegalArgumentException unless it has 1 to {@link #MAX_NAME} ASCII letters, digits, '.', '_', '-' and '/'
+     */
+    public static String requireName(String name) {
+        if (name.isEmpty() || name.length() > MAX_NAME || !name.chars().allMatch(StoreRecords::isAllowedInName)) {
+            throw new IllegalArgumentException("the name of a log or store has 1 to " + MAX_NAME
+                    + " of a-z, A-Z, 0-9, '.', '_', '-', '/'; this has not: " + TextBounds.quoted(name, MAX_NAME));
+        }
+        return name;
+    }
+
+    private static boolean isAllowedInName(int c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || "._-/".indexOf(c) >= 0;
+    }
+
+    static void requirePageSize(int limit) {
+        if (limit < 1 || limit > MAX_PAGE_SIZE) {
+            throw new IllegalArgumentException("the limit of a page is from 1 to " + MAX_PAGE_SIZE + ", not " + limit);
+        }
+    }
+
+    static void requireNotNegative(String what, long number) {
+        if (number < 0) {
+            throw new IllegalArgumentException(what + " is at least 0, not " + number);
+        }
+    }
+}

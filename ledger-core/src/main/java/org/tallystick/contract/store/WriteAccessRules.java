@@ -1,0 +1,91 @@
+package org.tallystick.contract.store;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.store.StoreRecords.Name;
+import org.tallystick.contract.store.StoreRecords.NameReserved;
+import org.tallystick.contract.store.StoreRecords.NotAWriter;
+import org.tallystick.contract.store.StoreRecords.NotTheOwner;
+import org.tallystick.contract.store.StoreRecords.TooManyWriters;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** Who owns the name of a log or store, and who may write to it. Every change claims a name that is still free. */
+final class WriteAccessRules {
+    private static final int ID_LENGTH = 2 * Hash.SIZE;
+
+    private final StateMap<Name, WriteAccess> table;
+
+    WriteAccessRules(StateMap<Name, WriteAccess> table) {
+        this.table = table;
+    }
+
+    Optional<WriteAccess> find(StateReader state, String name) {
+        return table.get(state, new Name(name));
+    }
+
+    WriteAccess requireWriter(CallContext context, String name) throws ContractRevert {
+        WriteAccess access = findOrClaim(context, name);
+        if (!access.allows(context.sender())) {
+            throw new ContractRevert(new NotAWriter(name, context.sender(), access.owner()));
+        }
+        return access;
+    }
+
+    void setWriter(CallContext context, String name, AccountId account, boolean allowed) throws ContractRevert {
+        WriteAccess access = requireOwner(context, name);
+        List<AccountId> writers = Stream.concat(
+                        access.writers().stream().filter(writer -> !writer.equals(account)),
+                        allowed ? Stream.of(account) : Stream.empty())
+                .sorted()
+                .toList();
+        if (writers.size() > WriteAccess.MAX_WRITERS) {
+            throw new ContractRevert(new TooManyWriters(name, WriteAccess.MAX_WRITERS));
+        }
+        table.put(context, new Name(name), new WriteAccess(access.owner(), access.open(), writers));
+    }
+
+    void setOpen(CallContext context, String name, boolean open) throws ContractRevert {
+        WriteAccess access = requireOwner(context, name);
+        table.put(context, new Name(name), new WriteAccess(access.owner(), open, access.writers()));
+    }
+
+    /** The governors may reassign a name that was squatted or whose owner lost its keys, unless it is a reserved one. */
+    void setOwner(CallContext context, String name, AccountId owner) throws ContractRevert {
+        boolean isReassigned = context.sender().equals(GovernanceContract.ACCOUNT) && !isReserved(name);
+        WriteAccess access = isReassigned ? findOrClaim(context, name) : requireOwner(context, name);
+        table.put(context, new Name(name), new WriteAccess(owner, access.open(), access.writers()));
+    }
+
+    private WriteAccess requireOwner(CallContext context, String name) throws ContractRevert {
+        WriteAccess access = findOrClaim(context, name);
+        if (!access.owner().equals(context.sender())) {
+            throw new ContractRevert(new NotTheOwner(name, access.owner()));
+        }
+        return access;
+    }
+
+    private WriteAccess findOrClaim(CallContext context, String name) throws ContractRevert {
+        Optional<WriteAccess> existing = find(context, name);
+        if (existing.isPresent()) {
+            return existing.get();
+        }
+        if (isReserved(name) && !name.startsWith(context.sender().hash().toHex())) {
+            throw new ContractRevert(new NameReserved(name));
+        }
+        WriteAccess claimed = new WriteAccess(context.sender(), false, List.of());
+        table.put(context, new Name(name), claimed);
+        return claimed;
+    }
+
+    /** Any prefix of the length of an account id counts, so that no name can imitate a reserved one. */
+    private static boolean isReserved(String name) {
+        return name.indexOf('/') == ID_LENGTH;
+    }
+}

@@ -1,0 +1,240 @@
+package org.tallystick.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.tallystick.contract.store.Content;
+import org.tallystick.contract.store.KeyValue;
+import org.tallystick.contract.store.KeyValueContract;
+import org.tallystick.contract.store.KeyValueContract.ChangeKind;
+import org.tallystick.contract.store.KeyValueContract.KeyChanged;
+import org.tallystick.contract.store.LogContract;
+import org.tallystick.contract.store.LogEntry;
+import org.tallystick.contract.store.WriteAccess;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.LedgerException;
+import org.tallystick.proof.Claim;
+import org.tallystick.proof.KeyValueProof;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.LogEntryProof;
+import org.tallystick.proof.Proof;
+import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.MockVerifier;
+import org.tallystick.testkit.node.SoloLedger;
+
+/** The Java API of the log and the key-value store, on a node. */
+@Timeout(120)
+class StoresTest {
+    private static final Duration WAIT = Duration.ofSeconds(60);
+
+    private final Ledger ledger = withStores().open();
+    private final AccountClient alice = ledger.account(MockSigner.numbered(1));
+    private final AccountClient bob = ledger.account(MockSigner.numbered(2));
+    private final AppendOnlyLog log = ledger.log("audit").as(alice);
+    private final KeyValueStore store = ledger.keyValueStore("config").as(alice);
+
+    private static SoloLedger withStores() {
+        return new SoloLedger().contract(new LogContract()).contract(new KeyValueContract());
+    }
+
+    private static LightClient verifierOf(Ledger ledger) {
+        return ledger.lightClient().with(new MockVerifier());
+    }
+
+    private static void assertReverts(CompletableFuture<?> write, String code) {
+        assertThatThrownBy(write::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        RevertedException.class, e -> assertThat(e.code()).isEqualTo(code));
+    }
+
+    @AfterEach
+    void close() {
+        ledger.close();
+    }
+
+    @Test
+    void anEntryHasItsIndexSenderAndTime() {
+        assertThat(log.append("{\"é\": 1}").join()).isZero();
+        assertThat(log.append(Bytes.fromHex("00ff")).join()).isOne();
+
+        LogEntry last = log.get(1).join().orElseThrow();
+        assertThat(last.bytes()).isEqualTo(Bytes.fromHex("00ff"));
+        assertThat(last.sender()).isEqualTo(alice.id());
+        assertThat(last.time()).isEqualTo(ledger.head().timestamp());
+        assertThat(ledger.status(last.transaction()).join()).isInstanceOf(TransactionStatus.Final.class);
+        assertThatIllegalStateException().isThrownBy(last::text);
+        assertThat(log.get(0).join().orElseThrow().text()).isEqualTo("{\"é\": 1}");
+        assertThat(log.get(2).join()).isEmpty();
+        assertThat(log.size().join()).isEqualTo(2);
+    }
+
+    @Test
+    void theLargestContentFitsAndALargerOneIsExplained() {
+        String largest = "x".repeat(Content.MAX_BYTES);
+
+        assertThat(log.get(log.append(largest).join()).join().orElseThrow().text())
+                .isEqualTo(largest);
+        assertThat(store.put("k".repeat(KeyValueContract.MAX_KEY), largest).join())
+                .isOne();
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> log.append(largest + "x"))
+                .withMessageContaining("at most 60000");
+        assertThatIllegalArgumentException().isThrownBy(() -> ledger.log("no spaces"));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> ledger.log("audit").append("unsigned"))
+                .withMessageContaining(".as(ledger.account(key))");
+    }
+
+    @Test
+    void aConditionalWriteReportsAConflictButFailsOnAnyOtherRevert() {
+        assertThat(log.appendAt(0, "first").join()).isTrue();
+        assertThat(log.appendAt(0, "again").join()).isFalse();
+        assertReverts(log.as(bob).appendAt(1, "stranger"), "NotAWriter");
+
+        assertThat(store.compareAndSet("k", KeyValueStore.ABSENT, "a").join()).isTrue();
+        assertThat(store.compareAndSet("k", KeyValueStore.ABSENT, Bytes.EMPTY).join())
+                .isFalse();
+        assertReverts(store.as(bob).compareAndSet("k", 1, "b"), "NotAWriter");
+        assertThat(store.compareAndDelete("k", 2).join()).isFalse();
+        assertThat(store.compareAndDelete("k", 1).join()).isTrue();
+        assertThat(store.delete("k").join()).isFalse();
+    }
+
+    @Test
+    void theOwnerDecidesWhoWrites() {
+        log.allow(bob.id()).join();
+        log.as(bob).append("allowed").join();
+        log.revoke(bob.id()).join();
+        assertReverts(log.as(bob).append("revoked"), "NotAWriter");
+        log.setOpen(true).join();
+        log.transferTo(bob.id()).join();
+        assertThat(log.access().join()).contains(new WriteAccess(bob.id(), true, List.of()));
+
+        store.put("k", "a").join();
+        store.allow(bob.id()).join();
+        assertReverts(store.as(bob).put("k", "b"), "NotTheKeyOwner");
+        store.transferKey("k", bob.id()).join();
+        store.as(bob).put("k", "b").join();
+        store.revoke(bob.id()).join();
+        store.setOpen(true).join();
+        store.transferTo(bob.id()).join();
+        assertThat(store.access().join()).contains(new WriteAccess(bob.id(), true, List.of()));
+    }
+
+    @Test
+    void aSubscriberGetsOldAndNewEntriesOnceAndInOrder() {
+        String large = "x".repeat(Content.MAX_BYTES); // several pages
+        LongStream.range(0, 12).forEach(i -> log.append(large).join());
+        List<Long> seen = new CopyOnWriteArrayList<>();
+        List<CompletableFuture<Long>> racing =
+                LongStream.range(0, 20).mapToObj(i -> log.append("racing")).toList();
+
+        Subscription subscription = log.subscribe(1, entry -> seen.add(entry.index()));
+        racing.forEach(CompletableFuture::join);
+        await().atMost(WAIT).until(() -> seen.size() == 31);
+        ledger.log("other").as(bob).append("elsewhere").join();
+        log.append("live").join();
+
+        await().atMost(WAIT).until(() -> seen.size() >= 32);
+        assertThat(seen).isEqualTo(LongStream.range(1, 33).boxed().toList());
+        subscription.close();
+        assertThat(subscription.ended()).succeedsWithin(WAIT);
+    }
+
+    @Test
+    void aSubscriptionEndsWithItsListenersExceptionOrWithTheLedger() {
+        log.append("old").join();
+        RuntimeException failure = new IllegalStateException("the listener is broken");
+        CompletableFuture<LogEntry> received = new CompletableFuture<>();
+        Subscription working = log.subscribe(0, received::complete);
+
+        for (long from : List.of(0L, 1L)) {
+            Subscription broken = log.subscribe(from, entry -> {
+                throw failure;
+            });
+            log.append("new").join();
+            assertThatThrownBy(broken.ended()::join).hasCause(failure);
+        }
+        received.join();
+        ledger.close();
+        assertThatThrownBy(working.ended()::join).hasCauseInstanceOf(LedgerClosedException.class);
+    }
+
+    @Test
+    void aSubscriberOfAPrefixGetsItsChanges() {
+        store.put("a/1", "small").join();
+        store.put("b/1", "other prefix").join();
+        ledger.keyValueStore("other").as(bob).put("a/1", "other store").join();
+        store.put("a/1", "x".repeat(Content.MAX_BYTES_IN_EVENT + 1)).join();
+        List<KeyChanged> seen = new CopyOnWriteArrayList<>();
+
+        Subscription subscription = store.subscribe("a/", FinalEvent.Position.START, at -> seen.add(at.event()));
+        store.delete("a/1").join();
+
+        await().atMost(WAIT).until(() -> seen.size() == 3);
+        subscription.close();
+        assertThat(seen)
+                .extracting(KeyChanged::kind, KeyChanged::version, KeyChanged::text)
+                .containsExactly(
+                        tuple(ChangeKind.PUT, 1L, Optional.of("small")),
+                        tuple(ChangeKind.PUT, 3L, Optional.empty()),
+                        tuple(ChangeKind.DELETE, 4L, Optional.empty()));
+    }
+
+    @Test
+    void aProofBindsTheLogTheIndexTheContentAndTheLedger() throws Exception {
+        log.append("zero").join();
+        log.append("one").join();
+        Bytes file = log.prove(0).join().toBytes();
+        LogEntry entry = log.get(0).join().orElseThrow();
+        LightClient verifier = verifierOf(ledger);
+        assertThatThrownBy(log.prove(2)::join).hasMessageContaining("there is no entry 2 in the log audit");
+        Claim.Held other = (Claim.Held) log.prove(1).join().proof().claims().get(0);
+        ledger.close();
+
+        assertThat(LogEntryProof.read("audit", 0, file).verify(verifier)).isEqualTo(entry);
+        assertThatThrownBy(() -> LogEntryProof.read("audit", 1, file)).hasMessageContaining("not about entry 1");
+        assertThatThrownBy(() -> LogEntryProof.read("other", 0, file)).hasMessageContaining("not about entry 0");
+        Proof real = Proof.read(file);
+        Claim.Held held = (Claim.Held) real.claims().get(0);
+        for (Claim.Held source : List.of(held, other)) {
+            Claim swapped = new Claim.Held(held.space(), held.key(), other.value(), source.proof());
+            Proof forged =
+                    new Proof(real.steps(), real.attested(), real.certificate(), real.ancestor(), List.of(swapped));
+            assertThatThrownBy(() -> LogEntryProof.of("audit", 0, forged).verify(verifier))
+                    .isInstanceOf(LedgerException.class)
+                    .hasMessageContaining("BAD_CLAIM");
+        }
+        try (Ledger another = new SoloLedger().open()) {
+            assertThatThrownBy(() -> LogEntryProof.read("audit", 0, file).verify(verifierOf(another)))
+                    .hasMessageContaining("OTHER_LEDGER");
+        }
+    }
+
+    @Test
+    void aProofShowsAValueOrItsAbsence() throws Exception {
+        store.put("k", "v").join();
+        Bytes file = store.prove("k").join().toBytes();
+        LightClient verifier = verifierOf(ledger);
+
+        assertThat(KeyValueProof.read("config", "k", file).verify(verifier).map(KeyValue::text))
+                .contains("v");
+        assertThat(store.prove("absent").join().verify(verifier)).isEmpty();
+        assertThatThrownBy(() -> KeyValueProof.read("config", "absent", file))
+                .hasMessageContaining("not about key \"absent\"");
+    }
+}
