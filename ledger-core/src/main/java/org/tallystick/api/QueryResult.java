@@ -51,7 +51,7 @@ public sealed interface QueryResult {
             return answer.value();
         }
         throw this instanceof Reverted reverted
-                ? new RevertedException(reverted.code(), reverted.message())
+                ? RevertedException.of(reverted)
                 : new LedgerException("no result: " + this);
     }
 

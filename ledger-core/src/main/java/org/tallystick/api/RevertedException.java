@@ -61,8 +61,14 @@ public final class RevertedException extends LedgerException {
         return new RevertedException(failed.cause().name(), explanation);
     }
 
-    RevertedException inCall(OptionalInt index) {
-        return new RevertedException(code, reason, text, index);
+    /** Creates the exception without the contract's schema. */
+    static RevertedException of(Outcome.Reverted reverted) {
+        return new RevertedException(reverted.code(), null, language -> describe(reverted), reverted.call());
+    }
+
+    /** Creates the exception for a rejected query, without the contract's schema. */
+    static RevertedException of(QueryResult.Reverted reverted) {
+        return new RevertedException(reverted.code(), null, language -> reverted.message(), OptionalInt.empty());
     }
 
     private static Optional<Reason> read(ContractCodec codec, Outcome.Reverted reverted) {
@@ -75,15 +81,19 @@ public final class RevertedException extends LedgerException {
 
     /** @param decoder null if the contract is not record-based */
     private static String describe(Outcome.Reverted reverted, SchemaDecoder decoder, String language) {
-        String plain = "the contract reverted with " + reverted.code() + ": ";
-        if (decoder == null) {
-            return plain + "contract " + reverted.contract() + ", which was queried";
-        }
         try {
-            return decoder.describe(reverted, language) + remedy(reverted, language);
+            return decoder == null
+                    ? describe(reverted)
+                    : decoder.describe(reverted, language) + remedy(reverted, language);
         } catch (MalformedException e) {
-            return plain + "values " + reverted.values().toHex();
+            return describe(reverted);
         }
+    }
+
+    private static String describe(Outcome.Reverted reverted) {
+        return reverted.message()
+                .orElseGet(() -> "the contract reverted with " + reverted.code() + ": values "
+                        + reverted.values().toHex());
     }
 
     /** Returns a hint that does not belong in the label, which is stored on-chain and also shown to end users. */
@@ -112,7 +122,16 @@ public final class RevertedException extends LedgerException {
         return Optional.ofNullable(reason);
     }
 
-    /** Returns the localised message, falling back to English if the contract has no label in that language. */
+    /** Includes the code, which the message of a contract need not mention. */
+    @Override
+    public String toString() {
+        return getMessage().contains(code) ? super.toString() : super.toString() + " [" + code + "]";
+    }
+
+    /**
+     * Returns the contract's message, or the label of its reason. A label is localised, and falls back to English if the contract
+     * has none in that language.
+     */
     public String text(Locale reader) {
         return text == null ? getMessage() : SafeText.line(text.apply(reader.getLanguage()));
     }

@@ -40,9 +40,7 @@ public sealed interface SubmitResult {
             return succeeded.result();
         }
         throw outcome instanceof Outcome.Reverted reverted
-                ? new RevertedException(
-                                reverted.code(), "values " + reverted.values().toHex())
-                        .inCall(reverted.call())
+                ? RevertedException.of(reverted)
                 : RevertedException.of((Outcome.Failed) outcome);
     }
 

@@ -57,6 +57,6 @@ public interface Contract<C> {
      * @throws ContractRevert if the contract rejects the query
      */
     default Bytes query(Bytes request, StateReader state) throws ContractRevert {
-        throw new ContractRevert("no-queries", "contract " + id() + " answers no queries");
+        throw ContractRevert.withLocalMessage("no-queries", "contract " + id() + " answers no queries");
     }
 }

@@ -355,9 +355,13 @@ public final class ContractCodec {
     }
 
     ContractRevert encode(ContractRevert revert) {
+        if (revert.reason().isEmpty() && reasons.containsKey(revert.code())) { // clients would decode it as that record
+            throw new IllegalArgumentException("the code " + revert.code()
+                    + " is the name of a reason record; revert with that record, or use another code");
+        }
         Bytes values = revert.reason()
                 .map(reason -> codecToWrite(reasons, classes.nameOf(reason)).encode(reason))
-                .orElse(Bytes.EMPTY);
+                .orElse(revert.values());
         return revert.encoded(id, values);
     }
 

@@ -1,14 +1,18 @@
 package org.tallystick.contract;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.tallystick.internal.text.RevertText;
+import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Outcome;
 import org.tallystick.model.SafeText;
 
 /**
- * Thrown by a contract to revert a call; a regular outcome, not an error. The receipt records the contract, code and values.
- * The human-readable message is local to the node.
+ * Thrown by a contract to revert a call or reject a query; a regular outcome, not an error. The receipt records the contract, the
+ * code, and either the reason's values or the message.
  */
 public final class ContractRevert extends Exception {
     private static final long serialVersionUID = 1L;
@@ -39,13 +43,33 @@ public final class ContractRevert extends Exception {
     }
 
     /**
-     * Reverts the call.
+     * Reverts the call with a code and a message, which every client receives. The message is part of the receipt, and so is
+     * permanent and visible to all members. For values that programs read or for translations, use a {@link Reason}.
      *
-     * @param code a stable, machine-readable code of 1 to 64 printable ASCII characters
-     * @param message a human-readable message, local to this node
+     * @param code a stable, machine-readable code of 1 to 64 printable ASCII characters. The call fails if one of the
+     *     contract's reason records has this name
+     * @param message cut to 500 bytes of UTF-8. Clients see it as one line, escaped by {@link SafeText#line(String)}
+     * @throws IllegalArgumentException if the code is invalid
      */
     public ContractRevert(String code, String message) {
-        this(code, message, null, Bytes.EMPTY, null, OptionalInt.empty());
+        this(checked(code), RevertText.encode(String.valueOf(message)));
+    }
+
+    private ContractRevert(String code, byte[] message) {
+        this(code, RevertText.decode(code, message).orElseThrow(), null, Bytes.wrap(message), null, OptionalInt.empty());
+    }
+
+    /**
+     * Creates a revert whose receipt has only the code. It is for the library's own messages, which may differ between the
+     * versions that nodes run, and is not available to contract code.
+     */
+    public static ContractRevert withLocalMessage(String code, String message) {
+        return new ContractRevert(code, message, null, Bytes.EMPTY, null, OptionalInt.empty());
+    }
+
+    private static String checked(String code) {
+        TextBounds.requireAscii(Objects.requireNonNull(code, "code"), Outcome.MAX_CODE, "a revert's code");
+        return code;
     }
 
     private static String nameOf(Reason reason) {
@@ -55,7 +79,7 @@ public final class ContractRevert extends Exception {
         return reason.getClass().getSimpleName();
     }
 
-    /** Returns the machine-readable code: the name of the reason's record. */
+    /** Returns the machine-readable code; for a reason, the name of its record. */
     public String code() {
         return code;
     }
@@ -68,7 +92,7 @@ public final class ContractRevert extends Exception {
         return Optional.ofNullable(reason);
     }
 
-    /** The encoded fields of the reason. */
+    /** The encoded fields of the reason, or the encoded message. */
     public Bytes values() {
         return values;
     }

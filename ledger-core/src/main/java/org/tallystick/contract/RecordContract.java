@@ -264,7 +264,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
         try {
             return codec().call(call);
         } catch (MalformedException e) {
-            throw new ContractRevert("malformed-call", e.getMessage());
+            throw ContractRevert.withLocalMessage("malformed-call", e.getMessage());
         }
     }
 
@@ -280,7 +280,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
         try {
             query = codec().query(request);
         } catch (MalformedException e) {
-            throw new ContractRevert("malformed-query", e.getMessage());
+            throw ContractRevert.withLocalMessage("malformed-query", e.getMessage());
         }
         return codec().encodeResult(query, answer(query, state));
     }

@@ -1,7 +1,9 @@
 package org.tallystick.model;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
+import org.tallystick.internal.text.RevertText;
 import org.tallystick.internal.text.TextBounds;
 
 /** The outcome of an executed transaction. The sequence number is consumed regardless of the outcome. */
@@ -24,7 +26,8 @@ public sealed interface Outcome {
      *
      * @param contract the one that reverted: the one that was called, or one that it queried
      * @param code stable and machine-readable, 1 to {@link #MAX_CODE} printable characters of ASCII
-     * @param values encoded as the contract's schema says for the reason with this code, at most {@link #MAX_VALUES} bytes
+     * @param values encoded as the contract's schema says for the reason with this code, or else a {@link #message}; at most
+     *     {@link #MAX_VALUES} bytes
      * @param call in a batch, the index of the call that reverted, from 0 to 255; else empty
      */
     record Reverted(ContractId contract, String code, Bytes values, OptionalInt call) implements Outcome {
@@ -42,6 +45,14 @@ public sealed interface Outcome {
             if (values.size() > MAX_VALUES) {
                 throw new IllegalArgumentException("a revert has at most 512 bytes of values, not " + values.size());
             }
+        }
+
+        /**
+         * Returns the message of a revert with a code instead of a reason record, as one line that is safe to print. Ask the
+         * contract's schema first: if it declares a reason with this code, the values are that record.
+         */
+        public Optional<String> message() {
+            return RevertText.decode(code, values.toArray());
         }
     }
 

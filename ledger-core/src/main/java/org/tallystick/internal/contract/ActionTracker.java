@@ -11,6 +11,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.text.RevertText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -111,7 +112,7 @@ public final class ActionTracker {
     }
 
     static ContractRevert overtaken() {
-        return new ContractRevert("overtaken", "this would undo what was done after it was prepared; prepare it again");
+        return revert("overtaken");
     }
 
     /** Records an action for {@link #requireNotOverruled}. */
@@ -152,7 +153,7 @@ public final class ActionTracker {
     /** Limits how long a relay can withhold a signed statement, which does not contain its signing time. */
     public static void requireShortLived(CallContext context, Statement statement) throws ContractRevert {
         if (statement.validUntil().isAfter(context.timestamp().plus(MAX_VALIDITY))) {
-            throw new ContractRevert("valid-too-long", "this statement may be valid for 15 minutes at most");
+            throw revert("valid-too-long");
         }
     }
 
@@ -166,7 +167,7 @@ public final class ActionTracker {
         Bytes key = keyOf(kind, subject);
         long end = statement.validUntil().toEpochMilli();
         if (end < LastAction.read(context, key).at()) {
-            throw new ContractRevert("superseded", "its signer has made a statement that ends later; sign a new one");
+            throw revert("superseded");
         }
         context.put(key, new LastAction(context.transactionId(), end, NEVER).encode());
     }
@@ -181,5 +182,9 @@ public final class ActionTracker {
                 .u8(NO_INDEX)
                 .hash(Sha256.hash(matter))
                 .toBytes();
+    }
+
+    private static ContractRevert revert(String code) {
+        return ContractRevert.withLocalMessage(code, RevertText.ofLibrary(code));
     }
 }

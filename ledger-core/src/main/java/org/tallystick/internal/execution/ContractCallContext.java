@@ -395,7 +395,7 @@ final class ContractCallContext implements SystemContext {
                     contracts
                             .find(contract)
                             .orElseThrow(() ->
-                                    new ContractRevert("unknown-contract", "the ledger has no contract " + contract)),
+                                    ContractRevert.withLocalMessage("unknown-contract", "the ledger has no contract " + contract)),
                     call,
                     this);
         } catch (ContractRevert e) {

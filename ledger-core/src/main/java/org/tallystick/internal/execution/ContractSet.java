@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.api.QueryFailedException;
 import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
@@ -174,7 +175,7 @@ public record ContractSet(
 
     /** Returns the exception for a query that failed inside the contract, rather than in the node or the client. */
     public static LedgerException failedQuery(ContractId contract, Throwable thrown) {
-        return new LedgerException(
+        return new QueryFailedException(
                 "contract " + contract + " failed on the query: " + describe(thrown), SafeText.thrown(thrown));
     }
 
@@ -196,7 +197,7 @@ public record ContractSet(
             decoded = contract.decode(call);
         } catch (ContractRevert rejection) {
             // Decoding details are reported on submission; a receipt contains only the code.
-            throw new ContractRevert(rejection.code(), "the call cannot be read");
+            throw ContractRevert.withLocalMessage(rejection.code(), "the call cannot be read");
         }
         context.requireRunning(decoded);
         if (decoded instanceof Call<?> typed && contract instanceof RecordContract records) {

@@ -436,7 +436,7 @@ public final class ContractTestHarness {
                 contracts.codecOf(reverted.contract()).filter(own -> own.defines(reverted.code()));
         ContractRevert revert = codec.isPresent()
                 ? new ContractRevert(decoded(() -> codec.get().reason(reverted)))
-                : new ContractRevert(reverted.code(), message);
+                : ContractRevert.withLocalMessage(reverted.code(), reverted.message().orElse(message));
         return reverted.call().isPresent() ? revert.inCall(reverted.call().getAsInt()) : revert;
     }
 

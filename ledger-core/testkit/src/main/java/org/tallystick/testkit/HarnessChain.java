@@ -21,6 +21,7 @@ import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.ResourceMeter;
 import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.fees.FeeQuoter;
 import org.tallystick.internal.limiter.ExecutionLimitError;
@@ -42,7 +43,6 @@ import org.tallystick.model.Fee;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
-import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
@@ -163,7 +163,7 @@ final class HarnessChain {
     HarnessRun execute(SignedTransaction transaction) {
         EncodedTransaction encoded = EncodedTransaction.of(transaction);
         TransactionValidator rules =
-                new TransactionValidator(chainId, () -> Parameters.DEFAULT, contracts::running, new MockVerifier(), 0);
+                new TransactionValidator(chainId, config::parameters, contracts::running, new MockVerifier(), 0);
         rules.checkStructure(encoded).ifPresent(rejection -> {
             throw new IllegalStateException("the ledger rejects the call: " + rejection);
         });
@@ -270,7 +270,12 @@ final class HarnessChain {
         try {
             return ExecutionLimiter.forQuery().run(work);
         } catch (ExecutionLimitError stop) {
-            throw new IllegalStateException("on the ledger this fails with " + stop.getMessage(), stop);
+            throw new IllegalStateException("on the ledger this fails with out-of-resources: " + stop.getMessage(), stop);
+        } catch (ResourceMeter.Exhausted e) {
+            throw new IllegalStateException(
+                    "on the ledger this fails with out-of-resources: a query may use " + ContractStateReader.QUERY_LIMIT
+                            + " resource units; narrow the query",
+                    e);
         }
     }
 

@@ -67,11 +67,12 @@ record DeliveryOutcome(Kind kind, String problem) {
             return of(Kind.REDUNDANT);
         }
         Kind kind = COMMON_REVERTS.contains(code) && !reverted.equals(OTHER_CLAIM) ? Kind.BLOCKED : Kind.REJECTED;
+        String plain = code + reverted.message().map(": "::concat).orElse("");
         SchemaDecoder decoder = schemas.get(reverted.contract().name());
         try {
-            return new DeliveryOutcome(kind, decoder == null ? code : decoder.describe(reverted, "en"));
+            return new DeliveryOutcome(kind, decoder == null ? plain : decoder.describe(reverted, "en"));
         } catch (MalformedException noRecord) {
-            return new DeliveryOutcome(kind, code);
+            return new DeliveryOutcome(kind, plain);
         }
     }
 }

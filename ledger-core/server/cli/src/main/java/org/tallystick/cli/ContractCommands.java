@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.api.LedgerAttachments.DepositDraft;
 import org.tallystick.api.QueryResult;
-import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.cli.Tallystick.Remote;
 import org.tallystick.cli.Tallystick.Reply;
@@ -25,8 +24,6 @@ import org.tallystick.internal.contract.PersonalParts;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
-import org.tallystick.model.Outcome;
-import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
@@ -106,8 +103,11 @@ final class ContractCommands {
 
     private static ContractSchema.Operation operationNamed(
             String name, ContractSchema schema, List<ContractSchema.Operation> operations) {
-        for (ContractSchema.Operation operation : operations) {
-            if (operation.type().name().equalsIgnoreCase(name)) {
+        List<ContractSchema.Operation> matches = operations.stream()
+                .filter(operation -> operation.type().name().equalsIgnoreCase(name))
+                .toList();
+        for (ContractSchema.Operation operation : matches) {
+            if (matches.size() == 1 || operation.type().name().equals(name)) {
                 return operation;
             }
         }
@@ -245,7 +245,7 @@ final class ContractCommands {
         private Reply callOne(RunningNode node, ParsedOperation call) throws MalformedException {
             SubmitResult result = succeeded(node, call.contract(), call.encoded());
             Object answer = call.decodeResult(result.resultOrThrow());
-            return reply(result, answer == null ? "" : " Result:\n" + formatResult(answer), answer);
+            return reply(node, result, answer == null ? "" : " Result:\n" + formatResult(answer), answer);
         }
 
         private Reply callAll(RunningNode node, List<ParsedOperation> calls) throws MalformedException {
@@ -261,7 +261,7 @@ final class ContractCommands {
                     text.append("\nAnswer to call ").append(i + 1).append(":\n").append(formatResult(answer));
                 }
             }
-            return reply(result, text.toString(), answers);
+            return reply(node, result, text.toString(), answers);
         }
 
         private static BatchContract.Batch batchOf(List<ParsedOperation> calls) {
@@ -276,34 +276,12 @@ final class ContractCommands {
 
         private SubmitResult succeeded(RunningNode node, ContractId contract, Bytes call) {
             SubmitResult result = signing.at(node).call(contract, call).join();
-            Receipt receipt = result.receiptOrThrow();
-            try {
-                result.resultOrThrow();
-                return result;
-            } catch (RevertedException e) {
-                String reason = receipt.outcome() instanceof Outcome.Reverted why
-                        ? node.reverted(why).getMessage()
-                        : e.getMessage();
-                throw Exit.REJECTED.because(
-                        reason + (reason.endsWith(".") ? "" : ".") + " The call had no effect. " + summary(receipt));
-            }
+            node.requireSuccess(result);
+            return result;
         }
 
-        private static String summary(Receipt receipt) {
-            return "Final in block " + receipt.height() + " as transaction " + receipt.transactionId() + "."
-                    + receipt.fee()
-                            .map(paid -> " It has paid a fee of " + paid.amount() + ".")
-                            .orElse("");
-        }
-
-        private static Reply reply(SubmitResult result, String resultText, Object answer) {
-            Receipt receipt = result.receiptOrThrow();
-            Optional<String> fee = receipt.fee().map(paid -> paid.amount().toString());
-            Reply reply = Reply.ok(summary(receipt) + resultText)
-                    .with("id", receipt.transactionId())
-                    .with("height", Long.toString(receipt.height()))
-                    .with("value", answer);
-            return fee.map(amount -> reply.with("fee", amount)).orElse(reply);
+        private static Reply reply(RunningNode node, SubmitResult result, String resultText, Object answer) {
+            return node.finalReply(result.receiptOrThrow(), resultText).with("value", answer);
         }
 
         /** Parses a call, passing its personal records to the depositor. */

@@ -9,8 +9,12 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -18,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.QueryFailedException;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
@@ -59,9 +64,25 @@ enum Exit {
     static final class CommandFailure extends RuntimeException {
         final Exit exit;
 
-        private CommandFailure(Exit exit, String message) {
+        /** Further members of the JSON output. */
+        final transient Map<String, Object> members;
+
+        private CommandFailure(Exit exit, String message, Map<String, Object> members) {
             super(message);
             this.exit = exit;
+            this.members = members;
+        }
+
+        /** Returns a copy with an additional JSON member. */
+        CommandFailure with(String name, Object value) {
+            Map<String, Object> all = new LinkedHashMap<>(members);
+            all.put(name, value);
+            return new CommandFailure(exit, getMessage(), all);
+        }
+
+        /** Returns a copy with another sentence at the end of its message. */
+        CommandFailure followedBy(String sentence) {
+            return new CommandFailure(exit, getMessage() + (getMessage().endsWith(".") ? " " : ". ") + sentence, members);
         }
     }
 
@@ -76,7 +97,18 @@ enum Exit {
                 this,
                 Stream.concat(Stream.of(message), items.stream())
                         .map(SafeText::line)
-                        .collect(Collectors.joining("\n  ")));
+                        .collect(Collectors.joining("\n  ")),
+                Map.of());
+    }
+
+    /** Creates the failure for a revert: its code, and the contract's message or the label of its reason. */
+    static CommandFailure reverted(OptionalInt call, String code, String text) {
+        String place = call.isPresent() ? "call " + (call.getAsInt() + 1) + ": " : "";
+        boolean namesCode = text.startsWith(code + "[") || text.startsWith("the contract reverted with " + code);
+        CommandFailure failure = REJECTED.because(place + (namesCode ? "" : code + ": ") + text)
+                .with("reason", code)
+                .with("message", text);
+        return call.isPresent() ? failure.with("revertedPart", call.getAsInt()) : failure;
     }
 
     /** Maps an exception thrown by a command to an exit code and message. */
@@ -85,6 +117,10 @@ enum Exit {
             return failure;
         } else if (error instanceof CompletionException || error instanceof ExecutionException) {
             return of(error.getCause());
+        } else if (error instanceof RevertedException reverted) {
+            return reverted(reverted.call(), reverted.code(), reverted.text(Locale.ENGLISH));
+        } else if (error instanceof QueryFailedException) {
+            return reverted(OptionalInt.empty(), QueryFailedException.CODE, error.getMessage());
         } else if (error instanceof FileSystemException file) {
             return codeFor(file).because(file.getFile() + " " + problemOf(file));
         } else if (error instanceof NoClassDefFoundError) {
@@ -117,8 +153,6 @@ enum Exit {
             return submit.result() instanceof SubmitResult.Indeterminate ? UNKNOWN : REJECTED;
         } else if (error instanceof LedgerClosedException || error instanceof LedgerBusyException) {
             return NOT_READY;
-        } else if (error instanceof RevertedException) {
-            return REJECTED;
         } else if (error instanceof KeyFileException) {
             return isFailingDisk(error.getCause()) ? DAMAGED : KEYS;
         } else if (error instanceof DeviceException) { // not KEYS, which stops a service manager from retrying

@@ -245,7 +245,10 @@ final class ProofReport {
                     + decoder(reverted.contract().name())
                             .flatMap(
                                     schema -> read(() -> schema.reason(reverted).toString()))
-                            .orElse(RecordValue.show(reverted.code()));
+                            .orElse(RecordValue.show(reverted.code())
+                                    + reverted.message()
+                                            .map(message -> ": " + SafeText.quote(message))
+                                            .orElse(""));
         }
         return "failed: " + ((Outcome.Failed) outcome).cause();
     }

@@ -3,12 +3,16 @@ package org.tallystick.cli;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.RevertedException;
+import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.governance.GovernanceStatus;
@@ -20,13 +24,16 @@ import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
+import org.tallystick.model.Receipt;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.RecordValue;
+import org.tallystick.schema.ValueJson;
 import org.tallystick.schema.decoder.SchemaDecoder;
 import picocli.CommandLine.Option;
 
@@ -167,23 +174,65 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
     }
 
     Exit.CommandFailure reverted(Outcome.Reverted why) {
-        String call = why.call().isPresent() ? "call " + (why.call().getAsInt() + 1) + ": " : "";
-        String codeOnly = "contract " + why.contract() + " reverted with " + why.code()
-                + " (a receipt has the code, but not the message)";
-        return Exit.REJECTED.because(call + declaredReason(why).orElse(codeOnly));
+        String text = declaredReason(why).or(why::message).orElse("contract " + why.contract() + " gave no message");
+        return Exit.reverted(why.call(), why.code(), text);
     }
 
     /** Returns the text of a revert; empty unless the contract's schema declares its reason. */
     Optional<String> declaredReason(Outcome.Reverted why) {
         SchemaDecoder decoder = ledger.state().schemas().get(why.contract().name());
-        if (decoder == null) {
+        try {
+            return decoder == null ? Optional.empty() : Optional.of(decoder.describe(why, "en"));
+        } catch (MalformedException e) {
             return Optional.empty();
         }
-        ContractSchema schema = decoder.schema();
-        // without a label, the text starts with the code
-        String name = schema.label(why.code(), "en").isPresent() ? why.code() + ": " : "";
+    }
+
+    /** Returns the receipt of a call that has succeeded, and otherwise throws with the cause and the transaction. */
+    Receipt requireSuccess(SubmitResult result) {
+        Receipt receipt = result.receiptOrThrow();
         try {
-            return Optional.of(name + new SchemaDecoder(schema).describe(why, "en"));
+            result.resultOrThrow();
+            return receipt;
+        } catch (RevertedException e) {
+            Exit.CommandFailure failure = receipt.outcome() instanceof Outcome.Reverted why ? reverted(why) : Exit.of(e);
+            throw failure.followedBy("The call had no effect. " + summary(receipt))
+                    .with("id", receipt.transactionId());
+        }
+    }
+
+    /** Returns the reply to a call that has succeeded: its block, transaction, fee and events, followed by a text. */
+    Tallystick.Reply finalReply(Receipt receipt, String resultText) {
+        return Tallystick.Reply.ok(summary(receipt) + resultText)
+                .with("id", receipt.transactionId())
+                .with("height", Long.toString(receipt.height()))
+                .with("fee", receipt.fee().map(paid -> paid.amount().toString()).orElse(null))
+                .with("events", receipt.events().stream().map(this::toJson).toList());
+    }
+
+    private static String summary(Receipt receipt) {
+        return "Final in block " + receipt.height() + " as transaction " + receipt.transactionId() + "."
+                + receipt.fee()
+                        .map(paid -> " It has paid a fee of " + paid.amount() + ".")
+                        .orElse("");
+    }
+
+    /** Returns an event in the form of the HTTP API. */
+    private Map<String, Object> toJson(ContractEvent event) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("contract", event.contract().name());
+        json.put("name", event.name());
+        decode(event)
+                .ifPresentOrElse(
+                        value -> json.put("value", ValueJson.write(value.type(), value)),
+                        () -> json.put("encoded", event.data().toHex()));
+        return json;
+    }
+
+    private Optional<RecordValue> decode(ContractEvent event) {
+        SchemaDecoder decoder = ledger.state().schemas().get(event.contract().name());
+        try {
+            return decoder == null ? Optional.empty() : Optional.of(decoder.event(event));
         } catch (MalformedException e) {
             return Optional.empty();
         }

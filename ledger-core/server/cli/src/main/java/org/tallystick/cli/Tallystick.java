@@ -425,7 +425,10 @@ public final class Tallystick {
     private int fail(Exit.CommandFailure failure) {
         err.println("tallystick: " + SafeText.lines(failure.getMessage()));
         if (json) {
-            print("", object("error", failure.exit, "detail", failure.getMessage()));
+            Map<String, Object> members =
+                    new LinkedHashMap<>(object("error", failure.exit, "detail", failure.getMessage()));
+            members.putAll(failure.members);
+            print("", members);
         }
         return failure.exit.ordinal();
     }

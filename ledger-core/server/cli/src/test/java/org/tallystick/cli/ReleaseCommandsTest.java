@@ -260,7 +260,7 @@ class ReleaseCommandsTest extends Terminal {
     }
 
     private void aFailedCallShowsItsCauseAndTransaction() {
-        fails("call fee Peek", Exit.REJECTED, "fee reverted with denied", "as transaction ");
+        fails("call fee Peek", Exit.REJECTED, "denied: not for you", "as transaction ");
         fails("query fee Secret", Exit.REJECTED, "denied", "not for you");
         fails("call fee Spin", Exit.REJECTED, "OUT_OF_RESOURCES", "used up its resource limit", "as transaction ");
     }

@@ -21,7 +21,7 @@ export { title } from './js/page/labels.js';
 export { session, storedTrust } from './js/page/session.js';
 export { SIGN_IN_KEY, currentSignIn, shareSignIn, sharedSignIn, takeSignOutWish } from './js/page/common-sign-in.js';
 export { sharedSignInBar } from './js/page/sign-in-bar.js';
-export { fields, sentence, show, story } from './js/page/values.js';
+export { fields, revertSentence, sentence, show, story } from './js/page/values.js';
 
 /** @typedef {import('./js/page/elements.js').Attributes} Attributes */
 /** @typedef {import('./js/page/elements.js').Child} Child */

@@ -167,7 +167,13 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
                     text.put(language, decoder.describe(failure.reverted(), language));
                 }
             } catch (MalformedException e) {
-                text.clear(); // a built-in ledger reason has only a code
+                text.clear();
+                if (failure.values().size() > 0) { // the pages translate the library's own codes
+                    failure.reverted()
+                            .message()
+                            .ifPresent(message ->
+                                    HandlerExceptionMapper.LANGUAGES.forEach(language -> text.put(language, message)));
+                }
             }
         });
         return new FailureView(failure.call(), failure.code(), text);

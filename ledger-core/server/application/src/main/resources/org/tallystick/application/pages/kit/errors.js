@@ -1,5 +1,5 @@
 // Client-side errors. Like server rejections, each has a `reason` whose message is the text `reason.X`.
-import { el, note, sentence } from '../../parts.js';
+import { el, note, revertSentence } from '../../parts.js';
 import { LedgerError } from '../../tallystick.js';
 import { language } from '../../words.js';
 import { wordsFor } from './language.js';
@@ -50,6 +50,6 @@ export function explain(error) {
   if (!reason) {
     console.error(error);
   }
-  const words = wordsFor('reason', reason, values) ?? values?.text?.[language] ?? (revert && sentence(revert));
+  const words = wordsFor('reason', reason, values) ?? values?.text?.[language] ?? (revert && revertSentence(revert));
   return note('bad', words || [t('common.failed'), el('small', { lang: 'en' }, message)]);
 }

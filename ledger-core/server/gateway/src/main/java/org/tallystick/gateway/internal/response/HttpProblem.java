@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.QueryFailedException;
 import org.tallystick.api.RevertedException;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.WebApplication;
@@ -139,6 +140,10 @@ public final class HttpProblem extends RuntimeException {
             return new HttpProblem(HttpStatus.SERVICE_UNAVAILABLE, "NOT_RUNNING", "the node is closing");
         }
         log.accept(failure);
+        if (failure instanceof QueryFailedException) {
+            String detail = "the contract threw an exception in the query; see the node's log";
+            return new HttpProblem(HttpStatus.INTERNAL_SERVER_ERROR, QueryFailedException.CODE, detail);
+        }
         return new HttpProblem(HttpStatus.INTERNAL_SERVER_ERROR, "INTERNAL", "internal error; see the node's log");
     }
 

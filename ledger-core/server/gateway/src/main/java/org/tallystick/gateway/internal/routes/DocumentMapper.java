@@ -96,6 +96,7 @@ final class DocumentMapper {
     private static boolean wasMalformed(Outcome outcome) {
         return outcome instanceof Outcome.Reverted reverted
                 && reverted.call().isEmpty()
+                && reverted.values().size() == 0
                 && reverted.code().equals("malformed-call");
     }
 
@@ -173,11 +174,11 @@ final class DocumentMapper {
         return namedRecord(reverted.contract(), reverted.code(), reverted.values(), reason);
     }
 
-    /** The reason of a revert as a sentence, or its code if no schema describes it. */
+    /** The reason of a revert as a sentence, or else its message, or else its code. */
     String describe(Outcome.Reverted reverted) {
         Optional<String> sentence = schemas.tryToRead(
                 reverted.contract().name(), decoder -> decoder.describe(reverted, LANGUAGE_OF_DETAILS));
-        return sentence.orElse(reverted.code());
+        return sentence.or(reverted::message).orElse(reverted.code());
     }
 
     private NamedRecord event(ContractEvent event) {

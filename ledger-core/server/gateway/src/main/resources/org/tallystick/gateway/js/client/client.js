@@ -10,7 +10,7 @@ import { bindMethods, copyOptions, deepFreeze, snapshot } from './objects.js';
 import { readSteps } from './orders.js';
 import { fetchProof, followBranch } from './proof-requests.js';
 import { basisOf, renewingTrust } from './proofs.js';
-import { BATCH, decodeParts, decodeRecord, provenSchema, rowKey, rowValue } from './records.js';
+import { BATCH, decodeParts, decodeRecord, provenSchema, revertMessage, rowKey, rowValue } from './records.js';
 import { ResumingStream } from './streams.js';
 import { Lanes, signAndSubmit, submitUntilFinal } from './submission.js';
 import { encodeCall } from './values.js';
@@ -71,6 +71,7 @@ import { encodeCall } from './values.js';
  * @property {ContractRecord[]} events
  * @property {{payer: string, amount: string}} [fee] what it has paid
  * @property {ContractRecord} [revert]
+ * @property {string} [message] of a revert that has a code instead of a reason record
  * @property {{call: ContractRecord}[]} [parts] the calls of a batch, or of a step that has taken effect
  * @property {number} [revertedPart] the place among them of the one that reverted, from 0
  */
@@ -450,6 +451,8 @@ export class Client {
     ];
     const call = await decodeRecord({ contract: transaction.contract, name: '', data: transaction.call }, sources);
     const events = await Promise.all(receipt.events.map((event) => decodeRecord(event, sources)));
+    const revert = receipt.revert && (await decodeRecord(receipt.revert, sources));
+    const message = revertMessage(revert);
     return {
       ...proof,
       id,
@@ -457,7 +460,8 @@ export class Client {
       sender: transaction.sender,
       call,
       events,
-      revert: receipt.revert && (await decodeRecord(receipt.revert, sources)),
+      revert,
+      ...(message !== undefined && { message }),
       parts: await decodeParts(call, sources, events),
       revertedPart: receipt.revertedPart,
       ...(receipt.fee && { fee: receipt.fee }),

@@ -1,6 +1,6 @@
 // Decodes the calls, events, reasons and rows in proofs, using trusted schemas.
 import { fromHex, fromUtf8, join, toHex, utf8 } from './bytes.js';
-import { check } from './errors.js';
+import { check, safeText } from './errors.js';
 import { APPROVALS, stepEvent } from './orders.js';
 import { decode, decodeCall, decodedBy, encode } from './values.js';
 
@@ -12,6 +12,9 @@ import { decode, decodeCall, decodedBy, encode } from './values.js';
 
 /** The contract whose calls wrap other calls. */
 export const BATCH = 'batch';
+
+/** The first byte of a revert's values if they are a message. */
+const MESSAGE_MARKER = 'ff';
 
 /**
  * Extracts the schema of some version of a contract from a verified proof. A name never changes its meaning, so any
@@ -55,6 +58,22 @@ export async function decodeRecord(record, sources) {
     }
   }
   return { contract: record.contract, name: record.name, encoded: toHex(record.data) };
+}
+
+/**
+ * Returns the message of a revert that has a code instead of a reason record.
+ * @param {ContractRecord | undefined} revert
+ * @returns {string | undefined} one line that is safe to print
+ */
+export function revertMessage(revert) {
+  if (!revert?.encoded?.startsWith(MESSAGE_MARKER)) {
+    return undefined;
+  }
+  try {
+    return safeText(fromUtf8(fromHex(revert.encoded.slice(MESSAGE_MARKER.length))));
+  } catch {
+    return undefined;
+  }
 }
 
 /**

@@ -3,7 +3,7 @@ import { el, fill, note, quotedNames } from './elements.js';
 import { number } from './formats.js';
 import { acceptRecovery } from './session.js';
 import { findText, phrase, t } from './texts.js';
-import { detailsLink, sentence } from './values.js';
+import { detailsLink, revertSentence } from './values.js';
 
 /** @import { LedgerError, Recovery } from '../../tallystick.js' */
 /** @import { Child } from './elements.js' */
@@ -125,7 +125,8 @@ export function problem(error) {
   const lacksRole = status === FORBIDDEN && reason !== 'PROXY_REJECTED' && reason !== 'NOT_OWN_GOVERNOR';
   const isOrdinary = lacksRole || ORDINARY_REASONS.includes(reason ?? '');
   const advice = lacksRole ? t('problem.noRole') : (findText(`problem.${reason}`) ?? t('problem.other'));
-  const explanation = revert ? sentence(revert) : [advice, !isOrdinary && el('small', { lang: 'en' }, message)];
+  const details = !isOrdinary && el('small', { lang: 'en' }, message);
+  const explanation = revert ? revertSentence(revert) : [advice, details];
   return note(isOrdinary ? 'warn' : 'bad', explanation, id && el('p', detailsLink(id)));
 }
 

@@ -1,5 +1,6 @@
 // Renders any contract's values, calls and events using its schema and labels.
 import { stepEvent } from '../client/orders.js';
+import { revertMessage } from '../client/records.js';
 import { safeText } from '../../tallystick.js';
 import { accountLink } from './account-names.js';
 import { badge, commas, el, facts, lines, link, short } from './elements.js';
@@ -243,6 +244,16 @@ export function sentence(record, { sender, whole } = {}) {
 }
 
 /**
+ * Renders why a call or query has reverted: its reason, or its code and message.
+ * @param {ContractRecord} revert
+ * @returns {Child}
+ */
+export function revertSentence(revert) {
+  const message = revertMessage(revert);
+  return message === undefined ? sentence(revert) : [el('code', revert.name), ': ', el('bdi.written', message)];
+}
+
+/**
  * @param {string} tone
  * @param {string} status of a transaction
  */
@@ -288,7 +299,7 @@ export function story(status, { sender, call, events, revert, parts, revertedPar
   const labelled = events.filter((event) => label(schemaOf(event), event.name));
   if (labelled.length === 0) {
     const place = revertedPart !== undefined && [phrase('value.inCall', { number: revertedPart + 1 }), ' '];
-    const reason = revert && [place, sentence(revert)];
+    const reason = revert && [place, revertSentence(revert)];
     const failure = status !== 'SUCCEEDED' && [' ', statusBadge('bad', status), ' ', reason];
     return [phrase('value.asked', { sender: accountLink(sender), call: request(call, parts) }), failure];
   }

@@ -1,0 +1,61 @@
+package org.tallystick.internal.text;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The message of a revert that has a code instead of a reason record. The receipt holds it in place of the record's values: a
+ * marker byte, and then UTF-8. This encoding is part of the protocol.
+ */
+public final class RevertText {
+    /** The maximum size of a message, in bytes of UTF-8. */
+    public static final int MAX_BYTES = 500;
+
+    private static final byte MARKER = (byte) 0xFF; // never part of UTF-8
+    private static final String ELLIPSIS = "...";
+
+    /** The library's own messages are not in receipts, so that rewording one cannot fork a ledger. */
+    private static final Map<String, String> OF_LIBRARY = Map.of(
+            "malformed-call", "the call cannot be read",
+            "overtaken", "this would undo what was done after it was prepared; prepare it again",
+            "superseded", "its signer has made a statement that ends later; sign a new one",
+            "unknown-contract", "the ledger has no such contract",
+            "valid-too-long", "this statement may be valid for 15 minutes at most");
+
+    private RevertText() {}
+
+    /** Encodes a message. A longer one is cut between two characters, and an unpaired surrogate becomes {@code ?}. */
+    public static byte[] encode(String message) {
+        byte[] utf8 = message.substring(0, Math.min(message.length(), MAX_BYTES + 1))
+                .getBytes(StandardCharsets.UTF_8);
+        int size = utf8.length;
+        if (size > MAX_BYTES) {
+            size = MAX_BYTES - ELLIPSIS.length();
+            while ((utf8[size] & 0xC0) == 0x80) { // a continuation byte
+                size--;
+            }
+            Arrays.fill(utf8, size, size + ELLIPSIS.length(), (byte) '.');
+            size += ELLIPSIS.length();
+        }
+        byte[] encoded = new byte[1 + size];
+        encoded[0] = MARKER;
+        System.arraycopy(utf8, 0, encoded, 1, size);
+        return encoded;
+    }
+
+    /** Returns the message of a revert, as one line that is safe to print; empty if its values are not a message. */
+    public static Optional<String> decode(String code, byte[] values) {
+        if (values.length == 0) {
+            return Optional.ofNullable(OF_LIBRARY.get(code));
+        }
+        String text = new String(values, 1, values.length - 1, StandardCharsets.UTF_8);
+        return Arrays.equals(encode(text), values) ? Optional.of(TextEscaper.escape(text, false)) : Optional.empty();
+    }
+
+    /** Returns the message for one of the library's own codes. */
+    public static String ofLibrary(String code) {
+        return OF_LIBRARY.get(code);
+    }
+}
