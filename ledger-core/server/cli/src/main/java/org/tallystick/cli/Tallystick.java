@@ -51,6 +51,8 @@ import picocli.CommandLine.ScopeType;
             TenantCommands.class,
             ContractCommands.CallCommand.class,
             ContractCommands.QueryCommand.class,
+            LogCommands.class,
+            KeyValueCommands.class,
             ReadCommand.class,
             ProveCommand.class,
             CheckProofCommand.class,
@@ -406,6 +408,11 @@ public final class Tallystick {
     int printReply(Reply reply) {
         print(reply.text(), reply.json());
         return reply.exit().ordinal();
+    }
+
+    /** Whether a write to standard output has failed, as when the reader of a pipe has exited. */
+    boolean isOutputLost() {
+        return out.checkError();
     }
 
     /** Prints a result as text, or as JSON with {@code --json}. */

@@ -1,0 +1,180 @@
+package org.tallystick.cli;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.tallystick.api.CallResult;
+import org.tallystick.cli.Tallystick.Remote;
+import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.store.Content;
+import org.tallystick.contract.store.StoreRecords;
+import org.tallystick.contract.store.WriteAccess;
+import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Receipt;
+import org.tallystick.model.SafeText;
+import org.tallystick.schema.ValueJson;
+import org.tallystick.support.AtomicFiles;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/** A subcommand of {@code log} or {@code kv}, whose first argument names a log or a store. The nested ones belong to both. */
+abstract class NamedStoreCommand implements Remote {
+    /** The parent command. Its name is that of its contract. */
+    interface Family {
+        Call<Void> setWriter(String name, AccountId account, boolean allowed);
+
+        Call<Void> setOpen(String name, boolean open);
+
+        Call<Void> setOwner(String name, AccountId owner);
+
+        Optional<WriteAccess> access(RunningNode node, String name);
+    }
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "The name of the log or store.")
+    String name;
+
+    @ParentCommand
+    Family family;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public final Reply run(RunningNode node) throws Exception {
+        String contract = spec.parent().name();
+        if (!node.ledger().state().schemas().containsKey(contract)) {
+            throw Exit.USAGE.because(ReleaseRules.describeMissing(contract));
+        }
+        StoreRecords.requireName(name);
+        return execute(node);
+    }
+
+    abstract Reply execute(RunningNode node) throws Exception;
+
+    /** Returns who may write; fails for a name that is not in use, which is probably mistyped. */
+    final WriteAccess requireExists(RunningNode node) {
+        return family.access(node, name).orElseThrow(() -> notFound("nothing has been written to " + name));
+    }
+
+    static Exit.CommandFailure notFound(String message) {
+        return Exit.REJECTED.because(message).with("reason", "NOT_FOUND");
+    }
+
+    static Reply writeProof(Path file, Bytes proof) throws IOException {
+        AtomicFiles.createOwnerOnly(file, proof.toArray(), JdkProvider.random());
+        return Reply.ok(file + " contains the proof. Verify it with tallystick check-proof.")
+                .with("file", file);
+    }
+
+    /** Returns text as it is, and bytes in hexadecimal. */
+    static String asText(Content content) {
+        return content.text().orElseGet(() -> content.asBytes().toHex());
+    }
+
+    /** Returns content for a line of a list, in which it must not pass for another item. */
+    static String inLine(Content content) {
+        return content.text()
+                .map(SafeText::line)
+                .orElseGet(() -> "bytes " + content.asBytes().toHex());
+    }
+
+    static Map<String, Object> toJson(Content content) {
+        return object(content.text().isPresent() ? "text" : "bytes", asText(content));
+    }
+
+    /** A command that sends one call. */
+    abstract static class Write extends NamedStoreCommand {
+        @Mixin
+        private RunningNode.SigningOptions signing;
+
+        final <R> Reply send(RunningNode node, Call<R> call, Function<R, String> describe) {
+            CallResult<R> result = signing.at(node).call(call).join();
+            Receipt receipt = node.requireSuccess(result.submitted());
+            R value = result.resultOrThrow();
+            return value == null
+                    ? node.finalReply(receipt, "")
+                    : node.finalReply(receipt, "\n" + describe.apply(value)).with("value", ValueJson.scalar(value));
+        }
+    }
+
+    /** A command whose second argument is an account. */
+    abstract static class WriteForAccount extends Write {
+        @Parameters(index = "1", paramLabel = "ACCOUNT", description = "The id of the account.")
+        private String account;
+
+        final AccountId account() {
+            return AccountId.fromHex(account);
+        }
+    }
+
+    @Command(name = "allow", description = "Allow an account to write.")
+    static final class AllowWriter extends WriteForAccount {
+        @Override
+        Reply execute(RunningNode node) {
+            return send(node, family.setWriter(name, account(), true), String::valueOf);
+        }
+    }
+
+    @Command(name = "revoke", description = "No longer allow an account to write.")
+    static final class RevokeWriter extends WriteForAccount {
+        @Override
+        Reply execute(RunningNode node) {
+            return send(node, family.setWriter(name, account(), false), String::valueOf);
+        }
+    }
+
+    @Command(name = "transfer", description = "Make another account the owner.")
+    static final class TransferName extends WriteForAccount {
+        @Override
+        Reply execute(RunningNode node) {
+            return send(node, family.setOwner(name, account()), String::valueOf);
+        }
+    }
+
+    @Command(name = "open", description = "Allow every account to write.")
+    static final class OpenToAll extends Write {
+        @Override
+        Reply execute(RunningNode node) {
+            return send(node, family.setOpen(name, true), String::valueOf);
+        }
+    }
+
+    @Command(name = "restrict", description = "Let only the owner and the allowed accounts write.")
+    static final class RestrictToWriters extends Write {
+        @Override
+        Reply execute(RunningNode node) {
+            return send(node, family.setOpen(name, false), String::valueOf);
+        }
+    }
+
+    @Command(name = "access", description = "Show the owner and who may write.")
+    static final class ShowAccess extends NamedStoreCommand {
+        @Override
+        Reply execute(RunningNode node) {
+            WriteAccess access = requireExists(node);
+            List<String> writers =
+                    access.writers().stream().map(AccountId::toString).toList();
+            String text = "Owner:  " + access.owner()
+                    + writers.stream().map("\nWriter: "::concat).collect(Collectors.joining())
+                    + (access.open() ? "\nEvery account may write." : "");
+            return Reply.ok(text)
+                    .with("owner", access.owner().toString())
+                    .with("open", access.open())
+                    .with("writers", writers);
+        }
+    }
+}
