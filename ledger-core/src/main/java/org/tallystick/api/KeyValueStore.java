@@ -173,8 +173,7 @@ public final class KeyValueStore {
     }
 
     private CompletableFuture<Boolean> sendIfCurrent(Call<?> call) {
-        return writer().call(call)
-                .thenApply(result -> result.succeededUnless(VersionMismatch.class));
+        return writer().call(call).thenApply(result -> result.succeededUnless(VersionMismatch.class));
     }
 
     private AccountClient writer() {

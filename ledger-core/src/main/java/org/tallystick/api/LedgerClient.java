@@ -1,6 +1,7 @@
 package org.tallystick.api;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.tallystick.codec.AccountCodec;
@@ -44,6 +45,22 @@ public interface LedgerClient extends AutoCloseable {
      * @param signers enough of the account's keys to meet its threshold; at least one
      */
     AccountClient account(AccountId account, List<Signer> signers);
+
+    /**
+     * Returns the append-only log with a name, which need not exist yet. To write, add an account with {@link AppendOnlyLog#as},
+     * unless this client has one of its own. The ledger must have the built-in contract {@code log}.
+     *
+     * @param name 1 to 120 ASCII letters, digits, '.', '_', '-' and '/'
+     * @throws IllegalArgumentException if the name is invalid
+     */
+    default AppendOnlyLog log(String name) {
+        return new AppendOnlyLog(this, name, Optional.empty());
+    }
+
+    /** Returns the key-value store with a name; otherwise as {@link #log}, with the built-in contract {@code kv}. */
+    default KeyValueStore keyValueStore(String name) {
+        return new KeyValueStore(this, name, Optional.empty());
+    }
 
     /**
      * Submits a signed transaction. The future completes when the transaction is in a final block, is rejected, or has an

@@ -124,6 +124,7 @@ public final class RevertedException extends LedgerException {
 
     /** Includes the code, which the message of a contract need not mention. */
     @Override
+    @SuppressWarnings("OverrideThrowableToString") // the message is exactly that of the contract
     public String toString() {
         return getMessage().contains(code) ? super.toString() : super.toString() + " [" + code + "]";
     }

@@ -56,7 +56,13 @@ public final class ContractRevert extends Exception {
     }
 
     private ContractRevert(String code, byte[] message) {
-        this(code, RevertText.decode(code, message).orElseThrow(), null, Bytes.wrap(message), null, OptionalInt.empty());
+        this(
+                code,
+                RevertText.decode(code, message).orElseThrow(),
+                null,
+                Bytes.wrap(message),
+                null,
+                OptionalInt.empty());
     }
 
     /**

@@ -34,7 +34,8 @@ public final class LogEntryProof {
      * @throws LedgerException if it does not claim that this entry exists
      */
     public static LogEntryProof of(String log, long index, Proof proof) {
-        Optional<Bytes> claimed = ProvenRows.claimedValue(proof, LogContract.ID, stateKey(log, index), name(log, index));
+        Optional<Bytes> claimed =
+                ProvenRows.claimedValue(proof, LogContract.ID, stateKey(log, index), name(log, index));
         if (claimed.isEmpty()) {
             throw new LedgerException("there is no " + name(log, index) + " as of block "
                     + proof.subject().height());

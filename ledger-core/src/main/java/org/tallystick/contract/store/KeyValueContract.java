@@ -82,8 +82,9 @@ public final class KeyValueContract extends RecordContract {
     @Label(in = "en", value = "Delete the key {key} from the store {store}.")
     @Label(in = "nl", value = "Verwijder de sleutel {key} uit de opslag {store}.")
     public record Delete(
-            @MaxBytes(MAX_NAME) String store, @MaxBytes(MAX_KEY) String key, Optional<Long> expectedVersion)
-            implements Call<Boolean> {
+            @MaxBytes(MAX_NAME) String store,
+            @MaxBytes(MAX_KEY) String key,
+            Optional<Long> expectedVersion) implements Call<Boolean> {
         /** Checks the name, the key and the version. */
         public Delete {
             requireKey(store, key);
@@ -94,8 +95,10 @@ public final class KeyValueContract extends RecordContract {
     /** Transfers a key to another account, and returns its new version. For the owner of the key or of the store. */
     @Label(in = "en", value = "Make {owner} the owner of the key {key} in the store {store}.")
     @Label(in = "nl", value = "Maak {owner} eigenaar van de sleutel {key} in de opslag {store}.")
-    public record SetKeyOwner(@MaxBytes(MAX_NAME) String store, @MaxBytes(MAX_KEY) String key, AccountId owner)
-            implements Call<Long> {
+    public record SetKeyOwner(
+            @MaxBytes(MAX_NAME) String store,
+            @MaxBytes(MAX_KEY) String key,
+            AccountId owner) implements Call<Long> {
         /** Checks the name and the key. */
         public SetKeyOwner {
             requireKey(store, key);
@@ -134,8 +137,9 @@ public final class KeyValueContract extends RecordContract {
     }
 
     /** Returns a key with its value; empty if it does not exist. */
-    public record Get(@MaxBytes(MAX_NAME) String store, @MaxBytes(MAX_KEY) String key)
-            implements Query<Optional<KeyValue>> {
+    public record Get(
+            @MaxBytes(MAX_NAME) String store,
+            @MaxBytes(MAX_KEY) String key) implements Query<Optional<KeyValue>> {
         /** Checks the name and the key. */
         public Get {
             requireKey(store, key);
@@ -207,12 +211,18 @@ public final class KeyValueContract extends RecordContract {
 
     /** A compare-and-set found another version; {@link #ABSENT} stands for a key that does not exist. */
     @Label(in = "en", value = "The key {key} has version {actual}, not {expected}. Read it and try again.")
-    @Label(in = "nl", value = "De sleutel {key} heeft versie {actual}, niet {expected}. Lees hem en probeer het opnieuw.")
+    @Label(
+            in = "nl",
+            value = "De sleutel {key} heeft versie {actual}, niet {expected}. Lees hem en probeer het opnieuw.")
     public record VersionMismatch(@MaxBytes(MAX_KEY) String key, long expected, long actual) implements Reason {}
 
     /** The key belongs to another account. */
-    @Label(in = "en", value = "The key {key} belongs to account {owner}. Ask it to transfer the key, or use another key.")
-    @Label(in = "nl", value = "De sleutel {key} is van account {owner}. Vraag om overdracht, of kies een andere sleutel.")
+    @Label(
+            in = "en",
+            value = "The key {key} belongs to account {owner}. Ask it to transfer the key, or use another key.")
+    @Label(
+            in = "nl",
+            value = "De sleutel {key} is van account {owner}. Vraag om overdracht, of kies een andere sleutel.")
     public record NotTheKeyOwner(@MaxBytes(MAX_KEY) String key, AccountId owner) implements Reason {}
 
     /** A key that does not exist cannot be transferred. */
@@ -221,7 +231,9 @@ public final class KeyValueContract extends RecordContract {
     public record UnknownKey(@MaxBytes(MAX_KEY) String key) implements Reason {}
 
     /** The key of the table {@code entries}. */
-    public record Key(@MaxBytes(MAX_NAME) String store, @MaxBytes(MAX_KEY) String key) {}
+    public record Key(
+            @MaxBytes(MAX_NAME) String store,
+            @MaxBytes(MAX_KEY) String key) {}
 
     /** The value of the table {@code entries}; see {@link KeyValue}. */
     public record Entry(Content content, long version, AccountId owner, AccountId sender, Instant time) {}

@@ -138,7 +138,9 @@ public final class LogContract extends RecordContract {
             implements Event {}
 
     /** A conditional append found another size. */
-    @Label(in = "en", value = "The next index of the log {log} is {actual}, not {expected}. Read the log and try again.")
+    @Label(
+            in = "en",
+            value = "The next index of the log {log} is {actual}, not {expected}. Read the log and try again.")
     @Label(
             in = "nl",
             value = "Het volgende nummer in het logboek {log} is {actual}, niet {expected}. Lees het logboek en probeer"

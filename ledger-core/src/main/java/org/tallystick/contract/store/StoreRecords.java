@@ -28,7 +28,8 @@ public final class StoreRecords {
     /** The sender may not write to this log or store. */
     @Label(
             in = "en",
-            value = "Account {account} may not write to {name}. Ask its owner {owner} to allow it, or use another name.")
+            value =
+                    "Account {account} may not write to {name}. Ask its owner {owner} to allow it, or use another name.")
     @Label(
             in = "nl",
             value = "Account {account} mag niet schrijven in {name}. Vraag eigenaar {owner} om toegang, of kies een"
@@ -42,12 +43,16 @@ public final class StoreRecords {
 
     /** The name starts with the id of another account, which has not used it yet. */
     @Label(in = "en", value = "The name {name} is reserved for the account that it starts with. Use another name.")
-    @Label(in = "nl", value = "De naam {name} is gereserveerd voor het account waarmee hij begint. Kies een andere naam.")
+    @Label(
+            in = "nl",
+            value = "De naam {name} is gereserveerd voor het account waarmee hij begint. Kies een andere naam.")
     public record NameReserved(@MaxBytes(MAX_NAME) String name) implements Reason {}
 
     /** The list of writers is full. */
     @Label(in = "en", value = "{name} already has {limit} writers. Revoke one, or open it to all accounts.")
-    @Label(in = "nl", value = "{name} heeft al {limit} schrijvers. Trek er een in, of stel het open voor alle accounts.")
+    @Label(
+            in = "nl",
+            value = "{name} heeft al {limit} schrijvers. Trek er een in, of stel het open voor alle accounts.")
     public record TooManyWriters(@MaxBytes(MAX_NAME) String name, int limit) implements Reason {}
 
     private StoreRecords() {}

@@ -85,8 +85,9 @@ public final class BuiltInContracts {
             .rules(new GovernanceCallRules())
             .build();
 
-    private static final SystemContract<KeyValueContract> KEY_VALUE =
-            SystemContract.named("kv", KeyValueContract.class, KeyValueContract::new).build();
+    private static final SystemContract<KeyValueContract> KEY_VALUE = SystemContract.named(
+                    "kv", KeyValueContract.class, KeyValueContract::new)
+            .build();
 
     private static final SystemContract<LogContract> LOG =
             SystemContract.named("log", LogContract.class, LogContract::new).build();
@@ -118,7 +119,19 @@ public final class BuiltInContracts {
 
     /** The contracts that a ledger can list. Every ledger also has {@code batch}. */
     private static final List<SystemContract<?>> LISTABLE = List.of(
-            ACCESS, ACCOUNTS, ATTACHMENTS, BRIDGE, FEES, MEMBERS, REGISTRY, STAKING, TOKEN, APPROVALS, GOVERNANCE, LOG, KEY_VALUE);
+            ACCESS,
+            ACCOUNTS,
+            ATTACHMENTS,
+            BRIDGE,
+            FEES,
+            MEMBERS,
+            REGISTRY,
+            STAKING,
+            TOKEN,
+            APPROVALS,
+            GOVERNANCE,
+            LOG,
+            KEY_VALUE);
 
     private static final List<SystemContract<?>> ALL =
             Stream.concat(LISTABLE.stream(), Stream.of(BATCH)).toList();

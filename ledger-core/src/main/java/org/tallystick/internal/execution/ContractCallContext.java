@@ -394,8 +394,8 @@ final class ContractCallContext implements SystemContext {
             return ContractSet.run(
                     contracts
                             .find(contract)
-                            .orElseThrow(() ->
-                                    ContractRevert.withLocalMessage("unknown-contract", "the ledger has no contract " + contract)),
+                            .orElseThrow(() -> ContractRevert.withLocalMessage(
+                                    "unknown-contract", "the ledger has no contract " + contract)),
                     call,
                     this);
         } catch (ContractRevert e) {

@@ -28,8 +28,8 @@ public final class RevertText {
 
     /** Encodes a message. A longer one is cut between two characters, and an unpaired surrogate becomes {@code ?}. */
     public static byte[] encode(String message) {
-        byte[] utf8 = message.substring(0, Math.min(message.length(), MAX_BYTES + 1))
-                .getBytes(StandardCharsets.UTF_8);
+        byte[] utf8 =
+                message.substring(0, Math.min(message.length(), MAX_BYTES + 1)).getBytes(StandardCharsets.UTF_8);
         int size = utf8.length;
         if (size > MAX_BYTES) {
             size = MAX_BYTES - ELLIPSIS.length();

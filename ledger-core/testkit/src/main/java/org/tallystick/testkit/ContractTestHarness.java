@@ -436,7 +436,8 @@ public final class ContractTestHarness {
                 contracts.codecOf(reverted.contract()).filter(own -> own.defines(reverted.code()));
         ContractRevert revert = codec.isPresent()
                 ? new ContractRevert(decoded(() -> codec.get().reason(reverted)))
-                : ContractRevert.withLocalMessage(reverted.code(), reverted.message().orElse(message));
+                : ContractRevert.withLocalMessage(
+                        reverted.code(), reverted.message().orElse(message));
         return reverted.call().isPresent() ? revert.inCall(reverted.call().getAsInt()) : revert;
     }
 

@@ -270,7 +270,8 @@ final class HarnessChain {
         try {
             return ExecutionLimiter.forQuery().run(work);
         } catch (ExecutionLimitError stop) {
-            throw new IllegalStateException("on the ledger this fails with out-of-resources: " + stop.getMessage(), stop);
+            throw new IllegalStateException(
+                    "on the ledger this fails with out-of-resources: " + stop.getMessage(), stop);
         } catch (ResourceMeter.Exhausted e) {
             throw new IllegalStateException(
                     "on the ledger this fails with out-of-resources: a query may use " + ContractStateReader.QUERY_LIMIT

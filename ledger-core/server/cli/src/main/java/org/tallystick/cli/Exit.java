@@ -82,7 +82,8 @@ enum Exit {
 
         /** Returns a copy with another sentence at the end of its message. */
         CommandFailure followedBy(String sentence) {
-            return new CommandFailure(exit, getMessage() + (getMessage().endsWith(".") ? " " : ". ") + sentence, members);
+            return new CommandFailure(
+                    exit, getMessage() + (getMessage().endsWith(".") ? " " : ". ") + sentence, members);
         }
     }
 

@@ -203,7 +203,11 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
                     .map(next -> "\nMore: --after " + RecordValue.show(next))
                     .orElse("");
             return Reply.ok(lines + more)
-                    .with("entries", page.entries().stream().map(KeyValueCommands::jsonOf).toList())
+                    .with(
+                            "entries",
+                            page.entries().stream()
+                                    .map(KeyValueCommands::jsonOf)
+                                    .toList())
                     .with("next", page.next().orElse(null));
         }
     }
@@ -264,7 +268,8 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
                     .flatMap(receipt -> receipt.events().stream())
                     .filter(event -> event.contract().equals(KeyValueContract.ID))
                     .map(event -> decode(ledger, event))
-                    .filter(change -> change.store().equals(name) && change.key().startsWith(prefix))
+                    .filter(change ->
+                            change.store().equals(name) && change.key().startsWith(prefix))
                     .forEach(change -> items.add(itemOf(change, block.height())));
             cursor = block.height() + "." + block.hash();
             boolean isAtHead = block.height() >= ledger.head().height();

@@ -151,8 +151,11 @@ final class LogCommands implements NamedStoreCommand.Family {
             requireExists(node);
             LogContract.Page page = node.ledger().log(name).read(from, limit).join();
             String lines = page.entries().stream().map(LogCommands::lineOf).collect(Collectors.joining("\n"));
-            return Reply.ok(lines + page.next().map(next -> "\nMore: --from " + next).orElse(""))
-                    .with("entries", page.entries().stream().map(LogCommands::jsonOf).toList())
+            return Reply.ok(lines
+                            + page.next().map(next -> "\nMore: --from " + next).orElse(""))
+                    .with(
+                            "entries",
+                            page.entries().stream().map(LogCommands::jsonOf).toList())
                     .with("next", page.next().map(String::valueOf).orElse(null));
         }
     }

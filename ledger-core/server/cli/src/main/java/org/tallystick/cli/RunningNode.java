@@ -195,7 +195,8 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
             result.resultOrThrow();
             return receipt;
         } catch (RevertedException e) {
-            Exit.CommandFailure failure = receipt.outcome() instanceof Outcome.Reverted why ? reverted(why) : Exit.of(e);
+            Exit.CommandFailure failure =
+                    receipt.outcome() instanceof Outcome.Reverted why ? reverted(why) : Exit.of(e);
             throw failure.followedBy("The call had no effect. " + summary(receipt))
                     .with("id", receipt.transactionId());
         }

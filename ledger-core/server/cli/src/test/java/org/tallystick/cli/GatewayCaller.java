@@ -39,8 +39,8 @@ final class GatewayCaller {
         if (!(prepared.get("message") instanceof String message)) {
             return prepared;
         }
-        String signature =
-                key.publicKey() + ":" + key.sign(Bytes.fromHex(message).toArray()).toHex();
+        String signature = key.publicKey() + ":"
+                + key.sign(Bytes.fromHex(message).toArray()).toHex();
         return post("transactions", object("body", prepared.get("body"), "signatures", List.of(signature)));
     }
 

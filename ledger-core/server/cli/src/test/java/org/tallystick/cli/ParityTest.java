@@ -219,7 +219,8 @@ class ParityTest {
         cli(out, err, "call", "quirks", "Run", "quirk=MESSAGE", "text=Asset x does not exist", "--json");
 
         assertThat(err.toString()).startsWith("tallystick: ASSET_NOT_FOUND: Asset x does not exist. The call had no");
-        cli(out, err, "prove", "revert.proof", (String) GatewayCaller.parse(out.toString()).get("id"));
+        cli(out, err, "prove", "revert.proof", (String)
+                GatewayCaller.parse(out.toString()).get("id"));
         new Tallystick(CallerFiles.in(directory), Map.of(), out, err, Optional.empty())
                 .execute("check-proof", "revert.proof", "--genesis", "genesis.json");
         assertThat(out.toString()).contains("by the contract quirks: ASSET_NOT_FOUND: \"Asset x does not exist\"");
@@ -293,7 +294,8 @@ class ParityTest {
         Map<?, ?> receipt = (Map<?, ?>) transaction.get("receipt");
         assertThat(receipt).as("%s", transaction).isNotNull();
         if (receipt.get("revert") instanceof Map<?, ?> revert) {
-            return Seen.revert(revert.get("name"), withoutPlace(transaction.get("detail")), receipt.get("revertedPart"));
+            return Seen.revert(
+                    revert.get("name"), withoutPlace(transaction.get("detail")), receipt.get("revertedPart"));
         } else if (transaction.get("status").equals("FAILED")) {
             return Seen.failure((String) transaction.get("detail"));
         }
