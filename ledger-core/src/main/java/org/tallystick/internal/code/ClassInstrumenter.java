@@ -114,6 +114,14 @@ final class ClassInstrumenter extends ClassVisitor {
         return members.charge(owner, name, descriptor);
     }
 
+    boolean isText(String type) {
+        return members.isText(type);
+    }
+
+    boolean mayExposeIdentity(String owner, String name, String descriptor) {
+        return members.mayExposeIdentity(owner, name, descriptor);
+    }
+
     Optional<String> substitute(String owner, String name, String descriptor) {
         return members.substitute(owner, name, descriptor);
     }
@@ -135,6 +143,7 @@ final class ClassInstrumenter extends ClassVisitor {
         boolean isOwn =
                 !target.getOwner().startsWith("[") && !ClassNames.isProvided(ClassNames.binary(target.getOwner()));
         if (isOwn
+                && !mayExposeIdentity(target.getOwner(), target.getName(), target.getDesc())
                 && charge(target.getOwner(), target.getName(), target.getDesc()) == Charge.NONE
                 && substitute(target.getOwner(), target.getName(), target.getDesc())
                         .isEmpty()) {

@@ -13,7 +13,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.tallystick.internal.code.check.Charge;
+import org.tallystick.internal.limiter.ExceptionMessages;
 import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.HashCodes;
 import org.tallystick.internal.limiter.RecordMethods;
 import org.tallystick.internal.limiter.Sizes;
 
@@ -39,6 +41,8 @@ final class MethodInstrumenter extends StepCounter {
     private static final int FRAMES_PER_INITIALISER = 4;
 
     private static final int ADDED_STACK = 8;
+    private static final String HASH_CODES = Type.getInternalName(HashCodes.class);
+    private static final String MESSAGES = Type.getInternalName(ExceptionMessages.class);
     private static final String RECORD_METHODS = Type.getInternalName(RecordMethods.class);
 
     private final ClassInstrumenter owner;
@@ -223,10 +227,14 @@ final class MethodInstrumenter extends StepCounter {
         Charge charge = owner.charge(type, method, signature);
         if (method.equals("<init>") && type.startsWith("java/") && type.endsWith("Exception")) {
             charges.stackTrace();
+            registerMessage(signature);
         }
+        boolean isVirtual = opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE;
         Optional<String> substitute = owner.substitute(type, method, signature);
         charges.invocation(charge, hasReceiver, type, method, signature, () -> {
-            if (substitute.isEmpty()) {
+            if (isVirtual && owner.mayExposeIdentity(type, method, signature)) {
+                callForReceiver(method);
+            } else if (substitute.isEmpty()) {
                 super.visitMethodInsn(opcode, type, method, signature, isInterface);
             } else if (method.equals("<init>")) {
                 callFactory(substitute.get(), type, signature);
@@ -235,6 +243,31 @@ final class MethodInstrumenter extends StepCounter {
                 super.visitMethodInsn(Opcodes.INVOKESTATIC, substitute.get(), method, replacement, false);
             }
         });
+    }
+
+    /** Passes the message among the arguments of an exception's constructor through {@link ExceptionMessages}. */
+    private void registerMessage(String signature) {
+        boolean hasCause = signature.equals("(Ljava/lang/String;Ljava/lang/Throwable;)V");
+        if (hasCause) {
+            mv.visitInsn(Opcodes.SWAP);
+        }
+        if (hasCause || signature.equals("(Ljava/lang/String;)V")) {
+            mv.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, MESSAGES, "register", "(Ljava/lang/String;)Ljava/lang/String;", false);
+        }
+        if (hasCause) {
+            mv.visitInsn(Opcodes.SWAP);
+        }
+    }
+
+    /** Calls the substitute of {@code toString} or {@code hashCode}. */
+    private void callForReceiver(String method) {
+        if (method.equals("toString")) {
+            super.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, SizeCharges.VALUE_TEXT, "textOfReceiver", SizeCharges.TO_TEXT, false);
+        } else {
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, HASH_CODES, "hashOfReceiver", "(Ljava/lang/Object;)I", false);
+        }
     }
 
     /**
@@ -254,15 +287,14 @@ final class MethodInstrumenter extends StepCounter {
     public void visitInvokeDynamicInsn(String method, String signature, Handle bootstrap, Object... arguments) {
         Object[] passed = arguments;
         Handle linker = bootstrap;
+        String linked = signature;
         switch (bootstrap.getOwner()) {
-            case "java/lang/invoke/StringConcatFactory" -> charges.concatenation(signature, arguments);
+            case "java/lang/invoke/StringConcatFactory" ->
+                linked = charges.concatenation(signature, arguments, owner::isText);
             case "java/lang/runtime/ObjectMethods" -> {
                 charges.recordMethod(method, signature, arguments);
                 isGenerated = true;
-                if (!method.equals("hashCode")) { // which contract code cannot reach
-                    linker =
-                            new Handle(Opcodes.H_INVOKESTATIC, RECORD_METHODS, "bootstrap", bootstrap.getDesc(), false);
-                }
+                linker = new Handle(Opcodes.H_INVOKESTATIC, RECORD_METHODS, "bootstrap", bootstrap.getDesc(), false);
             }
             case "java/lang/invoke/LambdaMetafactory" -> {
                 passed = arguments.clone();
@@ -270,7 +302,7 @@ final class MethodInstrumenter extends StepCounter {
             }
             default -> throw new IllegalArgumentException("it has the bootstrap method " + bootstrap.getName());
         }
-        super.visitInvokeDynamicInsn(method, signature, linker, passed);
+        super.visitInvokeDynamicInsn(method, linked, linker, passed);
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -11,6 +12,7 @@ import org.objectweb.asm.Type;
 import org.tallystick.internal.code.check.Charge;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.Sizes;
+import org.tallystick.internal.limiter.ValueText;
 
 /**
  * Emits bytecode that charges the {@link ExecutionLimiter} in advance for operations whose cost depends on their operands. Each
@@ -18,6 +20,8 @@ import org.tallystick.internal.limiter.Sizes;
  */
 final class SizeCharges {
     static final String LIMITER = Type.getInternalName(ExecutionLimiter.class);
+    static final String VALUE_TEXT = Type.getInternalName(ValueText.class);
+    static final String TO_TEXT = "(Ljava/lang/Object;)Ljava/lang/String;";
 
     private static final Type OBJECT = Type.getType(Object.class);
     private static final int BYTES_PER_STACK_TRACE = 4 << 10;
@@ -174,9 +178,24 @@ final class SizeCharges {
         call(IN_PLACE.contains(name) ? "scan" : "allocate", "(J)V");
     }
 
-    /** Charges for string concatenation; the constants are those of the recipe. */
-    void concatenation(String descriptor, Object[] constants) {
-        List<Operand> parts = store(Type.getArgumentTypes(descriptor));
+    /**
+     * Charges for string concatenation, after converting the parts whose text the JDK must not create.
+     *
+     * @param constants those of the recipe
+     * @param isText whether the JDK may convert all objects of a class
+     * @return the descriptor for the converted parts
+     */
+    String concatenation(String descriptor, Object[] constants, Predicate<String> isText) {
+        Type[] types = Type.getArgumentTypes(descriptor);
+        List<Operand> parts = store(types);
+        for (int i = 0; i < types.length; i++) {
+            if (parts.get(i).isObject() && !isText.test(types[i].getInternalName())) {
+                load(parts.get(i));
+                out.visitMethodInsn(Opcodes.INVOKESTATIC, VALUE_TEXT, "of", TO_TEXT, false);
+                out.visitVarInsn(Opcodes.ASTORE, parts.get(i).variable());
+                types[i] = Type.getType(String.class);
+            }
+        }
         long fixed = (long) Sizes.BOXED_ELEMENT * parts.size();
         for (Object constant : constants) {
             fixed += constant.toString().length();
@@ -187,6 +206,7 @@ final class SizeCharges {
         out.visitInsn(Opcodes.LADD);
         call("allocate", "(J)V");
         parts.forEach(this::load);
+        return Type.getMethodDescriptor(Type.getReturnType(descriptor), types);
     }
 
     /** Charges for a record's generated {@code equals}, {@code hashCode} or {@code toString}. */

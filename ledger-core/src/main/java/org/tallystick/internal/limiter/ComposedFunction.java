@@ -4,13 +4,14 @@ import java.util.Comparator;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collector;
 
 /**
- * Decorator for a comparator, predicate or collector that the JDK has created. It charges each invocation to the limiter of the
+ * Decorator for a comparator, collector or other function that the JDK has created. It charges each invocation to the limiter of the
  * transaction that makes it, also if the function is a constant. It hides the JDK's class, whose supertypes differ between JDKs,
  * from type tests and casts. Immutable.
  */
@@ -31,6 +32,12 @@ public abstract sealed class ComposedFunction {
             return new MeteredComparator<>(comparator, links);
         } else if (function instanceof Predicate<?> predicate) {
             return new MeteredPredicate<>(predicate, links);
+        } else if (function instanceof Function<?, ?> mapper) {
+            return new MeteredFunction<>(mapper, links);
+        } else if (function instanceof BinaryOperator<?> operator) {
+            return new MeteredOperator<>(operator, links);
+        } else if (function instanceof Consumer<?> consumer) {
+            return new MeteredConsumer<>(consumer, links);
         }
         return new MeteredCollector<>((Collector<?, ?, ?>) function, links);
     }
@@ -72,6 +79,51 @@ public abstract sealed class ComposedFunction {
         public boolean test(T item) {
             charge();
             return predicate.test(item);
+        }
+    }
+
+    private static final class MeteredFunction<T, R> extends ComposedFunction implements Function<T, R> {
+        private final Function<T, R> function;
+
+        MeteredFunction(Function<T, R> function, long links) {
+            super(links);
+            this.function = function;
+        }
+
+        @Override
+        public R apply(T item) {
+            charge();
+            return function.apply(item);
+        }
+    }
+
+    private static final class MeteredOperator<T> extends ComposedFunction implements BinaryOperator<T> {
+        private final BinaryOperator<T> operator;
+
+        MeteredOperator(BinaryOperator<T> operator, long links) {
+            super(links);
+            this.operator = operator;
+        }
+
+        @Override
+        public T apply(T first, T second) {
+            charge();
+            return operator.apply(first, second);
+        }
+    }
+
+    private static final class MeteredConsumer<T> extends ComposedFunction implements Consumer<T> {
+        private final Consumer<T> consumer;
+
+        MeteredConsumer(Consumer<T> consumer, long links) {
+            super(links);
+            this.consumer = consumer;
+        }
+
+        @Override
+        public void accept(T item) {
+            charge();
+            consumer.accept(item);
         }
     }
 

@@ -1,8 +1,11 @@
 package org.tallystick.internal.limiter;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.model.Bytes;
 
 /**
@@ -38,6 +41,8 @@ public final class ExecutionLimiter {
     private int depth;
     private int maxDepth;
     private StreamPipelines pipelines; // created lazily
+    private Set<String> ownMessages; // created lazily
+    private boolean isPrinting;
     private ExecutionLimitError abortCause;
     private boolean isExhausted;
 
@@ -330,6 +335,29 @@ public final class ExecutionLimiter {
      */
     public ExecutionLimitError unsupported(String reason) {
         return abort(reason);
+    }
+
+    /** Calls an object's {@code toString} for contract code, which sees the result; see {@link RecordMethods}. */
+    String printing(Object value) {
+        boolean wasPrinting = isPrinting;
+        isPrinting = true;
+        try {
+            return value.toString();
+        } finally {
+            isPrinting = wasPrinting;
+        }
+    }
+
+    boolean isPrinting() {
+        return isPrinting;
+    }
+
+    /** Returns the strings of {@link ExceptionMessages}, by identity. */
+    Set<String> ownMessages() {
+        if (ownMessages == null) {
+            ownMessages = Collections.newSetFromMap(new IdentityHashMap<>());
+        }
+        return ownMessages;
     }
 
     ExecutionLimitError noValue(String kind) {

@@ -4,8 +4,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedList;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,7 +39,7 @@ public final class Replacements {
     }
 
     /** Charges for comparing a value. A contract-defined {@code compareTo} is metered as it runs. */
-    private static <T> T compared(T value) {
+    static <T> T compared(T value) {
         if (value instanceof CharSequence || value instanceof Bytes) {
             ExecutionLimiter.current().scan(Sizes.shallow(value));
         }
@@ -87,6 +92,14 @@ public final class Replacements {
             return;
         }
         List<T> sorted = MergeSort.sorted(list, order == null ? NATURAL_ORDER : order);
+        if (list instanceof LinkedList<T>) {
+            ListIterator<T> position = list.listIterator();
+            for (T item : sorted) {
+                position.next();
+                position.set(item);
+            }
+            return;
+        }
         for (int i = 0; i < sorted.size(); i++) {
             list.set(i, sorted.get(i));
         }
@@ -126,14 +139,15 @@ public final class Replacements {
         return linked(Collectors.groupingBy(comparedResults(key), maps, charging), next);
     }
 
-    private static <F> F linked(F function) {
-        return linked(function, null);
-    }
-
+    /** Meters a function that the JDK has composed of the given parts. */
     @SuppressWarnings("unchecked") // the decorator implements the same interface
-    private static <F> F linked(F outer, Object inner) {
+    static <F> F linked(F outer, Object... parts) {
         ExecutionLimiter limiter = ExecutionLimiter.current();
-        return (F) limiter.link(outer, limiter.links(inner));
+        long links = 0;
+        for (Object part : parts) {
+            links += limiter.links(part);
+        }
+        return (F) limiter.link(outer, links);
     }
 
     /** Replaces {@link Collectors#toMap(Function, Function, BinaryOperator, Supplier)}. */
@@ -159,9 +173,9 @@ public final class Replacements {
                 Collectors.joining(between)));
     }
 
-    /** Replaces {@link List#subList}; see {@link SubList}. ArrayList is the only growable list available to contracts. */
+    /** Replaces {@link List#subList}; see {@link SubList}. These are the only growable lists available to contracts. */
     public static <T> List<T> subList(List<T> list, int from, int to) {
-        return list instanceof ArrayList<T> || list instanceof SubList<T>
+        return list instanceof ArrayList<T> || list instanceof LinkedList<T> || list instanceof SubList<T>
                 ? new SubList<>(list, from, to)
                 : list.subList(from, to);
     }
@@ -176,18 +190,87 @@ public final class Replacements {
     public static int size(Collection<?> items) {
         boolean isKnown = items instanceof List<?>
                 || items instanceof Deque<?>
+                || items instanceof PriorityQueue<?>
+                || items instanceof OrderedSet<?>
+                || OrderedMap.isView(items)
                 || (items instanceof TreeSet<?> && items.spliterator().hasCharacteristics(Spliterator.SIZED));
         return isKnown ? items.size() : counted(items.size());
     }
 
     /** For {@link Map#size}. */
     public static int size(Map<?, ?> map) {
-        return map instanceof TreeMap<?, ?> ? map.size() : counted(map.size());
+        return map instanceof TreeMap<?, ?> || map instanceof OrderedMap<?, ?> ? map.size() : counted(map.size());
     }
 
     private static int counted(int size) {
         ExecutionLimiter.current().scan((long) Sizes.ELEMENT * size);
         return size;
+    }
+
+    /** Replaces {@link Iterable#iterator}; see {@link MeteredIterator}. */
+    public static <T> Iterator<T> iterator(Iterable<T> items) {
+        return MeteredIterator.of(items, items.iterator());
+    }
+
+    /** Replaces {@link Set#containsAll}. */
+    public static boolean containsAll(Set<?> set, Collection<?> items) {
+        chargeSearches(set, items);
+        return set.containsAll(items);
+    }
+
+    /** Replaces {@link Set#retainAll}. */
+    public static boolean retainAll(Set<?> set, Collection<?> items) {
+        if (isHashed(items)) {
+            chargeSearches(items, set);
+        } else {
+            chargeAllPairs(set, items);
+        }
+        return set.retainAll(items);
+    }
+
+    /** Replaces {@link Set#removeAll}. The JDK searches the larger collection, even if that is a list. */
+    public static boolean removeAll(Set<?> set, Collection<?> items) {
+        if (!isHashed(set) || !(isHashed(items) || items instanceof List<?>)) {
+            chargeAllPairs(set, items);
+            return set.removeAll(items);
+        }
+        chargeSearches(set, items);
+        boolean isChanged = false;
+        for (Object item : items.toArray()) { // it may be a view of the set
+            isChanged |= set.remove(item);
+        }
+        return isChanged;
+    }
+
+    /** Charges for searching a collection for each element of another. A hash set charges for its own comparisons. */
+    static void chargeSearches(Collection<?> searched, Collection<?> wanted) {
+        if (isHashed(searched)) {
+            ExecutionLimiter limiter = ExecutionLimiter.current();
+            limiter.scan(limiter.searchedSize(wanted));
+        } else {
+            chargeAllPairs(searched, wanted);
+        }
+    }
+
+    /** The same as the charge {@code product} of the allow list. */
+    private static void chargeAllPairs(Collection<?> receiver, Collection<?> argument) {
+        ExecutionLimiter limiter = ExecutionLimiter.current();
+        long ofArgument = ExecutionLimiter.product(0, limiter.searchedSize(argument));
+        limiter.scan(ExecutionLimiter.product(ofArgument, limiter.searchedSize(receiver)));
+    }
+
+    private static boolean isHashed(Collection<?> items) {
+        return items instanceof OrderedSet<?> || (items instanceof Set<?> && OrderedMap.isView(items));
+    }
+
+    /** Replaces {@link Object#getClass}. The classes of the JDK's collections and of lambdas differ between nodes. */
+    public static Class<?> getClass(Object value) {
+        ValueKind kind = ValueKind.of(value);
+        if (kind.isPlain() || kind.isMetered() || value instanceof Enum<?> || CoreRecords.isInstance(value)) {
+            return value.getClass();
+        }
+        throw ExecutionLimiter.current()
+                .unsupported("calls getClass on " + ValueKind.describe(value) + "; use instanceof");
     }
 
     /** Replaces {@link String#substring(int, int)}; charges for the substring only. */

@@ -1,8 +1,6 @@
 package org.tallystick.internal.limiter;
 
 import java.lang.reflect.Array;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,18 +37,6 @@ public final class Sizes {
 
     /** Referenced by name, as in the allow list, because this package must not depend on the contract API. */
     private static final String GROUP_ELEMENT_CLASS = "org.tallystick.contract.group.Group$Element";
-
-    /** The accessors of a core record's reference-typed fields. */
-    private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
-        @Override
-        protected List<Method> computeValue(Class<?> type) {
-            return Arrays.stream(type.getRecordComponents())
-                    .filter(component -> !component.getType().isPrimitive())
-                    .map(RecordComponent::getAccessor)
-                    .filter(Method::trySetAccessible)
-                    .toList();
-        }
-    };
 
     /** What an operation does with a value. */
     enum Use {
@@ -100,7 +86,7 @@ public final class Sizes {
             throw limiter.noValue("a record of the library with an element of the wrong type");
         }
         limiter.nest(nesting);
-        if (value instanceof Record && !isCoreRecord(value)) {
+        if (value instanceof Record && !CoreRecords.isInstance(value)) {
             return size;
         }
         limiter.step(STEPS_PER_CONTAINER);
@@ -114,14 +100,12 @@ public final class Sizes {
 
     /** The library's generic records, which are meant to hold contract objects, compare their fields in a fixed order. */
     private static Use useOfParts(Object value, Use use) {
-        if (use == Use.COMPARED && isCoreRecord(value) && value.getClass().getTypeParameters().length == 0) {
+        if (use == Use.COMPARED
+                && CoreRecords.isInstance(value)
+                && value.getClass().getTypeParameters().length == 0) {
             return Use.COMPARED_IN_ANY_ORDER;
         }
         return use == Use.SEARCHED ? Use.COMPARED : use;
-    }
-
-    private static boolean isCoreRecord(Object value) {
-        return value instanceof Record && value.getClass().getClassLoader() == Sizes.class.getClassLoader();
     }
 
     /** A set or a map may have a comparator. */
@@ -168,22 +152,9 @@ public final class Sizes {
             return Arrays.asList(entry.getKey(), entry.getValue());
         } else if (value instanceof Object[] items) {
             return Arrays.asList(items);
-        } else if (isCoreRecord(value)) {
-            return fieldsOf(value);
+        } else if (CoreRecords.isInstance(value)) {
+            return CoreRecords.fields(value, false);
         }
         return List.of();
-    }
-
-    private static List<Object> fieldsOf(Object record) {
-        List<Method> accessors = ACCESSORS.get(record.getClass());
-        Object[] fields = new Object[accessors.size()];
-        try {
-            for (int i = 0; i < fields.length; i++) {
-                fields[i] = accessors.get(i).invoke(record);
-            }
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("a record of the core cannot be read", e);
-        }
-        return Arrays.asList(fields);
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.RandomAccess;
 
 /**
- * Metered view of part of an ArrayList. Insertions and removals shift the rest of the list, which is charged to the execution
+ * Metered view of part of an ArrayList or a LinkedList. Insertions and removals shift the rest of the list, which is charged to the execution
  * limiter.
  */
 final class SubList<T> extends AbstractList<T> implements RandomAccess {

@@ -177,7 +177,9 @@ final class HarnessChain {
         });
         // The test's own classes have no execution limiter, so they run only calls that terminated under it.
         if (!run.wasAborted()) {
-            contracts.twins().ifPresent(twins -> run.requireSame(run(twins, encoded, OptionalLong.of(run.steps()))));
+            Optional<HarnessRun> twin =
+                    contracts.twins().map(twins -> run(twins, encoded, OptionalLong.of(run.steps())));
+            twin.filter(any -> contracts.areTwinsExact()).ifPresent(run::requireSame);
         }
         skip(1);
         tree = run.executed().tree();
@@ -247,16 +249,28 @@ final class HarnessChain {
         Optional<ContractSet> twins = contracts.twins();
         try {
             Bytes response = query(contracts.running(), contract, request, account);
-            if (twins.isPresent() && !response.equals(query(twins.get(), contract, request, account))) {
+            if (twins.isPresent() && !contracts.areTwinsExact()) {
+                queryForCoverage(twins.get(), contract, request, account);
+            } else if (twins.isPresent() && !response.equals(query(twins.get(), contract, request, account))) {
                 throw new AssertionError("the query is non-deterministic: two executions return different results");
             }
             return response;
         } catch (ContractRevert revert) {
-            if (twins.isPresent()) {
+            if (twins.isPresent() && !contracts.areTwinsExact()) {
+                queryForCoverage(twins.get(), contract, request, account);
+            } else if (twins.isPresent()) {
                 query(twins.get(), contract, request, account); // reverts too
                 throw new AssertionError("the query reverts only at one of two executions", revert);
             }
             throw revert;
+        }
+    }
+
+    private void queryForCoverage(ContractSet twins, ContractId contract, Bytes request, Optional<AccountId> account) {
+        try {
+            query(twins, contract, request, account);
+        } catch (ContractRevert | RuntimeException ignored) {
+            // In another iteration order, the query may end differently.
         }
     }
 

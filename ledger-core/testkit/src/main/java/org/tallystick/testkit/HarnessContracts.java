@@ -22,6 +22,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.ContractJar;
 import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.internal.code.UnspecifiedResults;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.schema.SchemaEvolution;
@@ -61,15 +62,16 @@ final class HarnessContracts {
      * @param running what a node would execute
      * @param twin the same from the test's own classes, if the test has that very code; else {@code running}
      * @param code empty for a contract that is built in
+     * @param isTwinExact false if plain Java may give the twin another iteration order or hash code than a node does
      */
-    private record Version(Contract<?> running, Contract<?> twin, Optional<ContractCode> code) {
+    private record Version(Contract<?> running, Contract<?> twin, Optional<ContractCode> code, boolean isTwinExact) {
         static Version direct(Contract<?> contract) {
-            return new Version(contract, contract, Optional.empty());
+            return new Version(contract, contract, Optional.empty(), true);
         }
 
         static Version of(ContractCode code) {
             Contract<?> loaded = LoadedCode.load(code);
-            return new Version(loaded, loaded, Optional.of(code));
+            return new Version(loaded, loaded, Optional.of(code), true);
         }
 
         Bytes schema() {
@@ -115,7 +117,8 @@ final class HarnessContracts {
         if (loaded.size() > MAX_CACHED_VERSIONS) {
             loaded.clear();
         }
-        return new Version(loaded.computeIfAbsent(code.hash(), hash -> LoadedCode.load(code)), own, Optional.of(code));
+        Contract<?> asOnNode = loaded.computeIfAbsent(code.hash(), hash -> LoadedCode.load(code));
+        return new Version(asOnNode, own, Optional.of(code), !UnspecifiedResults.arePossibleIn(code));
     }
 
     private static Optional<RecordContract> builtIn(ContractId id) {
@@ -261,6 +264,11 @@ final class HarnessContracts {
                     active.values().stream().<Contract<?>>map(Version::twin).toList(), new MockVerifier());
         }
         return Optional.of(twins);
+    }
+
+    /** Whether the twins must give the same results as the running contracts. Otherwise they run only for coverage. */
+    boolean areTwinsExact() {
+        return active.values().stream().allMatch(Version::isTwinExact);
     }
 
     /** The test's codec for a call, query or statement. */

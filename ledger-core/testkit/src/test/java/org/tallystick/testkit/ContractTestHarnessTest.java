@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateReader;
 import org.tallystick.internal.code.LoadedCode;
@@ -99,6 +101,23 @@ class ContractTestHarnessTest {
         }
     }
 
+    /** Shows the iteration order of a hash set, which in plain Java is 1, 2, 3. */
+    public static final class Hashed extends RecordContract {
+        public record First() implements Call<Integer> {}
+
+        public record Peek() implements Query<Integer> {}
+
+        public Hashed() {
+            super("hashed", 1);
+            call(First.class, (call, context) -> first());
+            query(Peek.class, (query, state) -> first());
+        }
+
+        private static int first() {
+            return new HashSet<>(List.of(3, 1, 2)).iterator().next();
+        }
+    }
+
     private final ContractTestHarness harness = new ContractTestHarness(new Careless());
 
     @ParameterizedTest
@@ -143,6 +162,14 @@ class ContractTestHarnessTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ContractTestHarness(new Timed()))
                 .withMessageContainingAll("ContractTestHarnessTest.java:", "nanoTime");
+    }
+
+    @Test
+    void aHashSetHasTheOrderThatItHasOnANode() throws ContractRevert {
+        ContractTestHarness hashed = new ContractTestHarness(new Hashed());
+
+        assertThat(hashed.call(SENDER, new Hashed.First())).isEqualTo(3);
+        assertThat(hashed.query(new Hashed.Peek())).isEqualTo(3);
     }
 
     @Test

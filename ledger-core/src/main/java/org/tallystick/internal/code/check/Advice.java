@@ -9,8 +9,7 @@ import java.util.Optional;
 final class Advice {
     static final String GENERAL = "use what contract-code.md lists, or write it in the contract's own classes";
     static final String STATE = "keep what changes in a table or a value of the contract";
-    static final String CONSTANTS =
-            "use List.of, List.copyOf or Collections.unmodifiableSortedMap for constants, and " + STATE;
+    static final String CONSTANTS = "use List.of, Set.of, Map.of or their copyOf for constants, and " + STATE;
 
     private static final Map<String, String> BY_NAME = read();
 

@@ -43,7 +43,7 @@ final class AllowList {
 
     private static final String REPLACED = "replaced";
     private static final String SUBSTITUTES = "org/tallystick/internal/limiter/";
-    private static final List<String> FILES = List.of("lang", "util", "stream", "time", "library");
+    private static final List<String> FILES = List.of("lang", "util", "stream", "time", "library", "collections");
     private static final Map<String, Listed> TYPES = read();
     private static final Map<String, Listed> BY_SUBSTITUTE = TYPES.values().stream()
             .filter(listed -> listed.substitute().isPresent())
@@ -59,6 +59,8 @@ final class AllowList {
         CATCHABLE,
         /** The type may be converted to a string, since its {@code toString} is deterministic. */
         TEXT,
+        /** An instance of the type or of a subtype may have a deterministic text and hash code, which is checked when it runs. */
+        VALUE,
         /** The type may be stored in a contract field: it is immutable and references no contract objects. */
         IMMUTABLE,
         /** The type may be compared with {@code ==}; it is also printable and immutable. */
@@ -68,12 +70,12 @@ final class AllowList {
     /** A constraint on the operands at a call site. */
     enum Condition {
         ALWAYS,
-        /** The last operand is converted to a string, so its type needs {@link Trait#TEXT} or an explicit {@code toString}. */
+        /** The last operand is converted to a string, so its type must be one that can have a deterministic text. */
         PRINTS,
         /** The first argument is a comparator's key extractor, so it must be a pure inline lambda. */
         KEY,
-        /** The receiver must come straight from {@code filter}, or the JDK may skip the steps before it. */
-        FILTERED,
+        /** The call must be in an {@code equals} method. */
+        IN_EQUALS,
         /** The first argument must be a date or a month; JDKs round the difference between instants inconsistently. */
         DATES
     }

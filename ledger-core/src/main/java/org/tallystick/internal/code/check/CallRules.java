@@ -14,9 +14,9 @@ import org.tallystick.internal.code.check.Operand.Origin;
 
 /** Checks direct calls, method references and invokedynamic call sites. */
 final class CallRules {
-    private static final String HASH_CODE = AllowList.key("hashCode", "()I");
+    private static final String EQUALS = AllowList.key("equals", "(Ljava/lang/Object;)Z");
     private static final Set<String> RECORD_METHODS =
-            Set.of(HASH_CODE, MemberResolver.TO_STRING, AllowList.key("equals", "(Ljava/lang/Object;)Z"));
+            Set.of(MemberResolver.HASH_CODE, MemberResolver.TO_STRING, EQUALS);
     private static final Set<String> DATES = Set.of("java/time/LocalDate", "java/time/YearMonth");
 
     private final CheckSite site;
@@ -45,22 +45,13 @@ final class CallRules {
         Operand firstArgument() {
             return operands.get(kind == Opcodes.H_INVOKESTATIC ? 0 : 1);
         }
-
-        /**
-         * Returns the type being converted to a string. {@code super.toString()} runs the owner's method regardless of the
-         * receiver.
-         */
-        String printedType() {
-            boolean isSuperCall = kind == Opcodes.H_INVOKESPECIAL && member().equals(MemberResolver.TO_STRING);
-            return isSuperCall ? owner : operands.get(operands.size() - 1).type();
-        }
     }
 
     /** Checks a call, and adds it to the call graph. */
     void check(String caller, Invocation call) {
         String member = call.member();
         Target target = members.resolve(call.owner(), member);
-        if (member.equals(HASH_CODE) && !call.owner().equals("java/lang/String")) {
+        if (member.equals(MemberResolver.HASH_CODE) && !mayHaveHashCode(call, target)) {
             site.reject(Problems.simpleName(call.owner()) + ".hashCode", Advice.insteadOf("java/lang/Object/hashCode"));
         } else if (target instanceof Target.Own own) {
             OwnClass declarer = own.declarer();
@@ -71,10 +62,10 @@ final class CallRules {
             site.purity()
                     .calls(caller, isFixed && !isDefault ? Purity.method(declarer.name(), member) : Purity.any(member));
             if (member.equals(MemberResolver.TO_STRING) && call.kind() != Opcodes.H_INVOKESTATIC) {
-                site.requireText(call.printedType());
+                checkText(call);
             }
         } else if (target instanceof Target.Allowed allowed) {
-            checkCondition(allowed.member().condition(), call);
+            checkCondition(allowed.member().condition(), caller, call);
             if (!allowed.member().pure()) {
                 site.purity().effect(caller, site.location(), Problems.simpleName(call.owner()) + "." + call.name());
             } else if (call.isVirtual() && members.has(allowed.declarer(), Trait.SUPERTYPE)) {
@@ -85,11 +76,30 @@ final class CallRules {
         }
     }
 
-    private void checkCondition(Condition condition, Invocation call) {
+    /** A virtual call is checked again when it runs. {@code super.hashCode()} is not, so it must reach the contract's method. */
+    private boolean mayHaveHashCode(Invocation call, Target target) {
+        if (!call.isVirtual()) {
+            return target instanceof Target.Own own
+                    && own.declarer().declares(MemberResolver.HASH_CODE, Opcodes.ACC_PUBLIC);
+        }
+        String receiver = call.operands().get(0).type();
+        return members.own(receiver).isPresent() || members.mayBeValue(receiver);
+    }
+
+    /** Checks the last operand. {@code super.toString()} runs the owner's method regardless of the receiver. */
+    private void checkText(Invocation call) {
+        if (call.kind() != Opcodes.H_INVOKESPECIAL || !call.member().equals(MemberResolver.TO_STRING)) {
+            site.requireText(call.operands().get(call.operands().size() - 1).type());
+        } else if (!members.isText(call.owner())) {
+            site.rejectText(call.owner());
+        }
+    }
+
+    private void checkCondition(Condition condition, String caller, Invocation call) {
         String what = Problems.simpleName(call.owner()) + "." + call.name();
         switch (condition) {
             case ALWAYS -> {}
-            case PRINTS -> site.requireText(call.printedType());
+            case PRINTS -> checkText(call);
             case KEY -> {
                 if (call.firstArgument().origin() == Origin.LAMBDA) {
                     site.purity().require(call.firstArgument().lambda());
@@ -97,9 +107,9 @@ final class CallRules {
                     site.reject(what, "write the key here, as a lambda or method reference, so that it can be checked");
                 }
             }
-            case FILTERED -> {
-                if (call.operands().get(0).origin() != Origin.FILTER) {
-                    site.reject(what, "use size(), or count straight after filter; else Java may skip steps");
+            case IN_EQUALS -> {
+                if (!caller.equals(Purity.method(site.type().name(), EQUALS))) {
+                    site.rejectMember(call.owner(), call.name());
                 }
             }
             case DATES -> {

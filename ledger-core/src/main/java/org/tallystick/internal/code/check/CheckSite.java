@@ -113,17 +113,16 @@ final class CheckSite {
         return Advice.insteadOf(outside);
     }
 
-    /** Rejects a string conversion unless its result is the same on every node. */
+    /** Rejects a string conversion that would fail for every object of the type. */
     void requireText(String operandType) {
-        if (operandType.equals(AllowList.OBJECT)) { // javac erases the return type of a generic method
-            reject(
-                    "the text of Object",
-                    "put the value in a variable of its own type first; only some types have one text on every node");
-        } else if (!members.isText(operandType)) {
-            boolean isNamed = !operandType.isEmpty() && !operandType.startsWith("[");
-            reject(
-                    "the text of " + (isNamed ? Problems.simpleName(operandType) : "an object"),
-                    "use its fields, or a toString that you wrote; this text can show the identity of an object");
+        if (!members.mayBeValue(operandType)) {
+            rejectText(operandType);
         }
+    }
+
+    void rejectText(String operandType) {
+        reject(
+                "the text of " + (operandType.startsWith("[") ? "an array" : Problems.simpleName(operandType)),
+                "use its fields, or a toString that you wrote; this text can show the identity of an object");
     }
 }

@@ -25,6 +25,12 @@ final class ClassCheck extends ClassVisitor {
             "Ljava/util/ArrayDeque;",
             "Ljava/util/EnumMap;",
             "Ljava/util/EnumSet;",
+            "Ljava/util/HashMap;",
+            "Ljava/util/HashSet;",
+            "Ljava/util/LinkedHashMap;",
+            "Ljava/util/LinkedHashSet;",
+            "Ljava/util/LinkedList;",
+            "Ljava/util/PriorityQueue;",
             "Ljava/util/TreeMap;",
             "Ljava/util/TreeSet;");
 
@@ -138,8 +144,9 @@ final class ClassCheck extends ClassVisitor {
         }
         if (type.is(Opcodes.ACC_INTERFACE)
                 && INHERITED.contains(method)
-                && site.members().resolve(Type.getInternalName(RecordContract.class), method)
-                        instanceof Target.Forbidden) {
+                && (name.equals("getClass") // which is allowed only through its substitute
+                        || site.members().resolve(Type.getInternalName(RecordContract.class), method)
+                                instanceof Target.Forbidden)) {
             site.reject(
                     "the method " + name + " of " + Problems.simpleName(type.name()),
                     "give it another name; it could stand for an inherited method that contracts may not call");

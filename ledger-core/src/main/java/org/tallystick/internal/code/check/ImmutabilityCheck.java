@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.IdentityHashMap;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class ImmutabilityCheck {
     static final int MAX_REFERENCES = 1_000_000;
 
     /** Read-only JDK classes. A view is as safe as a copy, since any other path to its backing collection would be rejected. */
+    @SuppressWarnings("JdkObsolete") // the view of a list without random access has a class of its own
     private static final Set<Class<?>> READ_ONLY = Stream.of(
                     Optional.empty(),
                     Map.entry(0, 0),
@@ -44,7 +46,11 @@ public final class ImmutabilityCheck {
                     List.of(0),
                     List.of(0).subList(0, 1),
                     Collections.emptyList(),
+                    Collections.emptySet(),
+                    Collections.emptyMap(),
                     Collections.singletonList(0),
+                    Collections.unmodifiableCollection(List.of()),
+                    Collections.unmodifiableList(new LinkedList<>()),
                     Collections.unmodifiableList(List.of()),
                     Collections.unmodifiableSet(new TreeSet<>()),
                     Collections.unmodifiableSortedSet(new TreeSet<>()),
@@ -208,10 +214,18 @@ public final class ImmutabilityCheck {
             problems.add(reachable.holder()
                     + " holds a function of the JDK, which hides what it has captured: write a lambda");
         } else {
-            String name = type.isArray() ? "an array" : "an object of " + type.getName();
+            String name = type.isArray()
+                    ? "an array"
+                    : "an object of " + visibleClass(type).getName();
             problems.add(
                     reachable.holder() + " holds " + name + ", which can change between calls: " + Advice.CONSTANTS);
         }
+    }
+
+    /** Returns the JDK's class for a collection that substitutes it. */
+    private static Class<?> visibleClass(Class<?> type) {
+        boolean isSubstitute = type.getPackageName().equals(ComposedFunction.class.getPackageName());
+        return isSubstitute && type.getSuperclass() != Object.class ? type.getSuperclass() : type;
     }
 
     private static String describe(Field field) {

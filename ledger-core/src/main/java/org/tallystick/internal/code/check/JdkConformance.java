@@ -13,9 +13,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,7 +40,7 @@ import org.tallystick.model.Bytes;
  */
 public final class JdkConformance {
     /** The digest of {@link #trace} on the verified versions. */
-    static final String DIGEST = "fb22e747d3b2b418";
+    static final String DIGEST = "b329d69e3d2ad5c5";
 
     private static final List<Integer> VERIFIED_VERSIONS = List.of(17, 21, 25);
     private static final Optional<String> PROBLEM = problemOf(Runtime.version().feature(), JdkConformance::trace);
@@ -47,6 +49,9 @@ public final class JdkConformance {
     private static final int VARIANTS = 3;
 
     private static final int ELEMENTS = 12;
+
+    /** The substitutes of their constructors still create such objects. */
+    private static final Set<Class<?>> USED_BY_SUBSTITUTES = Set.of(LinkedList.class, PriorityQueue.class);
 
     private final StringBuilder trace = new StringBuilder();
     private final List<Class<?>> types = new ArrayList<>();
@@ -145,13 +150,16 @@ public final class JdkConformance {
         }
     }
 
-    /** Skips sorting and the composition of functions, for which contracts get the library's own implementation. */
+    /** Skips sorting, hashing, the composition of functions and whatever else contracts get from the library instead. */
     private void addIfAllowed(Executable member, String name, String descriptor) {
         Class<?> owner = member.getDeclaringClass();
-        boolean isListed = AllowList.types()
-                .get(Type.getInternalName(owner))
-                .members()
-                .containsKey(AllowList.key(name, descriptor));
+        AllowList.Member listed =
+                AllowList.types().get(Type.getInternalName(owner)).members().get(AllowList.key(name, descriptor));
+        boolean isListed = listed != null
+                && (USED_BY_SUBSTITUTES.contains(owner)
+                        || listed.substitute()
+                                .filter(holder -> !holder.endsWith("/Replacements"))
+                                .isEmpty());
         boolean isComposition =
                 Stream.of("/Comparator;", "/Predicate;", "/Collector;").anyMatch(descriptor::endsWith);
         if (isListed && !isComposition && !name.startsWith("sort")) {
@@ -165,6 +173,13 @@ public final class JdkConformance {
         Object example = sample.create();
         if (example instanceof List<?> || example instanceof Set<?> || example instanceof Map<?, ?>) {
             trace.append(example.equals(sample.create())).append(example.equals(new ArrayList<>(keys)));
+        }
+        if (example instanceof BaseStream<?, ?>) { // as the substitute of flatMap reads a stream
+            try {
+                trace.append(((BaseStream<?, ?>) sample.create()).spliterator().tryAdvance(item -> trace.append('.')));
+            } catch (RuntimeException e) {
+                recordTypes(e);
+            }
         }
         Map<String, Sample> results = new LinkedHashMap<>();
         for (var entry : members.entrySet()) {

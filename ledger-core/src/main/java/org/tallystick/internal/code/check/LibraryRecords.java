@@ -60,7 +60,7 @@ final class LibraryRecords {
             return Optional.of(new Listed(traits, AllowList.ENUM, membersOfEnum(type)));
         }
         boolean isVariant = type.isInterface() && type.isSealed();
-        return isVariant ? Optional.of(new Listed(Set.of(), AllowList.OBJECT, Map.of())) : Optional.empty();
+        return isVariant ? Optional.of(new Listed(Set.of(Trait.VALUE), AllowList.OBJECT, Map.of())) : Optional.empty();
     }
 
     private static Map<String, Member> membersOfRecord(Class<?> type) {

@@ -21,6 +21,7 @@ public final class MemberResolver {
     static final int MAX_ANCESTORS = 32;
 
     static final String TO_STRING = AllowList.key("toString", "()Ljava/lang/String;");
+    static final String HASH_CODE = AllowList.key("hashCode", "()I");
 
     private static final String CLONE = AllowList.key("clone", "()Ljava/lang/Object;");
     private static final Member ARRAY_CLONE = new Member(true, Charge.SIZE, Condition.ALWAYS);
@@ -146,7 +147,7 @@ public final class MemberResolver {
     }
 
     /** Whether all instances of a type have a deterministic string representation. */
-    boolean isText(String type) {
+    public boolean isText(String type) {
         if (resolve(type, TO_STRING) instanceof Target.Own written) {
             // The toString that javac generates for a record is final, and prints components of any type.
             OwnClass declarer = written.declarer();
@@ -155,6 +156,29 @@ public final class MemberResolver {
                     && !declarer.declares(TO_STRING, notWritten | (declarer.isRecord() ? Opcodes.ACC_FINAL : 0));
         }
         return has(type, Trait.TEXT) || isEnum(type);
+    }
+
+    /** Whether some instances of a type may have a deterministic text. The type is empty if it is not known. */
+    boolean mayBeValue(String type) {
+        if (type.isEmpty() || type.equals(AllowList.OBJECT) || (!type.startsWith("[") && isText(type))) {
+            return true;
+        }
+        return own(type)
+                .map(declared -> declared.isRecord() || declared.is(Opcodes.ACC_ABSTRACT))
+                .orElseGet(() -> ancestors(type).stream().anyMatch(ancestor -> has(ancestor, Trait.VALUE)));
+    }
+
+    /**
+     * Whether a virtual call is one of {@code toString} or {@code hashCode} that may reach a method whose result differs between
+     * nodes, so that it must go through the execution limiter's.
+     */
+    public boolean mayExposeIdentity(String owner, String name, String descriptor) {
+        String member = AllowList.key(name, descriptor);
+        if (!member.equals(HASH_CODE) && (!member.equals(TO_STRING) || isText(owner))) {
+            return false;
+        }
+        return !(resolve(owner, member) instanceof Target.Allowed allowed)
+                || allowed.declarer().equals(AllowList.OBJECT);
     }
 
     private Optional<Listed> listed(String type) {

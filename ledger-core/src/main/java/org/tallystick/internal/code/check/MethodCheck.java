@@ -162,7 +162,9 @@ final class MethodCheck extends MethodVisitor {
     }
 
     private boolean hasCertainIdentity(Operand operand) {
-        return members.isEnum(operand.type()) || (operand.origin() == Origin.THIS && method.startsWith("equals "));
+        return members.isEnum(operand.type())
+                || operand.type().equals("java/lang/Class")
+                || (operand.origin() == Origin.THIS && method.startsWith("equals "));
     }
 
     @Override
@@ -226,9 +228,6 @@ final class MethodCheck extends MethodVisitor {
             stack.setOrigin(0, Origin.ANY); // the call is clone(), which is safe even for a compiler-generated array
         }
         super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-        if (owner.startsWith("java/util/stream/") && name.equals("filter")) {
-            stack.setOrigin(0, Origin.FILTER);
-        }
     }
 
     @Override

@@ -17,8 +17,6 @@ record Operand(String type, Origin origin, String lambda) {
         NEW_ARRAY,
         /** See {@link OwnClass#isCompilerArray}. */
         COMPILER_ARRAY,
-        /** The result of a stream's {@code filter}. */
-        FILTER,
         LAMBDA
     }
 

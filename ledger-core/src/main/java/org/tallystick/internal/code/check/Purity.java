@@ -12,14 +12,14 @@ import org.tallystick.internal.code.check.Problems.SourceLocation;
 
 /**
  * Purity analysis for code that the JDK may call any number of times: comparators, key extractors, {@code compareTo},
- * {@code equals} and {@code toString}. Reading state would make its resource units JDK-dependent, and mutating an object would
+ * {@code equals}, {@code hashCode} and {@code toString}. Reading state would make its resource units JDK-dependent, and mutating an object would
  * do the same to its results. It must therefore be transitively pure.
  *
  * <p>The nodes of the call graph are methods, lambdas, and {@link #any} method with a certain name and descriptor.
  */
 final class Purity {
     private static final String ADVICE =
-            "do this beforehand, and compare plain values; a comparator, compareTo, equals or "
+            "do this beforehand, and compare plain values; a comparator, compareTo, equals, hashCode or "
                     + "toString reaches this line, and how often Java calls those depends on its version";
 
     private final Map<String, List<String>> callees = new HashMap<>();
@@ -28,6 +28,7 @@ final class Purity {
             any(AllowList.key("compare", "(Ljava/lang/Object;Ljava/lang/Object;)I")),
             any(AllowList.key("compareTo", "(Ljava/lang/Object;)I")),
             any(AllowList.key("equals", "(Ljava/lang/Object;)Z")),
+            any(MemberResolver.HASH_CODE),
             any(MemberResolver.TO_STRING)));
     private int lambdas;
 

@@ -25,9 +25,9 @@ class SameOnEveryJdkTest {
                 DayOfWeek 376d08072e53
                 Duration 276c35f5131e
                 Instant 30547fc4c9c4
-                Integer 6ac5df08d407
+                Integer 533ab7070020
                 LocalDate 525b7fda1215
-                Long 97f243181db7
+                Long 514a837c0461
                 Math 48fb13b96db5
                 Month 9252fab02c74
                 Period 4efa044bed67
