@@ -409,6 +409,20 @@ test('the limit and the question of a payment count, also as members of a class'
   await assert.rejects(client.call('token', 'Issue', ISSUE), { reason: 'FEE_DECLINED' });
 });
 
+test('the history of a key is requested with its encoding, and a wrong key is rejected before any request', async (context) => {
+  const page = { changes: [{ value: '5', encoded: '05' }], recordedFrom: '0', truncated: false };
+  const { client, requests } = await clientWith(context, Response.json(page));
+  const holding = { asset: 'ab'.repeat(32), account: KEY_B.account };
+
+  const { changes } = await client.history('token', 'balances', holding, { after: 'cursor' });
+
+  assert.deepEqual(changes, [{ value: '5' }]);
+  assert.equal(requests[0].url.pathname, '/v1/contracts/token/history/balances');
+  assert.equal(requests[0].url.search, `?encodedKey=${holding.asset}${holding.account}&after=cursor`);
+  await assert.rejects(client.history('token', 'balances', 'x'), { reason: 'MALFORMED' });
+  assert.equal(requests.length, 1);
+});
+
 test('no filter of a list or a stream is lost, whatever object holds it', async (context) => {
   class Filters {
     get contract() {

@@ -8,6 +8,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.StateMap;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
@@ -77,6 +78,24 @@ public interface LedgerClient extends AutoCloseable {
 
     /** Queries a contract's state as of the latest final block. Fails with {@link RevertedException} if the query reverts. */
     <R> CompletableFuture<R> query(Query<R> query);
+
+    /**
+     * Reads the newest changes of a key, at most {@link HistoryQuery#DEFAULT_LIMIT}. See {@link #history(HistoryQuery)}.
+     *
+     * @param table from any instance of the contract
+     */
+    default <K, V> CompletableFuture<KeyHistory<V>> history(StateMap<K, V> table, K key) {
+        return history(HistoryQuery.of(table, key));
+    }
+
+    /**
+     * Reads a page of a key's history in final blocks, newest first and across all versions of the contract.
+     *
+     * @return fails with {@link IllegalArgumentException} for an unknown contract or table, or a malformed key or cursor; with
+     *     {@link HistoryMismatchException} if the cursor's block was lost; with {@link LedgerBusyException} if the node has not
+     *     reached that block
+     */
+    <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query);
 
     /**
      * Delivers each event of the given type from final blocks, once and in order. The listener may block, which delays only

@@ -38,7 +38,7 @@ public record StoreReport(long height, long blocks, long keys, List<Finding> fin
     /** Corruption in a block, its receipts or its index entries. */
     public record BadBlock(long height, String what) implements Finding {}
 
-    /** The historical state. */
+    /** Corruption in the historical state or in the history of keys. Peers cannot supply either. */
     public record BadOldState(String what) implements Finding {}
 
     /** Corruption in a range of the state, starting at a hashed key. */

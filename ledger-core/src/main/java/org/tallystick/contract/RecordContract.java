@@ -171,6 +171,8 @@ public abstract class RecordContract implements Contract<Call<?>> {
             }
         }
         StateMap<K, V> table = new StateMap<>(
+                this,
+                name,
                 tables.size(),
                 (ValueCodec<K>) ValueCodec.of(keys, classes, "key of " + name),
                 (ValueCodec<V>) ValueCodec.of(values, classes, "value of " + name),

@@ -22,6 +22,8 @@ public final class StateMap<K, V> {
     /** Maximum number of entries per scan. */
     public static final int MAX_LIST = 1_000;
 
+    private final RecordContract contract;
+    private final String name;
     private final int number;
     private final ValueCodec<K> keys;
     private final ValueCodec<V> values;
@@ -29,7 +31,16 @@ public final class StateMap<K, V> {
     private final Optional<KeyIndex> index;
     private List<FieldIndex> fieldIndexes = List.of(); // reassigned only during contract construction
 
-    StateMap(int number, ValueCodec<K> keys, ValueCodec<V> values, List<ValueCodec<Object>> keyFields, boolean listed) {
+    StateMap(
+            RecordContract contract,
+            String name,
+            int number,
+            ValueCodec<K> keys,
+            ValueCodec<V> values,
+            List<ValueCodec<Object>> keyFields,
+            boolean listed) {
+        this.contract = contract;
+        this.name = name;
         this.number = number;
         this.keys = keys;
         this.values = values;
@@ -118,6 +129,16 @@ public final class StateMap<K, V> {
     /** Decodes a value from a proof; the inverse of {@link #encode}. */
     public V decode(Bytes encoded) throws MalformedException {
         return values.decode(encoded);
+    }
+
+    /** Returns the table's name in the contract's schema. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the codec of the contract that declares the table. Must not be called during that contract's construction. */
+    public ContractCodec contract() {
+        return contract.codec();
     }
 
     /** Returns the table's one-based number within its contract. */

@@ -1,6 +1,7 @@
 package org.tallystick.contract;
 
 import java.util.Optional;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 
 /**
@@ -28,6 +29,21 @@ public final class StateValue<V> {
     /** Encodes a value as it is stored in the state. */
     public Bytes encode(V value) {
         return table.encode(value);
+    }
+
+    /** Decodes a value; the inverse of {@link #encode}. */
+    public V decode(Bytes encoded) throws MalformedException {
+        return table.decode(encoded);
+    }
+
+    /** Returns the value's name in the contract's schema. */
+    public String name() {
+        return table.name();
+    }
+
+    /** Returns the codec of the contract that declares the value; see {@link StateMap#contract}. */
+    public ContractCodec contract() {
+        return table.contract();
     }
 
     /** Sets the value. */

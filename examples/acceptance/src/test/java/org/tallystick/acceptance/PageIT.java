@@ -193,6 +193,32 @@ class PageIT extends InBrowser {
     }
 
     @Test
+    void theHistoryOfAKeyIsReachedFromItsRowAndFromAForm() throws Exception {
+        for (int cents = 1; cents <= 20; cents++) {
+            Town.call(ledger, Town.grant(1, cents, "books"));
+        }
+        Town.call(ledger, new Grants.Withdraw(1));
+        Town.call(ledger, Town.grant(1, 30_000, NASTY));
+        Page page = as(MUNICIPALITY);
+        go(page, "contracts/grants/given");
+        page.click("a:text-is('Changes')");
+        see(page, "Removed");
+        assertThat(page.locator("tbody tr").count()).isEqualTo(20);
+        assertThat(page.locator("main img").count()).isZero();
+        inspect(page, "history");
+        page.click("a:text-is('Older changes')");
+        see(page, "There are no older changes");
+        assertThat(page.locator("tbody tr").count()).isEqualTo(2);
+
+        go(page, "contracts/grants");
+        inspect(page, "history-links");
+        page.click("a:text-is('History')");
+        page.getByLabel("Key", new Page.GetByLabelOptions().setExact(true)).fill("2");
+        press(page, "Show history");
+        see(page, "This key was never written");
+    }
+
+    @Test
     void aCallIsFilledInByKeyboardSignedAndSeenFinal() throws Exception {
         Page page = as(MUNICIPALITY);
         go(page, "contracts/grants");

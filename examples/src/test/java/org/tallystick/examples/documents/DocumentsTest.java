@@ -36,6 +36,7 @@ class DocumentsTest {
             "start/block-explorer.md",
             "start/attachments.md",
             "start/several-calls.md",
+            "start/history.md",
             "start/sql.md",
             "start/writing-a-contract.md",
             "start/test-with-several-nodes.md",

@@ -17,6 +17,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
@@ -43,6 +45,11 @@ public final class Backup {
     /** The prefix of the META keys of the operator's consent to code. They are never restored. */
     public static final Bytes CODE_CONSENT = Bytes.utf8("consent");
 
+    /** A META key that only a backup file has: its history of keys is incomplete, and is not restored. */
+    private static final byte[] KEY_HISTORY_LOST =
+            Bytes.utf8("key-history-lost").toArray();
+
+    private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
     private static final byte[] MAGIC = Bytes.utf8("tallystick/saved").toArray();
     private static final int VERSION = 1;
     private static final int RECORD = 1;
@@ -95,13 +102,7 @@ public final class Backup {
         out.writeInt(schema);
         try {
             for (ColumnFamily column : ColumnFamily.values()) {
-                view.snapshot().scan(column, new byte[0], null, (key, value) -> {
-                    if (cancelled.getAsBoolean()) {
-                        throw new Cancelled();
-                    }
-                    write(out, column, key, value);
-                    return true;
-                });
+                writeColumn(out, view, column, cancelled);
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -110,6 +111,26 @@ public final class Backup {
         out.flush();
         buffered.write(digest.digest());
         buffered.flush();
+    }
+
+    /** No peer can repair the history of keys, so its corruption must not prevent all further backups. */
+    private static void writeColumn(
+            DataOutputStream out, ChainView view, ColumnFamily column, BooleanSupplier cancelled) {
+        try {
+            view.snapshot().scan(column, new byte[0], null, (key, value) -> {
+                if (cancelled.getAsBoolean()) {
+                    throw new Cancelled();
+                }
+                write(out, column, key, value);
+                return true;
+            });
+        } catch (StorageException e) {
+            if (e.kind() != Kind.CORRUPT || !KeyHistoryStore.COLUMNS.contains(column)) {
+                throw e;
+            }
+            LOG.warn("the history of keys is corrupt; a node restored from this backup starts without it", e);
+            write(out, ColumnFamily.META, KEY_HISTORY_LOST, new byte[] {1});
+        }
     }
 
     private static void write(DataOutputStream out, ColumnFamily column, byte[] key, byte[] value) {
@@ -145,6 +166,10 @@ public final class Backup {
                 begin(store);
                 try {
                     read(in, digest, store);
+                    if (store.get(ColumnFamily.META, KEY_HISTORY_LOST) != null) {
+                        KeyHistoryStore.clear(store);
+                        store.commit(new WriteBatch().delete(ColumnFamily.META, KEY_HISTORY_LOST));
+                    }
                     verifier.verify(store);
                 } catch (IOException | RuntimeException e) {
                     clearAfter(e, store);

@@ -24,6 +24,7 @@ import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.EpochConfigResolver;
+import org.tallystick.internal.execution.KeyWrite;
 import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.state.HashedKey;
@@ -91,6 +92,7 @@ public final class FinalChain {
         StateCache fresh = new StateCache(store, cachedStateBytes(), salt);
         BlockState last = readHead(fresh);
         fresh.setAbsenceFilter(last.tree()::lacks);
+        KeyHistoryStore.removeAbove(store, last.height());
         pruner = new Pruner(store, retention);
         stateHistory = StateHistory.open(store, retention.oldState(), last.height());
         cache = fresh;
@@ -203,6 +205,7 @@ public final class FinalChain {
         WriteBatch batch = new WriteBatch();
         Map<HashedKey, Optional<Bytes>> state = GenesisState.changes(genesis);
         StateChanges.ofGenesis(state).put(batch, new StateRows(store));
+        KeyHistoryStore.put(batch, 0, KeyWrite.allOf(state, 0));
         StateTree empty = BucketTrie.open(store, 0);
         empty.with(TreeChanges.of(state)).store(empty, batch);
         putBlock(
@@ -225,7 +228,7 @@ public final class FinalChain {
      */
     public List<BlockState> extend(BlockState target, Bytes certificate) {
         Deque<BlockState> path = pathFromHead(target);
-        WriteBatch batch = new WriteBatch();
+        WriteBatch batch = KeyHistoryStore.startBatch(store, path);
         for (BlockState block : path) {
             putBlock(batch, block.header(), block.hash(), block.body(), block.encodedReceipts());
             HistoryTree.append(batch, block.parent().history(), BlockState.historyLeaf(block.hash()));

@@ -16,7 +16,7 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Prunes the transactions, receipts and index entries of blocks outside the retention window. A few blocks are pruned in the
+ * Prunes the transactions, receipts, index entries and key history of blocks outside the retention window. A few blocks are pruned in the
  * write batch of each new block, so pruning is atomic across crashes. Confined to the thread that extends the chain.
  */
 final class Pruner {
@@ -121,7 +121,7 @@ final class Pruner {
         Optional<byte[]> receipts = read(ColumnFamily.RECEIPTS, key);
         batch.delete(ColumnFamily.BODIES, key);
         batch.delete(ColumnFamily.RECEIPTS, key);
-        long bytes = 0;
+        long bytes = KeyHistoryStore.remove(store, batch, height);
         if (body.isPresent()) {
             bytes += key.length + body.get().length + removeLocations(batch, body.get(), height);
         }

@@ -53,6 +53,7 @@ final class SnapshotInstaller {
 
     private void install() {
         removeState();
+        KeyHistoryStore.clear(store); // it cannot have a gap
         SnapshotStagingArea stage = new SnapshotStagingArea(store);
         for (TriePrefix place : plan.prefixes()) {
             add(stage.get(place));

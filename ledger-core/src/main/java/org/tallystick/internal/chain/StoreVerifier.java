@@ -45,10 +45,11 @@ public final class StoreVerifier {
         new StateVerifier(store, findings).run(root, true);
     }
 
-    /** Checks every historical state record, and adds errors to the findings. */
+    /** Checks every record of the historical state and of the history of keys, and adds errors to the findings. */
     public static void oldState(StoreReader store, long head, StoreFindings findings) {
         new StateHistoryVerifier(store, findings)
                 .run(head, Columns.Retained.read(store).from());
+        new KeyHistoryVerifier(store, findings, head).run();
     }
 
     private StoreReport run(Genesis genesis, boolean full) {

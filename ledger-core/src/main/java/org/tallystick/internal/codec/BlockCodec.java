@@ -77,6 +77,18 @@ public final class BlockCodec {
         return List.copyOf(transactions);
     }
 
+    /** Decodes only the transaction at an index of a stored body. */
+    public static EncodedTransaction decodeTransaction(Bytes body, int index) throws MalformedException {
+        CanonicalReader in = CanonicalReader.of(body);
+        if (index >= in.u32("number of transactions", Integer.MAX_VALUE)) {
+            throw new MalformedException("the block has no transaction " + index);
+        }
+        for (int i = 0; i < index; i++) {
+            in.skip("transaction", in.u32("length of a transaction", Integer.MAX_VALUE));
+        }
+        return EncodedTransaction.decode(in.bytes32("transaction", Integer.MAX_VALUE));
+    }
+
     /** Computes the RFC 6962 root of the signed transactions, in order. */
     public static Hash transactionRoot(List<EncodedTransaction> transactions) {
         return MerkleTree.root(

@@ -35,6 +35,7 @@ public final class BlockState implements StateReads {
     private final List<EncodedTransaction> transactions;
     private final EncodedReceipts receipts;
     private final Map<HashedKey, Optional<Bytes>> changes;
+    private final List<KeyWrite> writes;
     private final PendingKeyFilter pendingKeys;
     private final StateTree tree;
     private final MerkleFrontier history;
@@ -44,9 +45,27 @@ public final class BlockState implements StateReads {
     private final LongFunction<Hash> finalHashes;
     private volatile BlockState parent;
 
-    /** The results of an execution. */
+    /** The results of an execution; {@code writes} are in the order of execution. */
     public record Executed(
-            EncodedReceipts receipts, Map<HashedKey, Optional<Bytes>> changes, StateTree tree, EpochInfo epochInfo) {}
+            EncodedReceipts receipts,
+            Map<HashedKey, Optional<Bytes>> changes,
+            StateTree tree,
+            EpochInfo epochInfo,
+            List<KeyWrite> writes) {
+        /** Creates the results of a block whose changes belong to no transaction. */
+        public Executed(
+                EncodedReceipts receipts,
+                Map<HashedKey, Optional<Bytes>> changes,
+                StateTree tree,
+                EpochInfo epochInfo) {
+            this(
+                    receipts,
+                    changes,
+                    tree,
+                    epochInfo,
+                    KeyWrite.allOf(changes, receipts.receipts().size()));
+        }
+    }
 
     /** Creates the state of a block executed on top of a parent. */
     public BlockState(
@@ -63,6 +82,7 @@ public final class BlockState implements StateReads {
         this.transactions = transactions;
         this.receipts = executed.receipts();
         this.changes = executed.changes();
+        this.writes = executed.writes();
         this.pendingKeys = PendingKeyFilter.of(parent, changes.keySet());
         this.tree = executed.tree();
         this.history = parent.history.append(historyLeaf(hash));
@@ -88,6 +108,7 @@ public final class BlockState implements StateReads {
         this.transactions = List.of();
         this.receipts = EncodedReceipts.NONE;
         this.changes = Map.of();
+        this.writes = List.of();
         this.pendingKeys = PendingKeyFilter.NONE;
         this.tree = tree;
         this.history = history;
@@ -195,6 +216,11 @@ public final class BlockState implements StateReads {
 
     public Map<HashedKey, Optional<Bytes>> changes() {
         return changes;
+    }
+
+    /** Returns the writes that have a history, in the order of execution. */
+    public List<KeyWrite> writes() {
+        return writes;
     }
 
     public StateTree tree() {

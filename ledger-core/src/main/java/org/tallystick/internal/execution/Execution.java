@@ -37,12 +37,14 @@ public final class Execution {
     private final CallRunner runner;
     private final BlockUsage usage;
     private final List<Receipt> receipts = new ArrayList<>();
+    private final List<KeyWrite> writes = new ArrayList<>();
     private final Salts salts = new Salts();
     private StateKeys.Hasher hasher = new StateKeys.Hasher();
 
     /** Starts a block with the given timestamp, in milliseconds since 1970-01-01T00:00Z. */
     public Execution(ContractSet contracts, ChargingPolicy.Factory charging, BlockState parent, long timestamp) {
         this.block = new PendingBlock(contracts, parent, timestamp, new StateOverlay(parent));
+        block.state().recordWritesIn(writes, 0);
         Parameters parameters = block.config().parameters();
         this.accountValidator = AccountValidator.forBlock(contracts, parameters);
         this.chargingPolicy = charging.forBlock(block);
@@ -118,6 +120,7 @@ public final class Execution {
         long writtenBytes = succeeded ? merge(callState) : 0;
         Receipt receipt = newReceipt(transaction, outcome, meter, succeeded ? context.events() : List.of());
         receipts.add(charge.settle(receipt, meter.usedOfBlock(), writtenBytes));
+        block.state().recordWritesIn(writes, receipts.size());
         usage.add(receipt, meter, writtenBytes);
         return Optional.empty();
     }
@@ -157,7 +160,8 @@ public final class Execution {
                 EncodedReceipts.of(receipts),
                 changes,
                 parent.tree().with(TreeChanges.of(changes)),
-                EpochConfigResolver.after(block));
+                EpochConfigResolver.after(block),
+                writes);
     }
 
     /** Returns the number of transactions in the block so far. */

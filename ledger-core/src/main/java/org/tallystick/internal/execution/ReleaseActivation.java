@@ -56,7 +56,8 @@ final class ReleaseActivation {
                     schedule(block, config, release.version(), next);
                 } else {
                     var version = new Versions.InForce(release.name(), release.version(), release.code(), since);
-                    block.changes().putAll(SchemaHistory.add(block, version, schemaOf(release, registry)));
+                    SchemaHistory.add(block, version, schemaOf(release, registry))
+                            .forEach(block::change);
                 }
                 write(RegistryState.activate(registry, release, since), block);
             }
@@ -70,7 +71,7 @@ final class ReleaseActivation {
     }
 
     private static void write(Map<Bytes, Optional<Bytes>> ofRegistry, StateOverlay block) {
-        ofRegistry.forEach((key, value) -> block.changes().put(key(RegistryContract.ID, key), value));
+        ofRegistry.forEach((key, value) -> block.change(key(RegistryContract.ID, key), value));
     }
 
     /** Needs a quorum and, during the grace period, all validators. One whose node was removed executes nothing, and is ignored. */

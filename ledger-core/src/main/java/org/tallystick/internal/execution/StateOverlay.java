@@ -20,6 +20,8 @@ public final class StateOverlay implements StateReads {
     private final Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
 
     private AccessLog log; // null unless accesses are recorded
+    private List<KeyWrite> keyWrites; // null unless the history of keys is recorded
+    private int position;
 
     /** The changes of this overlay that were read, and those that were made. */
     record AccessLog(
@@ -46,8 +48,11 @@ public final class StateOverlay implements StateReads {
         change(key, Optional.empty());
     }
 
-    private void change(HashedKey key, Optional<Bytes> value) {
+    void change(HashedKey key, Optional<Bytes> value) {
         changes.put(key, value);
+        if (keyWrites != null && KeyWrite.hasHistory(key.key())) {
+            keyWrites.add(new KeyWrite(key.hash(), value, position));
+        }
         if (log != null) {
             log.writes().add(Map.entry(key, value));
         }
@@ -56,6 +61,12 @@ public final class StateOverlay implements StateReads {
     /** Records further accesses in the given log; null ends the recording. */
     void recordIn(AccessLog accesses) {
         log = accesses;
+    }
+
+    /** Appends further writes to a list, with the given {@linkplain KeyWrite#position position}. */
+    void recordWritesIn(List<KeyWrite> writes, int nextPosition) {
+        keyWrites = writes;
+        position = nextPosition;
     }
 
     /** Adds another overlay's changes to this one. */

@@ -12,7 +12,9 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Health;
+import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.Keeper;
+import org.tallystick.api.KeyHistory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
 import org.tallystick.api.LedgerClosedException;
@@ -144,6 +146,11 @@ final class LedgerNode implements Ledger {
     @Override
     public LedgerConfig config() {
         return parts().chain().head().epochInfo().config();
+    }
+
+    @Override
+    public <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
+        return state.history(query);
     }
 
     @Override

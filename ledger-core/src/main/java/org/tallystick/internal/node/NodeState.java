@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.KeyHistory;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.StateResult;
@@ -130,6 +132,16 @@ final class NodeState implements LedgerState {
     public CompletableFuture<StateResult> value(String namespace, Bytes key, long height) {
         Heights.require(height);
         return supervisor.read(node -> node.queries().value(new StateKey(namespace, key), height));
+    }
+
+    /** See {@link org.tallystick.api.LedgerClient#history(HistoryQuery)}. */
+    <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
+        return supervisor.read(node -> node.queries()
+                .history(
+                        () -> StateKey.of(query.contract(), query.resolve(schemas.decoders(node.chain()))),
+                        query.after(),
+                        query.limit())
+                .thenApply(query::decode));
     }
 
     @Override

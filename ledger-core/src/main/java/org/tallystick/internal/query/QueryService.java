@@ -11,6 +11,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.KeyHistory;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.Preview;
 import org.tallystick.api.ProofRequest;
@@ -28,6 +29,7 @@ import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.chain.KeyHistoryReader;
 import org.tallystick.internal.chain.ProofGenerator;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.execution.AccountValidator;
@@ -216,6 +218,16 @@ public final class QueryService {
                 (state, at) -> new StateResult.Found(Optional.ofNullable(state.get(hashed)), at),
                 StateResult.NotFinalYet::new,
                 StateResult.Pruned::new));
+    }
+
+    /** Reads a page of a key's history. It can take many reads, so it does not use the queue of the node's own reads. */
+    public CompletableFuture<KeyHistory<Bytes>> history(Supplier<StateKey> key, Optional<String> after, int limit) {
+        return read(contractQueries, () -> {
+            HashedKey hashed = HashedKey.of(key.get());
+            try (ChainView view = chain.view()) {
+                return KeyHistoryReader.read(view, hashed, after, limit);
+            }
+        });
     }
 
     private static QueryResult runQuery(

@@ -132,6 +132,25 @@ public final class SchemaEvolution {
         return conflicts.stream().limit(MAX_PROBLEMS).toList();
     }
 
+    /** Like {@link #conflicts(ContractSchema, ContractSchema)}, for a client that also decodes the entries of a table. */
+    public static List<String> conflicts(ContractSchema ledger, ContractSchema client, String table) {
+        List<String> conflicts = new ArrayList<>(conflicts(ledger, client));
+        for (ContractSchema.Table theirs : ledger.tables()) {
+            for (ContractSchema.Table own : client.tables()) {
+                boolean isRead = own.name().equals(table) && theirs.name().equals(table);
+                if (isRead && !(areVersions(theirs.key(), own.key()) && areVersions(theirs.value(), own.value()))) {
+                    conflicts.add("table " + table + " maps " + notation(theirs.key()) + " to "
+                            + notation(theirs.value()) + " on the ledger");
+                }
+            }
+        }
+        return conflicts;
+    }
+
+    private static boolean areVersions(FieldType type, FieldType other) {
+        return reads(type, other) || reads(other, type);
+    }
+
     private static List<String> conflictingResultTypes(List<Operation> ledger, List<Operation> client) {
         List<String> conflicts = new ArrayList<>();
         Map<String, FieldType> known = resultTypes(ledger);

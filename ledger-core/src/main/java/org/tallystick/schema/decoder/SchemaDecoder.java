@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.LabelRenderer;
@@ -14,6 +15,7 @@ import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Outcome;
+import org.tallystick.model.SafeText;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.ContractSchema.Operation;
 import org.tallystick.schema.ContractSchema.Table;
@@ -121,6 +123,49 @@ public final class SchemaDecoder {
         }
         Object decodedValue = decode(table.value(), "value of " + table.name(), value.get());
         return Optional.of(new Entry(table, decodedKey, Optional.of(decodedValue)));
+    }
+
+    /**
+     * Looks up a table by its name.
+     *
+     * @throws IllegalArgumentException if the contract has none; the message lists its tables
+     */
+    public Table table(String name) {
+        return schema.tables().stream()
+                .filter(table -> table.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("contract " + schema.contract() + " has no table "
+                        + SafeText.quote(name) + "; it has "
+                        + schema.tables().stream().map(Table::name).toList()));
+    }
+
+    /**
+     * Encodes a key of a table, without the table's number.
+     *
+     * @param key as in {@link Entry#key}
+     * @throws IllegalArgumentException for an unknown table, or a key that does not fit it
+     */
+    @SuppressWarnings("unchecked")
+    public Bytes encodeKey(String table, Object key) {
+        return ((ValueCodec<Object>) codec(table(table).key(), "key of " + table)).encode(key);
+    }
+
+    /**
+     * Returns the state key for the result of {@link #encodeKey}.
+     *
+     * @throws IllegalArgumentException for an unknown table, or bytes that are no key of it
+     */
+    public Bytes stateKey(String table, Bytes encodedKey) {
+        Table found = table(table);
+        try {
+            decode(found.key(), "key of " + table, encodedKey);
+        } catch (MalformedException e) {
+            throw new IllegalArgumentException("this is no key of table " + table + ": " + e.getMessage(), e);
+        }
+        return new CanonicalWriter(1 + encodedKey.size())
+                .u8(schema.tables().indexOf(found) + 1)
+                .raw(encodedKey)
+                .toBytes();
     }
 
     private RecordType find(List<RecordType> types, String name) throws MalformedException {

@@ -31,5 +31,9 @@ public enum ColumnFamily {
     /** Hashed state key and the height of a block that changed it → its previous value or absence. */
     OLD_STATE,
     /** Height → entries written by the block. Stored only for recent blocks, and only on nodes with services. */
-    CHANGES
+    CHANGES,
+    /** Height and page number → the block's writes to contract tables, each with the index of its transaction. */
+    KEY_WRITES,
+    /** Prefix of a hashed state key and the inverted height of a block that wrote it → its first page in KEY_WRITES. */
+    KEY_INDEX
 }

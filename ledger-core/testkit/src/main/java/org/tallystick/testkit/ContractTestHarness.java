@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.KeyHistory;
 import org.tallystick.api.LedgerAttachments.OpenAttachment;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.contract.Attachment;
@@ -23,6 +25,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
+import org.tallystick.contract.StateMap;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
@@ -38,6 +41,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.GenesisState;
+import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
@@ -51,6 +55,8 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * A unit test harness for smart contracts. It runs them on in-memory state as a node does: checked, loaded from their class
@@ -489,6 +495,29 @@ public final class ContractTestHarness {
     /** The receipt of the last call that was executed. */
     public Receipt receipt() {
         return lastReceipt.orElseThrow(() -> new IllegalStateException("nothing was executed yet"));
+    }
+
+    /** Reads the newest changes of a key, like {@link #history(HistoryQuery)}. */
+    public <K, V> KeyHistory<V> history(StateMap<K, V> table, K key) {
+        return history(HistoryQuery.of(table, key));
+    }
+
+    /**
+     * Reads a page of a key's history, as a node does. It includes the calls with which the harness prepares its state.
+     *
+     * @throws IllegalArgumentException for an unknown contract or table, or a malformed key or cursor
+     */
+    public <V> KeyHistory<V> history(HistoryQuery<V> query) {
+        ContractSchema schema = contracts
+                .running()
+                .find(query.contract())
+                .flatMap(Contract::asRecords)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the test harness has no contract " + query.contract() + " with tables"))
+                .codec()
+                .schema();
+        Bytes key = query.resolve(Map.of(query.contract().name(), new SchemaDecoder(schema)));
+        return query.decode(chain.history().page(StateKey.of(query.contract(), key), query.after(), query.limit()));
     }
 
     /** Returns the state root, as in a block header. */

@@ -64,6 +64,7 @@ final class HarnessChain {
     private final boolean everyAccountExists;
     private final Map<StateKey, MockSigner> signersByAccount = new HashMap<>();
     private final Map<HashedKey, Bytes> state = new HashMap<>();
+    private final HarnessHistory history = new HarnessHistory();
     private LedgerConfig config;
     private StateTree tree = BucketTrie.inMemory();
     private long height;
@@ -181,6 +182,7 @@ final class HarnessChain {
                     contracts.twins().map(twins -> run(twins, encoded, OptionalLong.of(run.steps())));
             twin.filter(any -> contracts.areTwinsExact()).ifPresent(run::requireSame);
         }
+        history.addBlock(run.executed().writes(), encoded, nextHeight(), now());
         skip(1);
         tree = run.executed().tree();
         store(run.executed().changes());
@@ -307,6 +309,7 @@ final class HarnessChain {
 
     /** Changes the state without a call. */
     void write(Map<HashedKey, Optional<Bytes>> changes) {
+        history.addWithoutTransaction(changes, height, lastBlockTime);
         tree = tree.with(TreeChanges.of(changes));
         store(changes);
     }
@@ -342,6 +345,10 @@ final class HarnessChain {
                 .forEach(key -> removals.put(HashedKey.of(StateKey.of(contract, key)), Optional.empty()));
         write(removals);
         write(contract, replacement);
+    }
+
+    HarnessHistory history() {
+        return history;
     }
 
     Hash stateRoot() {

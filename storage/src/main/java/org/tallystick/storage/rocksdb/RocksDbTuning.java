@@ -123,7 +123,9 @@ final class RocksDbTuning {
                     BUCKETS,
                     SNAPSHOT,
                     OLD_STATE,
-                    CHANGES -> false;
+                    CHANGES,
+                    KEY_WRITES,
+                    KEY_INDEX -> false;
         };
     }
 
@@ -131,7 +133,18 @@ final class RocksDbTuning {
     private static boolean hasMostlyMisses(ColumnFamily column) {
         return switch (column) {
             case TRANSACTIONS, BLOCK_HASHES, STATE, LARGE_VALUES, EVIDENCE -> true;
-            case META, HEADERS, BODIES, CERTIFICATES, RECEIPTS, HISTORY, BUCKETS, SNAPSHOT, OLD_STATE, CHANGES -> false;
+            case META,
+                    HEADERS,
+                    BODIES,
+                    CERTIFICATES,
+                    RECEIPTS,
+                    HISTORY,
+                    BUCKETS,
+                    SNAPSHOT,
+                    OLD_STATE,
+                    CHANGES,
+                    KEY_WRITES,
+                    KEY_INDEX -> false;
         };
     }
 
@@ -149,7 +162,9 @@ final class RocksDbTuning {
                     EVIDENCE,
                     SNAPSHOT,
                     OLD_STATE,
-                    CHANGES -> false;
+                    CHANGES,
+                    KEY_WRITES,
+                    KEY_INDEX -> false;
         };
     }
 }

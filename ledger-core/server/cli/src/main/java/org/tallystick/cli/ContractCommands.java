@@ -85,6 +85,39 @@ final class ContractCommands {
         }
     }
 
+    /** Parses and encodes the key of a table: {@code FIELD=VALUE...} for a record, and otherwise one plain argument. */
+    static Bytes parseKey(SchemaDecoder decoder, ContractSchema.Table table, List<String> args) {
+        try {
+            if (table.key() instanceof RecordType record) {
+                Map<String, String> given = fieldsByPath(args);
+                Object key = take("", record, given);
+                if (!given.isEmpty()) {
+                    throw new IllegalArgumentException(
+                            "there is no field " + fieldName(Collections.min(given.keySet())));
+                }
+                return decoder.encodeKey(table.name(), key);
+            }
+            boolean hasKey = table.key() != FieldType.Basic.NOTHING;
+            if (args.size() != (hasKey ? 1 : 0)) {
+                throw new IllegalArgumentException(hasKey ? "expected one key" : "a single value has no key");
+            }
+            return hasKey
+                    ? decoder.encodeKey(
+                            table.name(), take(".key", table.key(), new TreeMap<>(Map.of(".key", args.get(0)))))
+                    : Bytes.EMPTY;
+        } catch (IllegalArgumentException | MalformedException e) {
+            throw Exit.USAGE.because(e.getMessage() + "; write " + usage(decoder.schema(), table));
+        }
+    }
+
+    /** Formats a table's name and the arguments for its key. */
+    static String usage(ContractSchema schema, ContractSchema.Table table) {
+        if (table.key() instanceof RecordType) {
+            return table.name() + usage(schema, "", table.key());
+        }
+        return table.name() + (table.key() == FieldType.Basic.NOTHING ? "" : " " + placeholder(table.key()));
+    }
+
     /** Splits the arguments into calls or changes at each standalone {@code +}. */
     static List<List<String>> splitAtPlus(List<String> args) {
         List<List<String>> parts = new ArrayList<>();

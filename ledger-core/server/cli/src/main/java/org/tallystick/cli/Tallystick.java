@@ -53,6 +53,7 @@ import picocli.CommandLine.ScopeType;
             ContractCommands.QueryCommand.class,
             LogCommands.class,
             KeyValueCommands.class,
+            HistoryCommand.class,
             ReadCommand.class,
             ProveCommand.class,
             CheckProofCommand.class,

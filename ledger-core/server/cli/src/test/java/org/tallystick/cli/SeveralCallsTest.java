@@ -37,6 +37,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
 import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -98,6 +99,28 @@ class SeveralCallsTest {
         run("prove both.proof " + output.replaceFirst("(?s).*transaction (\\w+).*", "$1"), Exit.OK);
         assertThat(run("check-proof both.proof --genesis genesis.json", Exit.OK))
                 .contains("call 1, of notebook: WritePage[page=1, text=first]", "call 2, of token: Issue[symbol=EUR");
+    }
+
+    @Test
+    void theHistoryOfAKeyHasOneChangePerTransactionAndAdvisesHowToContinue() {
+        String issue = "token Issue symbol=OLD to=" + account + " amount=";
+        run("call " + issue + "1", Exit.OK);
+        run("call " + issue + "10 + " + issue + "100", Exit.OK);
+        Hash asset = TokenContract.assetId(account, "OLD");
+        String history = "history token balances asset=" + asset + " account=" + account;
+
+        String newest = run(history + " --limit 1", Exit.OK);
+
+        assertThat(newest).contains("from " + account, "\"111\"").doesNotContain("\"1\"");
+        assertThat(run(history + newest.replaceFirst("(?s).*add( --after \\S+).*", "$1"), Exit.OK))
+                .contains("\"1\"")
+                .doesNotContain("\"111\"", "--after");
+        assertThat(run("history token assets " + asset + " --json", Exit.OK)).contains("\"TRANSACTION\"", "\"OLD\"");
+        assertThat(run("history token assets " + Hash.ZERO, Exit.OK)).contains("never written");
+        assertThat(run("history token", Exit.USAGE)).contains("balances asset=HASH account=ACCOUNT", "assets HASH");
+        assertThat(run("history token assets x", Exit.USAGE)).contains("64 hexadecimal digits");
+        assertThat(run(history + " --after x", Exit.USAGE)).contains("value of next");
+        assertThat(run(history + " --limit 0", Exit.USAGE)).contains("from 1 to 1000");
     }
 
     @Test

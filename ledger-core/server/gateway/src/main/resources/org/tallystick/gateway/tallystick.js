@@ -16,6 +16,8 @@ export { decode, decodeCall, encode, encodeCall } from './js/client/values.js';
 /** @typedef {import('./js/client/anchors.js').Anchor} Anchor */
 /** @typedef {import('./js/client/client.js').Client} Client */
 /** @typedef {import('./js/client/client.js').ConnectOptions} ConnectOptions */
+/** @typedef {import('./js/client/client.js').KeyChange} KeyChange */
+/** @typedef {import('./js/client/client.js').KeyHistory} KeyHistory */
 /** @typedef {import('./js/client/client.js').ProvenTransaction} ProvenTransaction */
 /** @typedef {import('./js/client/fees.js').Payment} Payment */
 /** @typedef {import('./js/client/finality.js').Recovery} Recovery */

@@ -5,6 +5,7 @@ import static org.tallystick.fixtures.Town.FAMILY;
 import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.ContractRefs;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Grants;
@@ -53,9 +55,8 @@ class GatewayFeesTest extends GatewayFixture {
         return post("/v1/transactions", submission);
     }
 
-    @Test
-    void aPreparedCallOffersAFeeWithinTheLimitAndItsReceiptShowsWhoPaid() {
-        open(Town.node(directory)
+    static LedgerBuilder nodeWithFees(Path directory) {
+        return Town.node(directory)
                 .genesis(Genesis.builder("open", BftEngine.NAME, Instant.EPOCH)
                         .validator(new Validator(
                                 "Assen",
@@ -65,7 +66,12 @@ class GatewayFeesTest extends GatewayFixture {
                                 List.of(new Governor("Assen", RICH, Town.key(12).publicKey())), 1, 1))
                         .economy(Economy.of("TLY", Map.of(RICH, Amount.of(1_000_000))))
                         .contract(ContractRefs.of(new Grants()))
-                        .build()));
+                        .build());
+    }
+
+    @Test
+    void aPreparedCallOffersAFeeWithinTheLimitAndItsReceiptShowsWhoPaid() {
+        open(nodeWithFees(directory));
 
         JsonNode own = json(prepare(MUNICIPALITY, Map.of()));
         JsonNode paid = json(submit(MUNICIPALITY, own)).at("/receipt/fee");

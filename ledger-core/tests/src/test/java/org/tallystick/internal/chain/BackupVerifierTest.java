@@ -83,7 +83,7 @@ public class BackupVerifierTest {
     private Checkpoint checkpoint = Checkpoint.of(genesis);
 
     /** An engine whose validators have certified exactly the blocks of one chain. */
-    private record EngineOf(ChainReader real) implements ConsensusEngine {
+    record EngineOf(ChainReader real) implements ConsensusEngine {
         @Override
         public String name() {
             return "sequencer";
@@ -234,6 +234,7 @@ public class BackupVerifierTest {
             tree.store(head.tree(), batch);
         }
         if (withHeader) {
+            KeyHistoryStore.clear(store); // or its newest change would reveal the edit
             Bytes header = Bytes.fromHex(HeaderCodec.encode(head.header())
                     .toHex()
                     .replace(head.tree().root().toHex(), tree.root().toHex()));

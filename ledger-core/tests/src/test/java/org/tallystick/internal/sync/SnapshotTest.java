@@ -13,9 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.BackupVerifierTest;
+import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.chain.KeyHistoryReader;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStagingArea;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.sync.SyncCodec.OfferMessage;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.Bytes;
@@ -38,6 +42,11 @@ class SnapshotTest extends SnapshotTestBase {
         assertJoined();
         BackupVerifierTest.assertRestorable(chain, genesis);
         assertThat(responses).isGreaterThan(20);
+        try (ChainView view = chain.view()) {
+            HashedKey key = HashedKey.of(new StateKey("work", Bytes.utf8("any")));
+            assertThat(KeyHistoryReader.read(view, key, Optional.empty(), 1).recordedFrom())
+                    .isEqualTo(view.head().height() + 1);
+        }
         assertThat(joiner.progress().share()).isEqualTo(1.0);
         assertThat(joiner.progress().height()).isEqualTo(source.head().height());
     }

@@ -22,8 +22,11 @@ public record AccessScope(String path) {
     public static final AccessScope PERSONAL = new AccessScope("personal");
     /** The queries, tables and events of all contracts. */
     public static final AccessScope CONTRACTS = new AccessScope("contracts");
+    /** The history of all tables. It reveals senders and former values, which {@link #CONTRACTS} does not. */
+    public static final AccessScope HISTORY = new AccessScope("history");
 
-    private static final Pattern KNOWN_PATHS = Pattern.compile("|metrics|client|personal|contracts(/[^/]+){0,2}");
+    private static final Pattern KNOWN_PATHS =
+            Pattern.compile("|metrics|client|personal|(contracts|history)(/[^/]+){0,2}");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9.-]{1,64}");
 
     /** The maximum scope length that the {@code access} contract accepts. */
@@ -37,7 +40,8 @@ public record AccessScope(String path) {
     public static AccessScope parse(String path) {
         if (!KNOWN_PATHS.matcher(path).matches()) {
             throw new IllegalArgumentException(
-                    "a scope must be empty, metrics, client, personal, or contracts[/CONTRACT[/NAME]], not " + path);
+                    "a scope must be empty, metrics, client, personal, contracts[/CONTRACT[/NAME]], or history[/CONTRACT[/TABLE]], not "
+                            + path);
         }
         return new AccessScope(path);
     }
@@ -55,6 +59,15 @@ public record AccessScope(String path) {
         }
         AccessScope wholeContract = CONTRACTS.child(contract.get());
         return parameters.find("name").map(wholeContract::child).orElse(wholeContract);
+    }
+
+    /**
+     * The scope of the history of the table that the parameters {@code contract} and {@code name} select.
+     *
+     * @throws IllegalArgumentException if either is not a valid name
+     */
+    public static AccessScope ofHistory(RequestParameters parameters) {
+        return HISTORY.child(parameters.get("contract")).child(parameters.get("name"));
     }
 
     private AccessScope child(String name) {

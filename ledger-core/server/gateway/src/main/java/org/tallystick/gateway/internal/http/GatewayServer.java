@@ -22,6 +22,7 @@ import org.tallystick.gateway.internal.routes.ContractRoutes;
 import org.tallystick.gateway.internal.routes.DepositRoute;
 import org.tallystick.gateway.internal.routes.DraftRoutes;
 import org.tallystick.gateway.internal.routes.EventFeed;
+import org.tallystick.gateway.internal.routes.HistoryRoute;
 import org.tallystick.gateway.internal.routes.ListRoutes;
 import org.tallystick.gateway.internal.routes.NodeRoutes;
 import org.tallystick.gateway.internal.routes.PackageRoute;
@@ -107,6 +108,7 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
         routes.addAll(new ReleaseRoutes(ledger).routes());
         routes.add(new PackageRoute(ledger).route());
         routes.addAll(new ListRoutes(ledger).routes());
+        routes.add(new HistoryRoute(ledger).route());
         routes.addAll(new AttachmentRoutes(ledger).routes());
         routes.add(new DepositRoute(ledger, budgets, caches).route());
         routes.addAll(new StreamRoutes(ledger, feed).routes());

@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 import org.tallystick.gateway.internal.openapi.OpenApiPaths.TypedOperation;
 import org.tallystick.gateway.internal.response.Documents.DepositDocument;
 import org.tallystick.gateway.internal.response.Documents.Draft;
+import org.tallystick.gateway.internal.response.Documents.KeyChangeDocument;
+import org.tallystick.gateway.internal.response.Documents.KeyHistoryDocument;
 import org.tallystick.gateway.internal.response.Documents.Prepared;
 import org.tallystick.gateway.internal.response.Documents.QueryAnswer;
 import org.tallystick.gateway.internal.response.Documents.RowDocument;
@@ -45,6 +47,10 @@ final class ContractOperations {
                 contract.calls().stream().map(call -> prepareCall(route, call)).toList();
             case QUERY ->
                 contract.queries().stream().map(query -> runQuery(route, query)).toList();
+            case TABLE ->
+                contract.tables().stream()
+                        .map(table -> readHistory(route, table))
+                        .toList();
             case TABLE_OR_EVENT -> lists(route);
             case PERSONAL_RECORD ->
                 contract.calls().stream()
@@ -122,6 +128,15 @@ final class ContractOperations {
         Map<String, Object> row = define(list.stem(), "Row", RowDocument.class, list.rowMembers());
         Map<String, Object> page = define(list.stem(), "Page", RowList.class, Map.of("rows", JsonSchemas.arrayOf(row)));
         return new TypedOperation(pathOf(route, list.name()), route.id() + list.stem(), Optional.empty(), page);
+    }
+
+    private TypedOperation readHistory(Route route, ContractSchema.Table table) {
+        String stem = types.stemOf(table.name());
+        Map<String, Object> change =
+                define(stem, "Change", KeyChangeDocument.class, Map.of("value", types.schemaOf(table.value())));
+        Map<String, Object> page =
+                define(stem, "History", KeyHistoryDocument.class, Map.of("changes", JsonSchemas.arrayOf(change)));
+        return new TypedOperation(pathOf(route, table.name()), route.id() + stem, Optional.empty(), page);
     }
 
     /** Defines a copy of one of the gateway's documents, in which some members have the types of this contract. */

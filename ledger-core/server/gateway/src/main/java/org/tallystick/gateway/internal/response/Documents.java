@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.KeyChange;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Preview;
@@ -208,6 +209,21 @@ public final class Documents {
 
     /** A page of a list. A stream started at {@code position} delivers the subsequent changes. */
     public record RowList(long height, String position, List<RowDocument> rows, Optional<String> next) {}
+
+    /** One write of a key. Only the origin TRANSACTION has a transaction and a sender. */
+    public record KeyChangeDocument(
+            long height,
+            Instant time,
+            KeyChange.Origin origin,
+            Optional<Hash> transaction,
+            Optional<AccountId> sender,
+            boolean removed,
+            Optional<Object> value,
+            Optional<Bytes> encoded) {}
+
+    /** A page of a key's history. If it is {@code truncated}, the node lacks the changes below {@code recordedFrom}. */
+    public record KeyHistoryDocument(
+            List<KeyChangeDocument> changes, Optional<String> next, long recordedFrom, boolean truncated) {}
 
     /** The changes that a proposal would make if approved now, or the reason why it would fail. */
     public record PreviewDocument(

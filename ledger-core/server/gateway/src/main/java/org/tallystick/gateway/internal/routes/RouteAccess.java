@@ -24,7 +24,9 @@ public enum RouteAccess {
     /** Clients that may read {@link AccessScope#PERSONAL}. */
     PERSONAL,
     /** Clients that may read the scope which the parameters {@code contract} and {@code name} select. */
-    CONTRACT;
+    CONTRACT,
+    /** Clients that may read the history of the table which the parameters {@code contract} and {@code name} select. */
+    HISTORY;
 
     /** The scope that a request needs; empty on a public route. */
     Optional<AccessScope> scopeOf(RequestParameters parameters) {
@@ -35,6 +37,7 @@ public enum RouteAccess {
             case CLIENT, SIGNED_IN_CLIENT -> Optional.of(AccessScope.CLIENT);
             case PERSONAL -> Optional.of(AccessScope.PERSONAL);
             case CONTRACT -> Optional.of(AccessScope.ofContract(parameters));
+            case HISTORY -> Optional.of(AccessScope.ofHistory(parameters));
         };
     }
 }

@@ -28,6 +28,7 @@ public record RouteDescription(
     public enum ContractMember {
         CALL,
         QUERY,
+        TABLE,
         TABLE_OR_EVENT,
         PERSONAL_RECORD
     }

@@ -94,6 +94,7 @@ public final class StaticFiles {
             "/js/page/screens/contract.js",
             "/js/page/screens/contracts.js",
             "/js/page/screens/governance.js",
+            "/js/page/screens/history.js",
             "/js/page/screens/key.js",
             "/js/page/screens/my-data.js",
             "/js/page/screens/nodes.js",

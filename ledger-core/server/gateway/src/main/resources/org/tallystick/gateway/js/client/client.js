@@ -63,6 +63,27 @@ import { encodeCall } from './values.js';
  */
 
 /**
+ * One write of a key.
+ * @typedef {object} KeyChange
+ * @property {any} [value] after the write
+ * @property {boolean} removed whether the write removed the key
+ * @property {'TRANSACTION' | 'GENESIS' | 'BLOCK' | 'RECOVERY'} origin what made the write
+ * @property {string} [transaction] its id; only for the origin TRANSACTION
+ * @property {string} [sender] of that transaction
+ * @property {string} height of the block
+ * @property {string} time of the block
+ */
+
+/**
+ * A page of the history of a key.
+ * @typedef {object} KeyHistory
+ * @property {KeyChange[]} changes newest first
+ * @property {string} [next] absent on the last page
+ * @property {boolean} truncated whether the node lacks the changes below `recordedFrom`
+ * @property {string} recordedFrom the lowest height whose changes the node has
+ */
+
+/**
  * @typedef {object} TransactionFacts
  * @property {string} id
  * @property {'SUCCEEDED' | 'REVERTED' | 'FAILED'} status
@@ -387,6 +408,25 @@ export class Client {
    */
   list(contract, name, options) {
     return this.get(`/v1/contracts/${contract}/rows/${name}`, options);
+  }
+
+  /**
+   * Reads the gateway's unverified history of a table key, newest first.
+   * @param {string} contract
+   * @param {string} tableName
+   * @param {unknown} [key] undefined for a single value
+   * @param {{after?: string, limit?: number}} [options] the `next` of the page before, and the maximum number of changes
+   * @returns {Promise<KeyHistory>}
+   */
+  async history(contract, tableName, key, { after, limit } = {}) {
+    const wanted = snapshot(key, 'key');
+    const keyIn = (/** @type {Schema} */ schema) => rowKey(schema, tableName, wanted);
+    const encodedKey = keyIn(await this.#schemaThatFits(contract, keyIn)).slice(2); // without the table's number
+    const page = await this.get(`/v1/contracts/${contract}/history/${tableName}`, { encodedKey, after, limit });
+    for (const change of page.changes) {
+      delete change.encoded;
+    }
+    return page;
   }
 
   /**

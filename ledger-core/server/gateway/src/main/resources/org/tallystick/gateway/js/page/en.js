@@ -318,6 +318,23 @@ export const EN = {
   'rows.asOf': 'As of block {height}.',
   'rows.check': 'Check',
 
+  'history.title': 'History',
+  'history.changes': 'Changes',
+  'history.key': 'Key',
+  'history.otherKey': 'Another key',
+  'history.show': 'Show history',
+  'history.by': 'Written by',
+  'history.removed': 'Removed',
+  'history.GENESIS': 'the genesis',
+  'history.BLOCK': 'the ledger, at the end of the block',
+  'history.RECOVERY': 'a recovery',
+  'history.older': 'Older changes',
+  'history.newest': 'Newest changes',
+  'history.none': 'This key was never written.',
+  'history.complete': 'There are no older changes.',
+  'history.truncated':
+    'This node has no changes from before block {block}. Older changes may exist; use a node that retains all blocks.',
+
   'release.title': 'Release a contract',
   'release.introduction':
     'Choose the jar that you built. This node checks its contracts and shows what would change. ' +

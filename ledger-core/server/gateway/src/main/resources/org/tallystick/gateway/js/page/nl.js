@@ -326,6 +326,23 @@ export const NL = {
   'rows.asOf': 'Stand van blok {height}.',
   'rows.check': 'Controleer',
 
+  'history.title': 'Geschiedenis',
+  'history.changes': 'Wijzigingen',
+  'history.key': 'Sleutel',
+  'history.otherKey': 'Een andere sleutel',
+  'history.show': 'Toon geschiedenis',
+  'history.by': 'Geschreven door',
+  'history.removed': 'Verwijderd',
+  'history.GENESIS': 'het eerste blok',
+  'history.BLOCK': 'het grootboek, aan het eind van het blok',
+  'history.RECOVERY': 'een herstel',
+  'history.older': 'Oudere wijzigingen',
+  'history.newest': 'Nieuwste wijzigingen',
+  'history.none': 'Deze sleutel is nooit geschreven.',
+  'history.complete': 'Er zijn geen oudere wijzigingen.',
+  'history.truncated':
+    'Deze node heeft geen wijzigingen van vóór blok {block}. Er kunnen oudere zijn; gebruik een node die alle blokken bewaart.',
+
   'release.title': 'Een contract uitbrengen',
   'release.introduction':
     'Kies de jar die u hebt gebouwd. Deze node controleert de contracten erin en toont wat er zou veranderen. ' +

@@ -9,6 +9,7 @@ import { blocksScreen } from './screens/blocks.js';
 import { contractScreen } from './screens/contract.js';
 import { contractsScreen } from './screens/contracts.js';
 import { governanceScreen } from './screens/governance.js';
+import { historyScreen } from './screens/history.js';
 import { keyScreen } from './screens/key.js';
 import { myDataScreen } from './screens/my-data.js';
 import { nodesScreen } from './screens/nodes.js';
@@ -42,6 +43,7 @@ const SCREENS = new Map(
     contracts: contractsScreen,
     'contracts/*': contractScreen,
     'contracts/*/*': rowsScreen,
+    'contracts/*/*/*': tablePartScreen,
     governance: governanceScreen,
     release: releaseScreen,
     'code/*': compareScreen,
@@ -55,6 +57,16 @@ const SCREENS = new Map(
     proof: proofFileScreen,
   }),
 );
+
+/**
+ * @param {AddressParameters} parameters
+ * @param {string} contract
+ * @param {string} name
+ * @param {string} part
+ */
+function tablePartScreen(parameters, contract, name, part) {
+  return part === 'history' ? historyScreen(parameters, contract, name) : Promise.reject(new LedgerError('NOT_FOUND'));
+}
 
 /** Segments are used in the paths of signed requests, so they must not allow path traversal. */
 const SAFE_PART = /^\w[\w.-]*$/;

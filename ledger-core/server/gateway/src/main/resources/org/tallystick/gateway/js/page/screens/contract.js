@@ -7,17 +7,25 @@ import { reconnect, session, shownSchema } from '../session.js';
 import { t } from '../texts.js';
 import { versionsCard } from '../versions.js';
 import { contractSummary, isBuiltIn } from './contracts.js';
+import { historyPath } from './history.js';
 
 /** @import { Schema } from '../../../tallystick.js' */
 /** @import { AddressParameters, Screen } from '../router.js' */
 
 /**
- * @param {string} heading
  * @param {Schema} schema
- * @param {string[]} names of tables or events
+ * @param {string} name of a table or an event
  */
-function linksCard(heading, schema, names) {
-  return card(heading, lines(names.map((name) => link(`contracts/${schema.contract}/${name}`, title(schema, name)))));
+function rowsLink(schema, name) {
+  return link(`contracts/${schema.contract}/${name}`, title(schema, name));
+}
+
+/**
+ * @param {Schema} schema
+ * @param {string} name
+ */
+function tableLinks(schema, name) {
+  return el('span', rowsLink(schema, name), ' · ', link(historyPath(schema.contract, name), t('history.title')));
 }
 
 /**
@@ -51,10 +59,10 @@ function outdatedNote({ contract, version }) {
 export async function contractScreen(_parameters, contract) {
   const schema = await session.client.schema(contract); // the forms sign calls, so the schema must be trusted
   const shown = shownSchema(contract) ?? schema; // also includes events from earlier versions
-  const tables = schema.tables.map(({ name }) => name);
+  const tables = schema.tables.map(({ name }) => tableLinks(schema, name));
   const lists = [
-    linksCard(t('contract.tables'), schema, tables),
-    linksCard(t('contract.events'), shown, shown.events),
+    card(t('contract.tables'), lines(tables)),
+    card(t('contract.events'), lines(shown.events.map((name) => rowsLink(shown, name)))),
     !isBuiltIn(contract) && (await versionsCard(contract)),
   ];
   // forms for these would mean blind signing

@@ -10,6 +10,7 @@ import { provenNote } from '../proofs.js';
 import { read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
 import { detailsLink, show } from '../values.js';
+import { historyPath } from './history.js';
 
 /** @import { Schema } from '../../../tallystick.js' */
 /** @import { RowPage } from '../../client/client.js' */
@@ -121,7 +122,7 @@ function proofButton({ schema: { contract }, name, result }, key) {
 }
 
 /**
- * The last column shows a row's proof or an event's transaction.
+ * The last columns show a row's proof and history, or an event's transaction.
  * @param {Listing} listing
  * @param {any[]} rows
  */
@@ -131,9 +132,12 @@ function rowsTable(listing, rows) {
   const headings = columns.map((column) => sortingLink(listing, column));
   const cells = rows.map((row) => [
     ...columns.map((column) => show(schema, typeIn(row, column), cellOf(row, column))),
-    stateTable ? proofButton(listing, row.key) : detailsLink(row.transaction),
+    ...(stateTable
+      ? [proofButton(listing, row.key), link(historyPath(schema.contract, name, row.key), t('history.changes'))]
+      : [detailsLink(row.transaction)]),
   ]);
-  return table(title(schema, name), [...headings, t(stateTable ? 'proof.title' : 'common.transaction')], cells);
+  const lastHeadings = stateTable ? [t('proof.title'), t('history.title')] : [t('common.transaction')];
+  return table(title(schema, name), [...headings, ...lastHeadings], cells);
 }
 
 /** @param {Listing} listing */

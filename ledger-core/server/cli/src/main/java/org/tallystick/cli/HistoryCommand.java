@@ -1,0 +1,119 @@
+package org.tallystick.cli;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.KeyChange;
+import org.tallystick.api.KeyHistory;
+import org.tallystick.cli.Tallystick.Remote;
+import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.SafeText;
+import org.tallystick.schema.ContractSchema.Table;
+import org.tallystick.schema.ValueJson;
+import org.tallystick.schema.decoder.SchemaDecoder;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints one page of the history of a key. */
+@Command(name = "history", description = "List the changes of a key, newest first.")
+final class HistoryCommand implements Remote {
+    @Parameters(
+            paramLabel = "CONTRACT TABLE KEY",
+            hideParamSyntax = true,
+            description =
+                    "Give a key with several fields as FIELD=VALUE... Omit trailing arguments to list the choices.")
+    private List<String> args = new ArrayList<>();
+
+    @Option(names = "--limit", paramLabel = "N", description = "The most changes to list, up to 1000. Default: 100.")
+    private int limit = HistoryQuery.DEFAULT_LIMIT;
+
+    @Option(names = "--after", paramLabel = "CURSOR", description = "Continue after an earlier page.")
+    private String after;
+
+    @Override
+    public Reply run(RunningNode node) throws MalformedException {
+        SchemaDecoder decoder = node.decoder(args.isEmpty() ? "" : args.get(0));
+        Table table = tableIn(decoder);
+        Bytes key = ContractCommands.parseKey(decoder, table, args.subList(2, args.size()));
+        HistoryQuery<Bytes> query = HistoryQuery.encoded(decoder.schema().contract(), table.name(), key)
+                .limit(limit);
+        KeyHistory<Bytes> page = node.ledger()
+                .history(after == null ? query : query.after(after))
+                .join();
+
+        SchemaDecoder latest = node.decoder(args.get(0)); // the page may have values of a version released since
+        List<String> lines = new ArrayList<>();
+        List<Object> documents = new ArrayList<>();
+        for (KeyChange<Bytes> change : page.changes()) {
+            SchemaDecoder.Entry entry = latest.entry(latest.stateKey(table.name(), key), change.value())
+                    .orElseThrow();
+            Object value = entry.value()
+                    .map(present -> ValueJson.write(entry.table().value(), present))
+                    .orElse(null);
+            lines.add(lineOf(change, value));
+            documents.add(documentOf(change, value));
+        }
+        lines.addAll(notesOn(page));
+        Reply reply = Reply.ok(String.join("\n", lines))
+                .with("changes", documents)
+                .with("recordedFrom", Long.toString(page.recordedFrom()))
+                .with("truncated", page.isTruncated());
+        return page.next().map(next -> reply.with("next", next)).orElse(reply);
+    }
+
+    private Table tableIn(SchemaDecoder decoder) {
+        List<Table> tables = decoder.schema().tables();
+        return tables.stream()
+                .filter(table -> args.size() > 1 && table.name().equals(args.get(1)))
+                .findFirst()
+                .orElseThrow(() -> tables.isEmpty()
+                        ? Exit.USAGE.because("contract " + decoder.schema().contract() + " has no tables")
+                        : Exit.USAGE.because(
+                                "name one of these:",
+                                tables.stream()
+                                        .map(table -> ContractCommands.usage(decoder.schema(), table))
+                                        .toList()));
+    }
+
+    private static String lineOf(KeyChange<Bytes> change, Object value) {
+        String origin = change.transaction()
+                .map(id -> "transaction " + id + " from " + change.sender().orElseThrow())
+                .orElse("written by the " + change.origin().name().toLowerCase(Locale.ROOT));
+        return "Block " + change.height() + " at " + ValueJson.scalar(change.time()) + ", " + origin + "\n  "
+                + (change.isRemoval() ? "removed" : SafeText.line(JsonText.compact(value)));
+    }
+
+    /** The same members as in the HTTP API. */
+    private static Map<String, Object> documentOf(KeyChange<Bytes> change, Object value) {
+        Map<String, Object> document = new LinkedHashMap<>();
+        document.put("height", Long.toString(change.height()));
+        document.put("time", ValueJson.scalar(change.time()));
+        document.put("origin", change.origin().name());
+        change.transaction().ifPresent(id -> document.put("transaction", id.toString()));
+        change.sender().ifPresent(sender -> document.put("sender", sender.toString()));
+        document.put("removed", change.isRemoval());
+        if (value != null) {
+            document.put("value", value);
+        }
+        return document;
+    }
+
+    private List<String> notesOn(KeyHistory<Bytes> page) {
+        if (page.next().isPresent()) {
+            return List.of("For older changes, add --after " + page.next().get());
+        } else if (page.isTruncated()) {
+            return List.of("This node has no changes from before block " + page.recordedFrom()
+                    + ". For those, use a node that has executed and retained all blocks.");
+        } else if (page.changes().isEmpty()) {
+            return List.of(after == null ? "This key was never written." : "There are no older changes.");
+        }
+        return List.of();
+    }
+}

@@ -1,0 +1,128 @@
+// The history of one key of a table: each change with its transaction, sender and time, newest first.
+import { tableOf } from '../../client/records.js';
+import { actionButton, live, output } from '../actions.js';
+import { control } from '../controls.js';
+import { badge, card, disclosure, el, facts, link, note, short, table } from '../elements.js';
+import { blockLink, time } from '../formats.js';
+import { title } from '../labels.js';
+import { lookUpAssetsIn, session } from '../session.js';
+import { phrase, t } from '../texts.js';
+import { ABSENT, accountLinks, show } from '../values.js';
+
+/** @import { KeyChange, KeyHistory, Schema } from '../../../tallystick.js' */
+/** @import { AddressParameters, Screen } from '../router.js' */
+
+const PAGE_SIZE = 20;
+
+/**
+ * The path of a page of a key's history.
+ * @param {string} contract
+ * @param {string} name of the table
+ * @param {unknown} [key] without one, the screen asks for it
+ * @param {string} [after]
+ */
+export function historyPath(contract, name, key, after) {
+  const query = new URLSearchParams({
+    ...(key !== undefined && { key: JSON.stringify(key) }),
+    ...(after && { after }),
+  });
+  return `contracts/${contract}/${name}/history?${query}`.replace(/\?$/, '');
+}
+
+/**
+ * @param {string | undefined} text
+ * @returns {unknown} a key that was typed without quotes stays text
+ */
+function parseKey(text) {
+  try {
+    return text === undefined ? undefined : JSON.parse(text);
+  } catch {
+    return text;
+  }
+}
+
+/**
+ * @param {Schema} schema
+ * @param {string} name
+ */
+function keyForm(schema, name) {
+  const key = control(schema, { ...tableOf(schema, name).key, published: false }, t('history.key'));
+  const result = output();
+  const showButton = actionButton(t('history.show'), result, async () => {
+    location.hash = `#/${historyPath(schema.contract, name, key.read())}`;
+  });
+  return [el('form', key.node, showButton), result];
+}
+
+/**
+ * @param {Schema} schema
+ * @param {string} name
+ * @param {KeyChange} change
+ */
+function changeCells(schema, name, { height, time: at, origin, transaction, sender, removed, value }) {
+  return [
+    time(at),
+    removed ? badge('warn', t('history.removed')) : show(schema, tableOf(schema, name).value, value),
+    sender ? accountLinks([sender]) : origin !== 'TRANSACTION' && el('span.soft', t(`history.${origin}`)),
+    transaction ? link(`transactions/${transaction}`, short(transaction)) : ABSENT,
+    blockLink(height),
+  ];
+}
+
+/**
+ * What follows the changes: a link to older ones, or why there are none.
+ * @param {KeyHistory} page
+ * @param {(after: string) => string} pathAfter
+ * @param {boolean} isFirstPage
+ */
+function ending({ changes, next, truncated, recordedFrom }, pathAfter, isFirstPage) {
+  if (next) {
+    return el('p', link(pathAfter(next), t('history.older')));
+  }
+  if (truncated) {
+    return note('warn', phrase('history.truncated', { block: blockLink(recordedFrom) }));
+  }
+  return el('p.soft', t(isFirstPage && changes.length === 0 ? 'history.none' : 'history.complete'));
+}
+
+/**
+ * @param {string} contract
+ * @param {string} name
+ * @param {unknown} key
+ * @param {string | undefined} after
+ */
+async function currentPage(contract, name, key, after) {
+  const page = await session.client.history(contract, name, key, { after, limit: PAGE_SIZE });
+  const schema = await session.client.schema(contract);
+  await lookUpAssetsIn([key, page.changes]);
+  const headings = [t('common.time'), t('common.value'), t('history.by'), t('common.transaction'), t('common.block')];
+  const rows = page.changes.map((change) => changeCells(schema, name, change));
+  return [
+    key !== undefined && facts([t('history.key'), show(schema, tableOf(schema, name).key, key)]),
+    after && el('p', link(historyPath(contract, name, key), t('history.newest'))),
+    rows.length > 0 && table(t('history.title'), headings, rows),
+    ending(page, (next) => historyPath(contract, name, key, next), !after),
+  ];
+}
+
+/**
+ * @param {AddressParameters} parameters `key` as JSON, and `after`
+ * @param {string} contract
+ * @param {string} name of a table
+ * @returns {Promise<Screen>}
+ */
+export async function historyScreen(parameters, contract, name) {
+  const schema = await session.client.schema(contract);
+  const isSingleValue = tableOf(schema, name).key.type === 'nothing';
+  const key = isSingleValue ? undefined : parseKey(parameters.key);
+  const changes =
+    (isSingleValue || key !== undefined) && (await live(() => currentPage(contract, name, key, parameters.after)));
+  const form = !isSingleValue && keyForm(schema, name);
+  return {
+    title: `${t('history.title')}: ${title(schema, name)}`,
+    content: [
+      el('p', `${t('common.contract')}: `, link(`contracts/${contract}`, contract)),
+      changes ? card(null, changes, form && disclosure(t('history.otherKey'), form)) : card(null, form),
+    ],
+  };
+}

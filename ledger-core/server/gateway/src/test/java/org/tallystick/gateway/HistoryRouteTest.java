@@ -1,0 +1,284 @@
+package org.tallystick.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+import static org.tallystick.fixtures.Town.FAMILY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.KeyChange;
+import org.tallystick.api.KeyChange.Origin;
+import org.tallystick.api.KeyHistory;
+import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.codec.RecoveryStatement;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateValue;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.fees.FeesContract;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.fixtures.MorePets;
+import org.tallystick.fixtures.Pets;
+import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.Receipt;
+import org.tallystick.testkit.ContractTestHarness;
+import tools.jackson.databind.JsonNode;
+
+/** The history of a key on a real node, in Java and over HTTP. */
+@Tag("slow")
+class HistoryRouteTest extends GatewayFixture {
+    private static final String CARS = "/v1/contracts/garage/history/cars";
+
+    /** The contract of the guide. */
+    public static final class Garage extends RecordContract {
+        public record Car(@MaxBytes(20) String colour) {}
+
+        public record Paint(long number, @MaxBytes(20) String colour) implements Call<Void> {}
+
+        public record Scrap(long number) implements Call<Void> {}
+
+        public final StateMap<Long, Car> cars = table("cars", Long.class, Car.class);
+
+        final StateValue<Long> scrapped = value("scrapped", Long.class);
+
+        public Garage() {
+            super("garage", 1);
+            act(Paint.class, (paint, context) -> cars.put(context, paint.number(), new Car(paint.colour())));
+            act(Scrap.class, (scrap, context) -> {
+                cars.remove(context, scrap.number());
+                scrapped.set(context, scrap.number());
+            });
+        }
+    }
+
+    /** Has the name of {@link Garage}, but other values. */
+    public static final class OtherGarage extends RecordContract {
+        final StateMap<Long, Long> cars = table("cars", Long.class, Long.class);
+
+        public OtherGarage() {
+            super("garage", 1);
+        }
+    }
+
+    private List<Receipt> paintTwiceAndScrap() {
+        open(new Garage());
+        return Stream.of(new Garage.Paint(7, "red"), new Garage.Paint(7, "blue"), new Garage.Scrap(7))
+                .map(call -> Town.call(ledger, call))
+                .toList();
+    }
+
+    private static String withKey(String path, String key) {
+        return path + "?key=" + URLEncoder.encode(key, StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void theCodeOfTheGuideReadsWhatTheHarnessGives() throws ContractRevert {
+        List<Receipt> receipts = paintTwiceAndScrap();
+
+        KeyHistory<Garage.Car> history = ledger.history(new Garage().cars, 7L).join();
+        for (KeyChange<Garage.Car> change : history.changes()) {
+            System.out.println(
+                    change.time() + " " + change.sender() + " " + change.transaction() + " " + change.value());
+        }
+
+        HistoryQuery<Garage.Car> query = HistoryQuery.of(new Garage().cars, 7L).limit(2);
+        KeyHistory<Garage.Car> page = ledger.history(query).join();
+        List<KeyChange<Garage.Car>> all = new ArrayList<>(page.changes());
+        while (page.next().isPresent()) {
+            page = ledger.history(query.after(page.next().get())).join();
+            all.addAll(page.changes());
+        }
+
+        assertThat(all)
+                .isEqualTo(history.changes())
+                .allMatch(change -> change.sender().equals(Optional.of(Town.id(MUNICIPALITY))))
+                .extracting(
+                        change -> change.value().map(Garage.Car::colour),
+                        change -> change.transaction().get())
+                .containsExactly(
+                        tuple(Optional.empty(), receipts.get(2).transactionId()),
+                        tuple(Optional.of("blue"), receipts.get(1).transactionId()),
+                        tuple(Optional.of("red"), receipts.get(0).transactionId()));
+        assertThat(history.isTruncated()).isFalse();
+        assertThat(ledger.history(HistoryQuery.of(new Garage().scrapped)).join().changes())
+                .extracting(KeyChange::value)
+                .containsExactly(Optional.of(7L));
+        assertThatThrownBy(() -> ledger.history(new OtherGarage().cars, 7L).join())
+                .cause()
+                .isInstanceOf(LedgerException.class)
+                .hasMessageContaining("differ from the ledger's");
+        assertThatThrownBy(() -> ledger.history(HistoryQuery.encoded(new ContractId("garage"), "bikes", Bytes.EMPTY))
+                        .join())
+                .hasMessageContaining("it has [cars, scrapped]");
+
+        ContractTestHarness harness = new ContractTestHarness(new Garage());
+        AccountId painter = harness.account("painter");
+        harness.call(painter, new Garage.Paint(7, "red"));
+        harness.call(painter, new Garage.Paint(7, "blue"));
+        harness.call(painter, new Garage.Scrap(7));
+        KeyHistory<Garage.Car> newest = harness.history(query);
+        assertThat(Stream.of(newest, harness.history(query.after(newest.next().orElseThrow())))
+                        .flatMap(part -> part.changes().stream()))
+                .allMatch(change -> change.sender().equals(Optional.of(painter)))
+                .extracting(KeyChange::value)
+                .isEqualTo(all.stream().map(KeyChange::value).toList());
+    }
+
+    @Test
+    void pagesHaveValueTransactionSenderAndTimeAndBadInputIsExplained() {
+        List<Receipt> receipts = paintTwiceAndScrap();
+
+        JsonNode first = json(get(CARS + "?key=7&limit=2"));
+        JsonNode last = json(get(CARS + "?key=7&after=" + first.get("next").asString()));
+
+        assertThat(first.at("/changes/0/removed").asBoolean()).isTrue();
+        assertThat(first.at("/changes/0").has("value")).isFalse();
+        assertThat(first.at("/changes/1/value/colour").asString()).isEqualTo("blue");
+        Receipt red = receipts.get(0);
+        assertThat(last.toString()).isEqualTo("""
+                    {"changes":[{"height":"%d","time":%s,"origin":"TRANSACTION","transaction":"%s","sender":"%s",\
+                    "removed":false,"value":{"_type":"Car","colour":"red"}}],"recordedFrom":"0","truncated":false}""".formatted(
+                        red.height(),
+                        json(get("/v1/blocks/" + red.height())).at("/block/time"),
+                        red.transactionId(),
+                        Town.id(MUNICIPALITY)));
+        assertThat(json(get("/v1/contracts/garage/history/scrapped"))
+                        .at("/changes/0/value")
+                        .asString())
+                .isEqualTo("7");
+        String encodedKey = HistoryQuery.of(new Garage().cars, 7L).key().toHex();
+        assertThat(json(get(CARS + "?encodedKey=" + encodedKey))
+                        .at("/changes/1/encoded")
+                        .asString())
+                .isEqualTo(new Garage().cars.encode(new Garage.Car("blue")).toHex());
+
+        assertThat(Stream.of("", "?key=x", "?key=7&key=8", "?encodedKey=00", "?key=7&limit=0", "?key=7&after=3")
+                        .map(query -> outcome(get(CARS + query))))
+                .containsOnly("400 MALFORMED");
+        assertThat(get("/v1/contracts/garage/history/bikes?key=7").body()).contains("NOT_FOUND", "[cars, scrapped]");
+        assertThat(outcome(get(CARS + "?key=7&after=99.1." + Hash.ZERO))).isEqualTo("503 BEHIND");
+        assertThat(outcome(get(CARS + "?key=7&after=1.1." + Hash.ZERO))).isEqualTo("409 LOST_HISTORY");
+        assertThat(get("/v1/openapi.json").body()).contains(CARS, "GarageCarsHistory", "GarageCarsChange");
+    }
+
+    @Test
+    void aReaderOfATableNeedsAnotherScopeForItsHistory() {
+        gateway.publicScope("contracts").publicScope("history/garage/scrapped");
+        open(new Garage());
+        AccessContract.Holder holder = new AccessContract.Holder(HttpGateway.ROLE, Town.id(FAMILY), "history/garage");
+        token = null;
+        assertThat(get(CARS + "?key=7").statusCode()).isEqualTo(401);
+        assertThat(get(CARS + "?key=7&name=scrapped").statusCode()).isIn(400, 401);
+        assertThat(outcome(get("/v1/contracts/garage/history/scrapped"))).isEqualTo("200");
+        signIn(FAMILY);
+        assertThat(outcome(get(CARS + "?key=7"))).isEqualTo("403 MissingRole");
+
+        Town.decide(ledger, new AccessContract.Grant(holder, AccessContract.Terms.UNLIMITED));
+
+        await().until(() -> outcome(get(CARS + "?key=7")).equals("200"));
+        assertThat(outcome(get("/v1/contracts/grants/history/given?key=7"))).isEqualTo("403 MissingRole");
+    }
+
+    @Test
+    void theHistorySpansVersionsAndARestart() {
+        open(new Pets());
+        Town.call(ledger, new Pets.Dog(3));
+        Town.release(ledger, new MorePets());
+        await().until(() -> ledger.state().schemas().get("pets").schema().version() == 2);
+        Town.call(ledger, new Pets.Dog(4));
+        ledger.close();
+        gateway = HttpGateway.listen("127.0.0.1", 0).limits(GENEROUS);
+        open(new Pets());
+
+        JsonNode page = json(get(withKey("/v1/contracts/pets/history/all", "{\"kennel\":\"NORTH\"}")));
+
+        assertThat(page.get("changes").findValues("age"))
+                .extracting(JsonNode::asInt)
+                .containsExactly(4, 3);
+        assertThat(json(get("/v1/contracts/registry/history/versions")).findValuesAsString("origin"))
+                .contains("BLOCK", "TRANSACTION")
+                .endsWith("GENESIS");
+    }
+
+    @Test
+    void aRecoveryKeepsTheHistoryAndIsTheOriginOfItsOwnWrites() {
+        paintTwiceAndScrap();
+        BlockRef head = ledger.head();
+        RecoveryStatement statement = new RecoveryStatement(
+                head.height(),
+                head.hash(),
+                head.timestamp().toEpochMilli() + 1,
+                ledger.config().next(ledger.config().validators().validators()));
+        ledger.governance()
+                .recover(RecoveryCertificate.of(
+                        statement,
+                        Stream.of(12, 13)
+                                .map(key -> RecoveryCertificate.sign(statement, ledger.chainId(), Town.key(key)))
+                                .toList()))
+                .join()
+                .resultOrThrow();
+
+        assertThat(ledger.history(new Garage().cars, 7L).join().changes()).hasSize(3);
+        assertThat(json(get("/v1/contracts/governance/history/scheduled"))
+                        .at("/changes/0/origin")
+                        .asString())
+                .isEqualTo("RECOVERY");
+    }
+
+    @Test
+    void theGenesisFeesAndTheEndOfABlockAreAttributedAsWhatTheyAre() {
+        AccountId rich = Town.id(MUNICIPALITY);
+        open(GatewayFeesTest.nodeWithFees(directory));
+        Hash asset = FeesContract.asset(ledger.genesis().economy().orElseThrow());
+        Receipt reverted = ledger.account(MUNICIPALITY)
+                .call(new TokenContract.Transfer(asset, Town.id(FAMILY), Amount.of(2_000_000)))
+                .join()
+                .receiptOrThrow();
+        StateMap<TokenContract.Holding, Amount> balances = new TokenContract().balances();
+        Amount fee = reverted.fee().orElseThrow().amount();
+
+        assertThat(reverted.succeeded()).isFalse();
+        assertThat(ledger.history(balances, new TokenContract.Holding(asset, rich))
+                        .join()
+                        .changes())
+                .extracting(
+                        KeyChange::origin,
+                        KeyChange::transaction,
+                        change -> change.value().get())
+                .containsExactly(
+                        tuple(
+                                Origin.TRANSACTION,
+                                Optional.of(reverted.transactionId()),
+                                Amount.of(1_000_000).minus(fee)),
+                        tuple(Origin.GENESIS, Optional.empty(), Amount.of(1_000_000)));
+        assertThat(ledger.history(balances, new TokenContract.Holding(asset, FeesContract.ACCOUNT))
+                        .join()
+                        .changes())
+                .extracting(
+                        KeyChange::origin,
+                        KeyChange::sender,
+                        change -> change.value().get())
+                .containsExactly(tuple(Origin.BLOCK, Optional.empty(), fee));
+    }
+}

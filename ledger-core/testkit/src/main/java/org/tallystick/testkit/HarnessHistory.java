@@ -1,0 +1,65 @@
+package org.tallystick.testkit;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.api.KeyChange;
+import org.tallystick.api.KeyChange.Origin;
+import org.tallystick.api.KeyHistory;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.execution.KeyWrite;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** The history of the keys of a {@link ContractTestHarness}, in memory. A cursor is the number of older changes. Not thread-safe. */
+final class HarnessHistory {
+    private final Map<Hash, List<KeyChange<Bytes>>> oldestFirstByKey = new HashMap<>();
+
+    /** Adds the writes of a block with one transaction. */
+    void addBlock(List<KeyWrite> writes, EncodedTransaction transaction, long height, Instant time) {
+        Map<Hash, Optional<Bytes>> ofTransaction = new HashMap<>();
+        Map<Hash, Optional<Bytes>> ofBlock = new HashMap<>();
+        writes.forEach(write -> (write.position() == 0 ? ofTransaction : ofBlock).put(write.key(), write.value()));
+        ofTransaction.forEach((key, value) -> add(
+                key,
+                new KeyChange<>(
+                        value,
+                        Origin.TRANSACTION,
+                        Optional.of(transaction.id()),
+                        Optional.of(transaction.transaction().body().sender()),
+                        height,
+                        time)));
+        ofBlock.forEach((key, value) ->
+                add(key, new KeyChange<>(value, Origin.BLOCK, Optional.empty(), Optional.empty(), height, time)));
+    }
+
+    /** Adds writes that the harness makes itself. */
+    void addWithoutTransaction(Map<HashedKey, Optional<Bytes>> changes, long height, Instant time) {
+        Origin origin = height == 0 ? Origin.GENESIS : Origin.BLOCK;
+        for (KeyWrite write : KeyWrite.allOf(changes, 0)) {
+            add(write.key(), new KeyChange<>(write.value(), origin, Optional.empty(), Optional.empty(), height, time));
+        }
+    }
+
+    private void add(Hash key, KeyChange<Bytes> change) {
+        oldestFirstByKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(change);
+    }
+
+    KeyHistory<Bytes> page(StateKey key, Optional<String> after, int limit) {
+        List<KeyChange<Bytes>> all = oldestFirstByKey.getOrDefault(key.hash(), List.of());
+        if (after.isPresent() && (!after.get().matches("[0-9]{1,9}") || Integer.parseInt(after.get()) > all.size())) {
+            throw new IllegalArgumentException("after must be the value of next from the previous page");
+        }
+        int end = after.map(Integer::parseInt).orElse(all.size());
+        int start = Math.max(0, end - limit);
+        List<KeyChange<Bytes>> changes = new ArrayList<>(all.subList(start, end));
+        Collections.reverse(changes);
+        return new KeyHistory<>(changes, start == 0 ? Optional.empty() : Optional.of(Integer.toString(start)), 0);
+    }
+}
