@@ -7,6 +7,8 @@ import {
   FIELD_VECTORS,
   KEY_A,
   KEY_B,
+  RECORDS_SCHEMA,
+  RECORD_VECTORS,
   TIME,
   VECTORS,
   builtInSchema,
@@ -190,4 +192,28 @@ test('dates, months, durations and decimals have the bytes and texts that Java g
 test('a Date is no date and a number no decimal, as neither is exact', () => {
   assert.throws(() => encode(SCHEMA, { type: 'date' }, new Date(0)), /a date such as 2026-01-31/);
   assert.throws(() => encode(SCHEMA, { type: 'decimal' }, 0.1), /a decimal in a text/);
+});
+
+test('sets, maps, UUIDs and added fields have the bytes and JSON that Java gives them', () => {
+  for (const [kind, type, given, hex] of RECORD_VECTORS) {
+    if (kind === 'bad-bytes') {
+      assert.throws(() => decode(RECORDS_SCHEMA, { type }, fromHex(given)), MALFORMED, given);
+    } else if (kind === 'bad-json') {
+      assert.throws(() => encode(RECORDS_SCHEMA, { type }, JSON.parse(given)), MALFORMED, given);
+    } else {
+      assert.equal(toHex(encode(RECORDS_SCHEMA, { type }, JSON.parse(given))), hex);
+    }
+    if (kind === 'value') {
+      assert.deepEqual(decode(RECORDS_SCHEMA, { type }, fromHex(hex)), JSON.parse(given));
+    }
+  }
+});
+
+test('an older schema reads a value unless it has an added field that the schema lacks', () => {
+  const type = { type: 'Part' };
+  for (const fields of [1, 2]) {
+    const older = { types: { Part: RECORDS_SCHEMA.types.Part.slice(0, fields) } };
+    assert.deepEqual(decode(older, type, encode(RECORDS_SCHEMA, type, { number: 1 })), { number: 1 });
+    assert.throws(() => decode(older, type, encode(RECORDS_SCHEMA, type, { number: 1, count: 2 })), /an added field/);
+  }
 });

@@ -20,11 +20,19 @@ export const ORDER_VECTORS = readVectors('orders.txt');
 export const POWER_VECTORS = readVectors('power.txt');
 export const KEY_PROOFS = readVectors('key-proofs.txt');
 
-/** Each has the words of a line of fields.txt, which that file explains. */
-export const FIELD_VECTORS = readFileSync(new URL('formats/fields.txt', RESOURCES), 'utf8')
-  .split('\n')
-  .filter((line) => line && !line.startsWith('#'))
-  .map((line) => line.split(' '));
+/** @param {string} file which explains the words of its lines */
+function readWords(file) {
+  return readFileSync(new URL(`formats/${file}`, RESOURCES), 'utf8')
+    .split('\n')
+    .filter((line) => line && !line.startsWith('#'))
+    .map((line) => line.split(' '));
+}
+
+export const FIELD_VECTORS = readWords('fields.txt');
+export const RECORD_VECTORS = readWords('records.txt');
+
+/** @type {Schema} */
+export const RECORDS_SCHEMA = JSON.parse(readFileSync(new URL('formats/records-schema.json', RESOURCES), 'utf8'));
 
 /** The time T and the keys A and B of the vectors. */
 export const TIME = 1_700_000_000_000;

@@ -274,6 +274,11 @@ public final class CanonicalReader {
         return position;
     }
 
+    /** Returns the bytes read since an earlier {@link #position}. */
+    public Bytes since(int start) {
+        return zeroCopy ? source.view(start, position - start) : source.slice(start, position - start);
+    }
+
     /** Skips bytes, and returns their start offset. */
     public int skip(String what, int length) throws MalformedException {
         requireRemaining(length, what);

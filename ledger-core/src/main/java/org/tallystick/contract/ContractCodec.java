@@ -51,6 +51,7 @@ public final class ContractCodec {
     private final Map<String, ValueCodec<Object>> events = new HashMap<>();
     private final Map<String, ValueCodec<Object>> reasons = new HashMap<>();
     private final Map<Class<?>, ValueCodec<Object>> statements = new HashMap<>();
+    private final Map<Class<?>, RecordType> recordsWithDefaultLimits = new HashMap<>();
     /** Scanning for attachments uses reflection, so it is limited to these calls. */
     private final Map<Class<?>, RecordType> callsWithAttachments = new HashMap<>();
 
@@ -78,7 +79,7 @@ public final class ContractCodec {
                 "query of " + id);
         for (Class<?> type : classes.statements()) {
             types.add(type);
-            statements.put(type, codec(classes.of(type, true), type.getSimpleName()));
+            statements.put(type, codec(classes.of(type), type.getSimpleName()));
         }
         this.schema = new ContractSchema(
                 id,
@@ -100,28 +101,15 @@ public final class ContractCodec {
             types.add(type);
             // In a batch or step, this limit applies per nested call; the transaction size limit caps the total.
             boolean holdsCalls = id.equals(Genesis.BATCH_CONTRACT) || id.equals(Genesis.APPROVALS_CONTRACT);
-            RecordType record = holdsCalls ? classes.record(type, true) : recordOfAtMost(type, maxBytes);
+            RecordType record = holdsCalls ? classes.record(type) : recordOfAtMost(type, maxBytes);
             FieldType answer = classes.argument(type, kind);
             resultCodecs.put(type, codec(answer, type.getSimpleName() + "'s result"));
             operations.add(new Operation(record, answer));
-            if (kind == Call.class && canHoldAttachment(record)) {
+            if (kind == Call.class && classes.canHoldAttachment(record)) {
                 callsWithAttachments.put(type, record);
             }
         }
         return operations;
-    }
-
-    private boolean canHoldAttachment(FieldType type) {
-        if (type instanceof FieldType.Maybe maybe) {
-            return canHoldAttachment(maybe.of());
-        } else if (type instanceof FieldType.Sequence list) {
-            return canHoldAttachment(list.of());
-        } else if (type instanceof FieldType.Variant variant) {
-            return variant.options().stream().anyMatch(this::canHoldAttachment);
-        }
-        return type instanceof RecordType record
-                && (classes.attached().containsKey(record.name())
-                        || record.fields().stream().anyMatch(field -> canHoldAttachment(field.type())));
     }
 
     /** Registers the codecs of the contract's events or reasons in a map, and returns their types sorted by name. */
@@ -179,13 +167,46 @@ public final class ContractCodec {
         return types.sorted(Comparator.comparing(Class::getSimpleName)).toList();
     }
 
+    /** Declared limits must fit together. The default limits never do, so each value of such a record is checked instead. */
     private RecordType recordOfAtMost(Class<?> type, int maxBytes) {
-        RecordType record = classes.record(type, true);
-        if (record.maxSize() > maxBytes) {
+        RecordType record = classes.record(type);
+        if (record.hasDefaultLimit()) {
+            recordsWithDefaultLimits.put(type, record);
+        } else if (record.maxSize() > maxBytes) {
             throw new IllegalArgumentException(
                     record.name() + " can have " + record.maxSize() + " bytes, at most " + maxBytes + " are possible");
         }
         return record;
+    }
+
+    /** Checks the size of a call or query, whose encoding starts with its name. */
+    private Bytes requireRequestSize(Object request, Bytes encoded) {
+        if (encoded.size() > MAX_REQUEST_BYTES) {
+            int nameBytes = classes.nameOf(request).length() + 1;
+            requireSize(request, encoded.size() - nameBytes, MAX_REQUEST_BYTES, "a call or query");
+        }
+        return encoded;
+    }
+
+    private void requireReceivedSize(Object request, Bytes encoded) throws MalformedException {
+        try {
+            requireRequestSize(request, encoded);
+        } catch (IllegalArgumentException e) {
+            throw new MalformedException(e.getMessage(), e);
+        }
+    }
+
+    private Bytes encodeReason(Reason reason) {
+        Bytes encoded = codecToWrite(reasons, classes.nameOf(reason)).encode(reason);
+        requireSize(reason, encoded.size(), Outcome.MAX_VALUES, "a reason");
+        return encoded;
+    }
+
+    private void requireSize(Object value, int size, int maxBytes, String kind) {
+        RecordType record = size > maxBytes ? recordsWithDefaultLimits.get(value.getClass()) : null;
+        if (record != null) {
+            throw new IllegalArgumentException(FieldAdvice.tooLarge(record.name(), size, kind, maxBytes, record));
+        }
     }
 
     @SuppressWarnings("unchecked")
@@ -210,7 +231,7 @@ public final class ContractCodec {
         @SuppressWarnings("unchecked")
         public SettingsCodec(Class<? extends Record> settings) {
             RecordClasses classes = new RecordClasses(MAX_PARTS);
-            this.type = classes.record(settings, false);
+            this.type = classes.record(settings);
             this.codec = (ValueCodec<Object>) ValueCodec.of(type, classes, type.name());
         }
 
@@ -243,7 +264,7 @@ public final class ContractCodec {
         public static RecordValue read(
                 Class<? extends Record> settings, Function<Class<?>, List<String>> constantNames, Bytes encoded)
                 throws MalformedException {
-            return read(new RecordClasses(MAX_PARTS, constantNames).record(settings, false), encoded);
+            return read(new RecordClasses(MAX_PARTS, constantNames).record(settings), encoded);
         }
 
         private static RecordValue read(RecordType type, Bytes encoded) throws MalformedException {
@@ -286,24 +307,27 @@ public final class ContractCodec {
      * @throws IllegalArgumentException when a value does not fit, with the field and the limit
      */
     public Bytes encode(Call<?> call) {
-        return calls.encode(call);
+        return requireRequestSize(call, calls.encode(call));
     }
 
     /** Decodes a transaction's call data. {@code Bytes} fields in the result are views of the input. */
     public Call<?> call(Bytes encoded) throws MalformedException {
         CanonicalReader in = CanonicalReader.sharing(encoded);
         Call<?> call = (Call<?>) calls.read(in);
-        in.end("the call");
+        ValueCodec.requireEnd(in, "the call");
+        requireReceivedSize(call, encoded);
         return call;
     }
 
     /** Encodes a query; throws like the overload for calls. */
     public Bytes encode(Query<?> query) {
-        return queries.encode(query);
+        return requireRequestSize(query, queries.encode(query));
     }
 
     Query<?> query(Bytes encoded) throws MalformedException {
-        return (Query<?>) queries.decode(encoded);
+        Query<?> query = (Query<?>) queries.decode(encoded);
+        requireReceivedSize(query, encoded);
+        return query;
     }
 
     Bytes encodeResult(Object request, Object answer) {
@@ -325,7 +349,9 @@ public final class ContractCodec {
     /** Encodes an event for a receipt. */
     public ContractEvent encode(Event event) {
         String name = classes.nameOf(event);
-        return new ContractEvent(id, name, codecToWrite(events, name).encode(event));
+        Bytes data = codecToWrite(events, name).encode(event);
+        requireSize(event, data.size(), ContractEvent.MAX_DATA, "an event");
+        return new ContractEvent(id, name, data);
     }
 
     /** Reads an event of this contract. */
@@ -359,9 +385,7 @@ public final class ContractCodec {
             throw new IllegalArgumentException("the code " + revert.code()
                     + " is the name of a reason record; revert with that record, or use another code");
         }
-        Bytes values = revert.reason()
-                .map(reason -> codecToWrite(reasons, classes.nameOf(reason)).encode(reason))
-                .orElse(revert.values());
+        Bytes values = revert.reason().map(this::encodeReason).orElse(revert.values());
         return revert.encoded(id, values);
     }
 

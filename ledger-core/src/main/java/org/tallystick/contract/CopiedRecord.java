@@ -33,7 +33,7 @@ final class CopiedRecord {
     @SuppressWarnings("unchecked")
     private CopiedRecord(Class<?> copy) {
         RecordClasses classes = new RecordClasses();
-        this.type = classes.record(copy, true);
+        this.type = classes.record(copy);
         this.resultType =
                 Query.class.isAssignableFrom(copy) ? classes.argument(copy, Query.class) : FieldType.Basic.NOTHING;
         this.fields = (ValueCodec<Object>) ValueCodec.of(type, classes, type.name());
@@ -116,6 +116,12 @@ final class CopiedRecord {
             return areCompatible(maybe.of(), other.of());
         } else if (first instanceof FieldType.Sequence list && second instanceof FieldType.Sequence other) {
             return list.maxItems() == other.maxItems() && areCompatible(list.of(), other.of());
+        } else if (first instanceof FieldType.SetOf set && second instanceof FieldType.SetOf other) {
+            return set.maxItems() == other.maxItems() && areCompatible(set.of(), other.of());
+        } else if (first instanceof FieldType.MapOf map && second instanceof FieldType.MapOf other) {
+            return map.maxItems() == other.maxItems()
+                    && areCompatible(map.key(), other.key())
+                    && areCompatible(map.value(), other.value());
         } else if (first instanceof FieldType.Choice choice && second instanceof FieldType.Choice other) {
             int common = Math.min(choice.values().size(), other.values().size());
             return choice.name().equals(other.name())
@@ -130,13 +136,16 @@ final class CopiedRecord {
     }
 
     private static boolean areFieldsCompatible(List<RecordType.Field> first, List<RecordType.Field> second) {
-        if (first.size() != second.size()) {
+        int common = Math.min(first.size(), second.size());
+        List<RecordType.Field> longer = first.size() > common ? first : second;
+        if (longer.size() > common && !longer.get(common).added()) { // only added fields can follow an added one
             return false;
         }
-        for (int i = 0; i < first.size(); i++) {
+        for (int i = 0; i < common; i++) {
             RecordType.Field field = first.get(i);
             RecordType.Field other = second.get(i);
             if (!field.name().equals(other.name())
+                    || field.added() != other.added()
                     || !field.unit().equals(other.unit())
                     || !areCompatible(field.type(), other.type())) {
                 return false;

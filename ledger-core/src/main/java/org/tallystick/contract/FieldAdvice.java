@@ -1,15 +1,31 @@
 package org.tallystick.contract;
 
 import java.lang.reflect.Type;
+import java.util.stream.Collectors;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
 
-/** Suggests replacements for unsupported field types. */
+/** Suggests remedies for unsupported field types and for values that are too large. */
 final class FieldAdvice {
     private static final String SUPPORTED_TYPES =
             "supported types are long, int, boolean, String, Bytes, Amount, Decimal, Instant,"
-                    + " LocalDate, YearMonth, Duration, Hash, AccountId, PublicKey, TransactionSignature, enums, records,"
-                    + " sealed interfaces of records, Optional and List of these";
+                    + " LocalDate, YearMonth, Duration, UUID, Hash, AccountId, PublicKey, TransactionSignature, enums, records,"
+                    + " sealed interfaces of records, and Optional, List, Set and Map of these";
 
     private FieldAdvice() {}
+
+    /** Describes a value that exceeds the limit of its kind, and names the fields that have no limit of their own. */
+    static String tooLarge(String what, int size, String kind, int maxBytes, FieldType type) {
+        String problem = what + " has " + size + " bytes, but " + kind + " can have at most " + maxBytes;
+        if (!(type instanceof RecordType record)) {
+            return problem + "; shorten it, or limit the field that it comes from with @MaxBytes";
+        }
+        return record.fields().stream()
+                .filter(field -> field.type().hasDefaultLimit())
+                .map(field -> record.name() + "." + field.name())
+                .collect(Collectors.joining(
+                        " or ", problem + "; shorten ", ", for which no @MaxBytes or @MaxItems sets a limit"));
+    }
 
     /** Suggests the closest supported type, if any, then lists all supported types. */
     static String insteadOf(Type type) {
@@ -19,14 +35,15 @@ final class FieldAdvice {
             case "BigInteger" -> "long, or Decimal";
             case "byte", "Byte", "short", "Short" -> "int";
             case "char", "Character" -> "String";
-            case "byte[]", "UUID" -> "Bytes";
+            case "byte[]" -> "Bytes";
             case "Date", "Calendar", "Timestamp", "LocalDateTime", "OffsetDateTime", "ZonedDateTime" ->
                 "Instant, or LocalDate for a day in the ledger's time zone";
             case "LocalTime" -> "a Duration since midnight";
             case "Period" -> "Duration, or an int of days or months";
             case "Year" -> "int";
-            case "Map", "HashMap", "TreeMap", "SortedMap" -> "a table, or a List of records";
-            case "Set", "HashSet", "TreeSet", "SortedSet", "Collection", "ArrayList" -> "List";
+            case "Map", "HashMap", "LinkedHashMap", "TreeMap", "SortedMap", "NavigableMap", "EnumMap" -> "Map<K, V>";
+            case "Set", "HashSet", "LinkedHashSet", "TreeSet", "SortedSet", "NavigableSet", "EnumSet" -> "Set<E>";
+            case "Collection", "ArrayList" -> "List";
             default -> name.endsWith("[]") ? "List" : "";
         };
         return replacement.isEmpty() ? SUPPORTED_TYPES : "use " + replacement + "; " + SUPPORTED_TYPES;

@@ -38,7 +38,7 @@ final class FieldIndex {
     private final KeyIndex positions;
     private final Bytes coveredKey;
     private final List<IndexedField> fields;
-    private final List<ValueCodec<Object>> fieldCodecs;
+    private final List<KeyFieldEncoder> fieldCodecs;
     private final ValueCodec<Object> keys;
     private final ValueCodec<Object> values;
 
@@ -59,7 +59,7 @@ final class FieldIndex {
                 .toBytes();
         this.fields = fields;
         this.fieldCodecs = fields.stream()
-                .map(field -> generic(field.type(), "index of " + table.name()))
+                .map(field -> KeyFieldEncoder.ofIndex(field.type(), Binding.GENERIC, "index of " + table.name()))
                 .toList();
         this.keys = generic(table.key(), "key of " + table.name());
         this.values = generic(table.value(), "value of " + table.name());

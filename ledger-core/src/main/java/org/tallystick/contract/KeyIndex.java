@@ -19,8 +19,8 @@ final class KeyIndex {
     /** The table number reserved for the library's own per-contract state. */
     static final int LIBRARY_TABLE = 0;
 
-    /** A {@link FieldIndex} position consists of a key, fields with the same size limit, and a length. */
-    private static final int MAX_KEY_BYTES = 2 * CallContext.MAX_KEY;
+    /** A {@link FieldIndex} position consists of a key, up to eight fields that may be abbreviated, and a length. */
+    private static final int MAX_KEY_BYTES = 7 * CallContext.MAX_KEY;
 
     /** State key of the last allocated node id; also the prefix of all node keys. */
     private final Bytes lastIdKey;

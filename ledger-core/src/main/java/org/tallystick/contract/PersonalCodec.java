@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.Binding;
@@ -111,8 +112,9 @@ public final class PersonalCodec {
         try {
             Object[] arguments = new Object[components.size()];
             for (int i = 0; i < arguments.length; i++) {
-                arguments[i] = fieldValue(components.get(i).getName(), parts);
+                arguments[i] = fieldValue(components.get(i), parts);
             }
+            requireNoUnknownValue(parts);
             Constructor<?> make = type.getDeclaredConstructor(
                     components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
             make.setAccessible(true);
@@ -123,7 +125,8 @@ public final class PersonalCodec {
         }
     }
 
-    private Object fieldValue(String name, List<Part> parts) throws MalformedException {
+    private Object fieldValue(RecordComponent component, List<Part> parts) throws MalformedException {
+        String name = component.getName();
         JsonField field = jsonFields.get(name);
         boolean isBlob = field == null;
         for (Part part : parts) {
@@ -131,7 +134,22 @@ public final class PersonalCodec {
                 return isBlob ? part.content() : field.fromJson(part.bytes());
             }
         }
+        if (component.isAnnotationPresent(Added.class)) {
+            return Optional.empty();
+        }
         throw new MalformedException(name);
+    }
+
+    /** A field that a later version has added must not be dropped unnoticed. */
+    private void requireNoUnknownValue(List<Part> parts) throws MalformedException {
+        for (Part part : parts) {
+            boolean isKnown = components.stream()
+                    .anyMatch(component -> component.getName().equals(part.name()));
+            if (!isKnown && !part.isBlob() && !JsonText.parse(part.bytes()).isNull()) {
+                throw new LedgerException("the attachment has a field that the record " + type.getSimpleName()
+                        + " lacks; use the classes of the version that wrote it, or of a later one");
+            }
+        }
     }
 
     static Object get(RecordComponent component, Object of) {

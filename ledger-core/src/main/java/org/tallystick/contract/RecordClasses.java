@@ -1,6 +1,5 @@
 package org.tallystick.contract;
 
-import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.AnnotatedElement;
@@ -19,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -96,21 +96,20 @@ final class RecordClasses implements Binding {
     /** A declared Java type with its annotations and type variable bindings. */
     private record DeclaredType(AnnotatedType type, Map<TypeVariable<?>, DeclaredType> variables) {}
 
-    /** A type's use site: the path for error messages, whether size limits are required, and the nesting depth. */
-    private record Use(String path, boolean limited, int depth) {
+    /** A type's use site: the path for error messages, and the nesting depth. */
+    private record Use(String path, int depth) {
         Use in(String field) {
-            return new Use(path + "." + field, limited, depth + 1);
+            return new Use(path + "." + field, depth + 1);
         }
     }
 
     /**
      * Derives the schema type of a class.
      *
-     * @param limited whether every string, byte and list field must declare a size limit
      * @throws IllegalArgumentException if contracts do not support the type; the message names the field and suggests a fix
      */
-    FieldType of(Class<?> type, boolean limited) {
-        return of(type, Map.of(), new Use(type.getSimpleName(), limited, 0));
+    FieldType of(Class<?> type) {
+        return of(type, Map.of(), new Use(type.getSimpleName(), 0));
     }
 
     /** Resolves the single type argument of an implemented interface, such as {@code Long} for {@code Call<Long>}. */
@@ -119,7 +118,7 @@ final class RecordClasses implements Binding {
             if (parent instanceof AnnotatedParameterizedType generic
                     && ((ParameterizedType) generic.getType()).getRawType() == of) {
                 AnnotatedType argument = generic.getAnnotatedActualTypeArguments()[0];
-                return of(new DeclaredType(argument, Map.of()), new Use(type.getSimpleName() + "'s result", false, 0));
+                return of(new DeclaredType(argument, Map.of()), new Use(type.getSimpleName() + "'s result", 0));
             }
         }
         throw new IllegalArgumentException(type.getName() + " must itself implement " + of.getSimpleName() + "<…>");
@@ -130,11 +129,13 @@ final class RecordClasses implements Binding {
         Type type = declared.type().getType();
         if (type instanceof TypeVariable<?> variable && declared.variables().containsKey(variable)) {
             return of(declared.variables().get(variable), use);
-        } else if (type instanceof Class<?> plain) {
+        }
+        requireApplicableLimits(declared.type(), use);
+        if (type instanceof Class<?> plain) {
             if (plain == String.class) {
-                return new FieldType.Text(limit(declared, MaxBytes.class, use));
+                return new FieldType.Text(maxBytes(declared));
             } else if (plain == Bytes.class) {
-                return new FieldType.Data(limit(declared, MaxBytes.class, use));
+                return new FieldType.Data(maxBytes(declared));
             }
             return of(plain, Map.of(), use);
         } else if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
@@ -146,7 +147,13 @@ final class RecordClasses implements Binding {
             } else if (raw == Optional.class) {
                 return new FieldType.Maybe(of(first, use));
             } else if (raw == List.class) {
-                return new FieldType.Sequence(of(first, use), limit(declared, MaxItems.class, use));
+                return new FieldType.Sequence(of(first, use), maxItems(declared));
+            } else if (raw == Set.class) {
+                return withoutAttachments(new FieldType.SetOf(of(first, use), maxItems(declared)), use);
+            } else if (raw == Map.class) {
+                DeclaredType second = new DeclaredType(arguments[1], declared.variables());
+                return withoutAttachments(
+                        new FieldType.MapOf(of(first, use), of(second, use), maxItems(declared)), use);
             }
             Map<TypeVariable<?>, DeclaredType> variables = new HashMap<>();
             for (int i = 0; i < arguments.length; i++) {
@@ -162,8 +169,10 @@ final class RecordClasses implements Binding {
             throw new IllegalArgumentException(
                     use.path() + " is nested in more than " + MAX_DEPTH + " records; a record cannot contain itself");
         }
-        if (type == String.class || type == Bytes.class) {
-            return withoutLimit(type, use);
+        if (type == String.class) { // a bare class cannot carry a limit annotation
+            return new FieldType.Text(FieldType.MAX_LENGTH);
+        } else if (type == Bytes.class) {
+            return new FieldType.Data(FieldType.MAX_LENGTH);
         } else if (Basic.of(type).isPresent()) {
             return Basic.of(type).orElseThrow();
         } else if (type.isEnum()) {
@@ -176,15 +185,17 @@ final class RecordClasses implements Binding {
         return Statement.class.isAssignableFrom(type) ? new FieldType.Variant(List.of(record)) : record;
     }
 
-    /** Handles a string or bytes type given as a bare class, which cannot carry a limit annotation. */
-    private static FieldType withoutLimit(Class<?> type, Use use) {
-        if (use.limited()) {
-            throw new IllegalArgumentException(
-                    use.path() + " needs a limit: make it a record with a field that has @MaxBytes(…)");
+    /** An attachment changes its encoding when it is deposited, and the clients look for attachments only in lists. */
+    private FieldType withoutAttachments(FieldType setOrMap, Use use) {
+        if (canHoldAttachment(setOrMap)) {
+            throw new IllegalArgumentException(use.path() + " has an attachment in a Set or Map; use a List");
         }
-        return type == String.class
-                ? new FieldType.Text(FieldType.MAX_LENGTH)
-                : new FieldType.Data(FieldType.MAX_LENGTH);
+        return setOrMap;
+    }
+
+    boolean canHoldAttachment(FieldType type) {
+        return (type instanceof RecordType record && attached.containsKey(record.name()))
+                || type.parts().stream().anyMatch(this::canHoldAttachment);
     }
 
     private FieldType.Choice choice(Class<?> enumType) {
@@ -206,8 +217,8 @@ final class RecordClasses implements Binding {
     }
 
     /** Derives the schema type of a record class. A generic record's name includes its type arguments. */
-    RecordType record(Class<?> type, boolean limited) {
-        return record(type, Map.of(), new Use(type.getSimpleName(), limited, 0));
+    RecordType record(Class<?> type) {
+        return record(type, Map.of(), new Use(type.getSimpleName(), 0));
     }
 
     private RecordType record(Class<?> type, Map<TypeVariable<?>, DeclaredType> variables, Use use) {
@@ -240,7 +251,7 @@ final class RecordClasses implements Binding {
 
     private RecordType.Field field(RecordComponent component, FieldType type) {
         if (type instanceof RecordType record
-                && record.maxSize() == 0) { // a release would reject it, and fields cannot be dropped later
+                && record.takesNoBytes()) { // a release would reject it, and fields cannot be dropped later
             throw new IllegalArgumentException(
                     component.getDeclaringRecord().getSimpleName() + "." + component.getName() + " holds nothing, as "
                             + record.name() + " takes no bytes; remove the field");
@@ -248,7 +259,12 @@ final class RecordClasses implements Binding {
         collectLabels(component.getDeclaringRecord().getSimpleName() + "." + component.getName(), component);
         Optional<String> unit =
                 Optional.ofNullable(component.getAnnotation(Unit.class)).map(Unit::value);
-        return new RecordType.Field(component.getName(), type, component.isAnnotationPresent(Published.class), unit);
+        return new RecordType.Field(
+                component.getName(),
+                type,
+                component.isAnnotationPresent(Published.class),
+                unit,
+                component.isAnnotationPresent(Added.class));
     }
 
     /** The name of a record in the schema, such as {@code Pay} or {@code Signed<Consent>}. */
@@ -306,17 +322,30 @@ final class RecordClasses implements Binding {
         }
     }
 
-    private static int limit(DeclaredType declared, Class<? extends Annotation> kind, Use use) {
-        Annotation limit = declared.type().getAnnotation(kind);
-        if (limit instanceof MaxBytes bytes) {
-            return bytes.value();
-        } else if (limit instanceof MaxItems items) {
-            return items.value();
-        } else if (use.limited()) {
-            throw new IllegalArgumentException(
-                    use.path() + " needs a limit: write @" + kind.getSimpleName() + "(…) before its type");
+    private static int maxBytes(DeclaredType declared) {
+        MaxBytes limit = declared.type().getAnnotation(MaxBytes.class);
+        return limit == null ? FieldType.MAX_LENGTH : limit.value();
+    }
+
+    private static int maxItems(DeclaredType declared) {
+        MaxItems limit = declared.type().getAnnotation(MaxItems.class);
+        return limit == null ? FieldType.MAX_LENGTH : limit.value();
+    }
+
+    /** A limit in the wrong place would otherwise leave the default in effect unnoticed. */
+    private static void requireApplicableLimits(AnnotatedType annotated, Use use) {
+        Type type =
+                annotated.getType() instanceof ParameterizedType generic ? generic.getRawType() : annotated.getType();
+        if (annotated.isAnnotationPresent(MaxBytes.class) && type != String.class && type != Bytes.class) {
+            throw new IllegalArgumentException(use.path() + " has @MaxBytes on a " + type.getTypeName()
+                    + "; write it directly before String or Bytes, as in Optional<@MaxBytes(100) String>");
+        } else if (annotated.isAnnotationPresent(MaxItems.class)
+                && type != List.class
+                && type != Set.class
+                && type != Map.class) {
+            throw new IllegalArgumentException(use.path() + " has @MaxItems on a " + type.getTypeName()
+                    + "; write it directly before List, Set or Map, as in Optional<@MaxItems(10) List<Long>>");
         }
-        return FieldType.MAX_LENGTH;
     }
 
     private static IllegalArgumentException unknown(Type type, Use use) {
@@ -450,7 +479,7 @@ final class RecordClasses implements Binding {
     FieldType ofPersonal(RecordComponent component) {
         allowsPersonal = true;
         try {
-            return of(new DeclaredType(component.getAnnotatedType(), Map.of()), new Use(component.getName(), false, 1));
+            return of(new DeclaredType(component.getAnnotatedType(), Map.of()), new Use(component.getName(), 1));
         } finally {
             allowsPersonal = false;
         }

@@ -81,7 +81,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
         this.version = version;
         ContractCodec.declared(getClass())
                 .filter(type -> Event.class.isAssignableFrom(type) || Reason.class.isAssignableFrom(type))
-                .forEach(type -> classes.record(type, true)); // fail fast on an invalid record
+                .forEach(type -> classes.record(type)); // fail fast on an invalid record
     }
 
     /**
@@ -118,7 +118,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
 
     private <T> void register(Map<Class<?>, T> known, Class<?> type, Class<?> kind, T handler) {
         requireUnderConstruction();
-        classes.record(type, true);
+        classes.record(type);
         classes.argument(type, kind);
         if (known.put(type, handler) != null) {
             throw new IllegalArgumentException(type.getSimpleName() + " has two handlers");
@@ -130,7 +130,8 @@ public abstract class RecordContract implements Contract<Call<?>> {
      * must add tables at the end.
      *
      * @param name unique in the contract
-     * @param key of at most 255 bytes; entries are in the order of its fields
+     * @param key such as {@code String}, {@code Long} or a record, of at most 255 bytes when encoded; entries are in the order of
+     *     its fields
      * @param value a record, a sealed interface of records, or a single value
      */
     protected final <K, V> StateMap<K, V> table(String name, Class<K> key, Class<V> value) {
@@ -150,12 +151,12 @@ public abstract class RecordContract implements Contract<Call<?>> {
     @SuppressWarnings("unchecked")
     private <K, V> StateMap<K, V> table(String name, Class<K> key, Class<V> value, boolean listed) {
         requireUnderConstruction();
-        FieldType keys = classes.of(key, true);
-        FieldType values = classes.of(value, false);
+        FieldType keys = classes.of(key);
+        FieldType values = classes.of(value);
         if (values instanceof RecordType record) {
             values = new FieldType.Variant(List.of(record)); // lets a later version add more variants
         }
-        if (keys.maxSize() >= CallContext.MAX_KEY) {
+        if (!keys.hasDefaultLimit() && keys.maxSize() >= CallContext.MAX_KEY) {
             throw new IllegalArgumentException("the keys of table " + name + " can have " + keys.maxSize()
                     + " bytes; at most " + (CallContext.MAX_KEY - 1) + " are possible");
         }
@@ -164,20 +165,21 @@ public abstract class RecordContract implements Contract<Call<?>> {
             throw new IllegalArgumentException("a contract can have at most 255 tables, with unique names: " + name);
         }
         tables.add(new ContractSchema.Table(name, keys, values, listed));
-        List<ValueCodec<Object>> keyFields = new ArrayList<>();
+        List<KeyFieldEncoder> keyFields = new ArrayList<>();
         if (keys instanceof RecordType record) {
             for (RecordType.Field field : record.fields()) {
-                keyFields.add((ValueCodec<Object>) ValueCodec.of(field.type(), classes, name + "." + field.name()));
+                keyFields.add(KeyFieldEncoder.ofKey(field.type(), classes, name + "." + field.name()));
             }
+        } else {
+            keyFields.add(KeyFieldEncoder.ofKey(keys, classes, "the key of " + name));
         }
         StateMap<K, V> table = new StateMap<>(
                 this,
-                name,
+                tables.get(tables.size() - 1),
                 tables.size(),
                 (ValueCodec<K>) ValueCodec.of(keys, classes, "key of " + name),
                 (ValueCodec<V>) ValueCodec.of(values, classes, "value of " + name),
-                keyFields,
-                listed);
+                keyFields);
         ownTables.add(table);
         return table;
     }
@@ -188,11 +190,11 @@ public abstract class RecordContract implements Contract<Call<?>> {
      * declare a table's existing indexes in the same order, and may append others.
      *
      * @param table made by {@link #table}; it has at most 8 indexes
-     * @param fields 1 to 8 paths such as {@code value.author} or {@code key.day}, of at most 255 bytes together. To order by
-     *     something computed, store it in a field
+     * @param fields 1 to 8 paths such as {@code value.author} or {@code key.day}, whose declared limits are at most 255 bytes
+     *     together. A field without a declared limit is ordered by its first 128 bytes. To order by something computed, store it
+     *     in a field
      * @throws IllegalArgumentException when the table has no such fields, with those that it has
      */
-    @SuppressWarnings("unchecked")
     protected final <K, V> StateMap.Index<K, V> index(StateMap<K, V> table, String... fields) {
         requireUnderConstruction();
         if (!ownTables.contains(table)) { // otherwise a call could add an index to a live table
@@ -201,11 +203,11 @@ public abstract class RecordContract implements Contract<Call<?>> {
         ContractSchema.Table indexed = tables.get(table.number() - 1).withIndex(List.of(fields));
         tables.set(table.number() - 1, indexed);
         List<IndexedField> found = new ArrayList<>();
-        List<ValueCodec<Object>> codecs = new ArrayList<>();
+        List<KeyFieldEncoder> codecs = new ArrayList<>();
         for (String path : fields) {
             IndexedField field = IndexedField.of(indexed, path);
             found.add(field);
-            codecs.add((ValueCodec<Object>) ValueCodec.of(field.type(), classes, indexed.name() + "." + path));
+            codecs.add(KeyFieldEncoder.ofIndex(field.type(), classes, indexed.name() + "." + path));
         }
         return table.add(
                 new FieldIndex(indexed, table.number(), indexed.indexes().size(), found), codecs);

@@ -1,6 +1,7 @@
 package org.tallystick.contract;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -10,6 +11,9 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Bytes;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
 
 /**
  * A typed key-value table in a contract's state, declared with {@link RecordContract#table}. The handle is immutable; the
@@ -24,28 +28,29 @@ public final class StateMap<K, V> {
 
     private final RecordContract contract;
     private final String name;
+    private final FieldType keyType;
     private final int number;
     private final ValueCodec<K> keys;
     private final ValueCodec<V> values;
-    private final List<ValueCodec<Object>> keyFields;
+    private final List<KeyFieldEncoder> keyFields;
     private final Optional<KeyIndex> index;
     private List<FieldIndex> fieldIndexes = List.of(); // reassigned only during contract construction
 
     StateMap(
             RecordContract contract,
-            String name,
+            ContractSchema.Table table,
             int number,
             ValueCodec<K> keys,
             ValueCodec<V> values,
-            List<ValueCodec<Object>> keyFields,
-            boolean listed) {
+            List<KeyFieldEncoder> keyFields) {
         this.contract = contract;
-        this.name = name;
+        this.name = table.name();
+        this.keyType = table.key();
         this.number = number;
         this.keys = keys;
         this.values = values;
         this.keyFields = keyFields;
-        this.index = listed ? Optional.of(new KeyIndex(number)) : Optional.empty();
+        this.index = table.listed() ? Optional.of(new KeyIndex(number)) : Optional.empty();
     }
 
     /** A key-value pair. */
@@ -64,12 +69,19 @@ public final class StateMap<K, V> {
         }
     }
 
-    /** Returns the value for a key, or empty if absent. */
+    /** Returns the value for a key, or empty if absent. A key that is too long to be stored is absent. */
     public Optional<V> get(StateReader state, K key) {
-        return state.get(stateKey(key)).map(value -> decode(values, value));
+        Bytes at = encodeKey(key);
+        return at.size() > CallContext.MAX_KEY
+                ? Optional.empty()
+                : state.get(at).map(value -> decode(values, value));
     }
 
-    /** Sets the value of a key. */
+    /**
+     * Sets the value of a key.
+     *
+     * @throws IllegalArgumentException if the encoded key has more than 255 bytes, as a {@code String} of 255 bytes in UTF-8 does
+     */
     public void put(CallContext context, K key, V value) {
         Bytes at = stateKey(key);
         if (index.isEmpty()) {
@@ -89,7 +101,10 @@ public final class StateMap<K, V> {
 
     /** Removes a key, if present. */
     public void remove(CallContext context, K key) {
-        Bytes at = stateKey(key);
+        Bytes at = encodeKey(key);
+        if (at.size() > CallContext.MAX_KEY) {
+            return;
+        }
         Optional<Bytes> before = index.isPresent() ? context.get(at) : Optional.empty();
         context.delete(at);
         if (before.isPresent()) {
@@ -111,13 +126,23 @@ public final class StateMap<K, V> {
 
     /** Returns the entries in ascending key order. Not supported for tables created by {@link RecordContract#lookup}. */
     public Slice entries(StateReader state) {
-        return new Slice(state, Bytes.wrap(new byte[] {(byte) number}), Optional.empty());
+        return new Slice(state, Bytes.wrap(new byte[] {(byte) number}), 0, Optional.empty());
     }
 
-    /** Returns the raw state key, for use in proofs. */
+    /** Returns the raw state key, for use in proofs; throws like {@link #put} if the key is too long. */
     public Bytes stateKey(K key) {
+        Bytes encoded = encodeKey(key);
+        if (encoded.size() > CallContext.MAX_KEY) {
+            throw new IllegalArgumentException(FieldAdvice.tooLarge(
+                    "a key of table " + name, encoded.size() - 1, "an encoded key", CallContext.MAX_KEY - 1, keyType));
+        }
+        return encoded;
+    }
+
+    private Bytes encodeKey(K key) {
         CanonicalWriter out = new CanonicalWriter(1 + keys.expectedSize()).u8(number);
         keys.write(key, out);
+        KeyFieldEncoder.chargeIfLong(out.size());
         return out.toBytes();
     }
 
@@ -147,7 +172,7 @@ public final class StateMap<K, V> {
     }
 
     /** Registers an index to be updated on every subsequent write to the table. */
-    Index<K, V> add(FieldIndex fieldIndex, List<ValueCodec<Object>> fields) {
+    Index<K, V> add(FieldIndex fieldIndex, List<KeyFieldEncoder> fields) {
         fieldIndexes =
                 Stream.concat(fieldIndexes.stream(), Stream.of(fieldIndex)).toList();
         return new Index<>(this, fieldIndex, fields);
@@ -168,6 +193,28 @@ public final class StateMap<K, V> {
         }
     }
 
+    /** Appends the start of the text field that follows the given number of fields. */
+    private static Bytes withTextPrefix(Bytes prefix, List<KeyFieldEncoder> fields, int given, String start) {
+        if (given >= fields.size()) {
+            throw new IllegalArgumentException("startingWith needs a field that the range does not restrict yet");
+        }
+        CanonicalWriter out = new CanonicalWriter(80).raw(prefix);
+        fields.get(given).writePrefix(start, out);
+        return out.toBytes();
+    }
+
+    /** Returns bytes that sort before a state key, and after every lower one. */
+    private static Bytes justBefore(Bytes key) {
+        int last = key.size() - 1;
+        if (key.get(last) == 0) {
+            return key.slice(0, last); // no key is a prefix of another
+        }
+        byte[] lower = Arrays.copyOf(key.toArray(), key.size() + CallContext.MAX_KEY);
+        lower[last]--;
+        Arrays.fill(lower, key.size(), lower.length, (byte) 0xFF);
+        return Bytes.wrap(lower);
+    }
+
     static <T> T decode(ValueCodec<T> codec, Bytes encoded) {
         try {
             return codec.decode(encoded);
@@ -180,16 +227,22 @@ public final class StateMap<K, V> {
     public final class Slice {
         private final StateReader state;
         private final Bytes prefix;
+        private final int restrictedFields;
         private final Optional<Bytes> after;
 
-        private Slice(StateReader state, Bytes prefix, Optional<Bytes> after) {
+        private Slice(StateReader state, Bytes prefix, int restrictedFields, Optional<Bytes> after) {
             this.state = state;
             this.prefix = prefix;
+            this.restrictedFields = restrictedFields;
             this.after = after;
         }
 
-        /** Restricts the range to composite keys that start with these fields. */
+        /** Restricts the range to composite keys whose leading fields equal these. */
         public Slice under(Object... fields) {
+            if (fields.length > 0 && !(keyType instanceof RecordType)) {
+                throw new IllegalArgumentException("a key has 0 fields, not " + fields.length
+                        + "; for the start of a String key, use startingWith");
+            }
             CanonicalWriter out = new CanonicalWriter(80).u8(number);
             for (int i = 0; i < fields.length; i++) {
                 if (i == keyFields.size()) {
@@ -198,12 +251,28 @@ public final class StateMap<K, V> {
                 }
                 keyFields.get(i).write(fields[i], out);
             }
-            return new Slice(state, out.toBytes(), after);
+            return new Slice(state, out.toBytes(), fields.length, after);
+        }
+
+        /**
+         * Restricts the range to {@code String} keys with a prefix. In a composite key, it applies to the first field, or to the
+         * field that follows those given to {@link #under}.
+         *
+         * @throws IllegalArgumentException if that field is not a {@code String}
+         */
+        public Slice startingWith(String start) {
+            return new Slice(
+                    state, withTextPrefix(prefix, keyFields, restrictedFields, start), keyFields.size(), after);
+        }
+
+        /** Starts the range at a key, inclusive, which need not exist. Replaces an earlier {@link #after}. */
+        public Slice from(K key) {
+            return new Slice(state, prefix, restrictedFields, Optional.of(justBefore(encodeKey(key))));
         }
 
         /** Restricts the range to keys after the given key, which need not exist. Use it for pagination. */
         public Slice after(K key) {
-            return new Slice(state, prefix, Optional.of(stateKey(key)));
+            return new Slice(state, prefix, restrictedFields, Optional.of(encodeKey(key)));
         }
 
         /**
@@ -242,9 +311,9 @@ public final class StateMap<K, V> {
     public static final class Index<K, V> {
         private final StateMap<K, V> table;
         private final FieldIndex positions;
-        private final List<ValueCodec<Object>> fieldCodecs;
+        private final List<KeyFieldEncoder> fieldCodecs;
 
-        private Index(StateMap<K, V> table, FieldIndex positions, List<ValueCodec<Object>> fieldCodecs) {
+        private Index(StateMap<K, V> table, FieldIndex positions, List<KeyFieldEncoder> fieldCodecs) {
             this.table = table;
             this.positions = positions;
             this.fieldCodecs = fieldCodecs;
@@ -252,7 +321,7 @@ public final class StateMap<K, V> {
 
         /** Returns the entries in which all indexed fields are present, in ascending order. */
         public Range entries(StateReader state) {
-            return new Range(state, Bytes.EMPTY, Optional.empty());
+            return new Range(state, Bytes.EMPTY, 0, Optional.empty());
         }
 
         /**
@@ -269,11 +338,15 @@ public final class StateMap<K, V> {
             return positions.fill(context, max);
         }
 
-        private CanonicalWriter encode(Object[] fields, int min) {
+        private void requireFieldCount(Object[] fields, int min) {
             if (fields.length < min || fields.length > fieldCodecs.size()) {
                 throw new IllegalArgumentException(
                         "the index has " + fieldCodecs.size() + " fields, not " + fields.length);
             }
+        }
+
+        private CanonicalWriter encode(Object[] fields, int min) {
+            requireFieldCount(fields, min);
             CanonicalWriter out = new CanonicalWriter(80);
             for (int i = 0; i < fields.length; i++) {
                 fieldCodecs.get(i).write(fields[i], out);
@@ -288,22 +361,41 @@ public final class StateMap<K, V> {
         public final class Range {
             private final StateReader state;
             private final Bytes prefix;
+            private final int restrictedFields;
             private final Optional<Bytes> after;
 
-            private Range(StateReader state, Bytes prefix, Optional<Bytes> after) {
+            private Range(StateReader state, Bytes prefix, int restrictedFields, Optional<Bytes> after) {
                 this.state = state;
                 this.prefix = prefix;
+                this.restrictedFields = restrictedFields;
                 this.after = after;
             }
 
             /** Restricts the range to entries whose leading fields have these values. */
             public Range under(Object... fields) {
-                return new Range(state, encode(fields, 0).toBytes(), after);
+                return new Range(state, encode(fields, 0).toBytes(), fields.length, after);
+            }
+
+            /**
+             * Restricts the range to entries in which a {@code String} field has a prefix: the first field, or the one that
+             * follows those given to {@link #under}.
+             *
+             * @throws IllegalArgumentException if that field is not a {@code String}, or has no {@code @MaxBytes} and the
+             *     prefix is longer than 128 bytes
+             */
+            public Range startingWith(String start) {
+                return new Range(
+                        state, withTextPrefix(prefix, fieldCodecs, restrictedFields, start), fieldCodecs.size(), after);
             }
 
             /** Starts the range at these values of the leading fields, inclusive. Replaces an earlier {@link #after}. */
             public Range from(Object... fields) {
-                return new Range(state, prefix, Optional.of(encode(fields, 0).toBytes()));
+                requireFieldCount(fields, 0);
+                CanonicalWriter out = new CanonicalWriter(80);
+                for (int i = 0; i < fields.length; i++) {
+                    fieldCodecs.get(i).writeBound(fields[i], out);
+                }
+                return new Range(state, prefix, restrictedFields, Optional.of(out.toBytes()));
             }
 
             /**
@@ -314,7 +406,7 @@ public final class StateMap<K, V> {
              */
             public Range after(K key, Object... fields) {
                 Bytes position = FieldIndex.position(encode(fields, fieldCodecs.size()), table.stateKey(key));
-                return new Range(state, prefix, Optional.of(position));
+                return new Range(state, prefix, restrictedFields, Optional.of(position));
             }
 
             /**

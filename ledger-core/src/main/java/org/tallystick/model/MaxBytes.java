@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The maximum size in bytes of a {@code String} (in UTF-8) or of {@code Bytes}. Required in calls, queries, events and keys. */
+/**
+ * The maximum size in bytes of a {@code String} (in UTF-8) or of {@code Bytes}. In a contract's records the default is 65,535, and
+ * the limit cannot change once the record is released.
+ */
 @Target(ElementType.TYPE_USE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface MaxBytes {

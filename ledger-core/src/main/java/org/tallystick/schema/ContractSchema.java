@@ -69,6 +69,11 @@ public record ContractSchema(
                 throw new IllegalArgumentException(
                         "a table's name is a-z, then at most 47 ASCII letters and digits, not " + name);
             }
+            if (key.hasAddedFields()) {
+                throw new IllegalArgumentException(
+                        "the key of table " + name
+                                + " has an @Added field, which would change the order of its entries; add the field to the value");
+            }
             indexes = indexes.stream().map(List::copyOf).toList();
             if (!indexes.isEmpty() && !listed) {
                 throw new IllegalArgumentException("the lookup " + name + " cannot have an index; use table(…)");
@@ -88,9 +93,15 @@ public record ContractSchema(
                 throw new IllegalArgumentException(
                         "an index of table " + table.name + " needs 1 to " + MAX_INDEX_FIELDS + " fields, none twice");
             }
-            long size = fields.stream()
-                    .mapToLong(path -> IndexedField.of(table, path).type().maxSize())
-                    .sum();
+            long size = 0;
+            for (String path : fields) {
+                FieldType type = IndexedField.of(table, path).type();
+                if (type.hasAddedFields()) {
+                    throw new IllegalArgumentException("an index of table " + table.name + " contains all of " + path
+                            + ", which therefore cannot have an @Added field; add the field to another record");
+                }
+                size += type.hasDefaultLimit() ? 0 : type.maxSize(); // the index abbreviates such a field
+            }
             if (size > MAX_INDEX_BYTES) {
                 throw new IllegalArgumentException(
                         "the index " + fields + " of table " + table.name + " can have " + size + " bytes; at most "

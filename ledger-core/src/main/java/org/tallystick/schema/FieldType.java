@@ -24,14 +24,41 @@ public sealed interface FieldType
                 FieldType.Data,
                 FieldType.Maybe,
                 FieldType.Sequence,
+                FieldType.SetOf,
+                FieldType.MapOf,
                 FieldType.Choice,
                 FieldType.Variant,
                 RecordType {
-    /** The upper limit on the bytes in a text or data value, and on the items in a list. */
+    /** The default and highest limit on the bytes in a text or data value, and on the items in a list, set or map. */
     int MAX_LENGTH = 65_535;
 
     /** Returns the maximum encoded size in bytes, capped at 2⁴⁰. */
     long maxSize();
+
+    /** Returns the types that this one directly contains, in the order of their encoding; none for a scalar. */
+    default List<FieldType> parts() {
+        return List.of();
+    }
+
+    /** Returns whether the type is a list, a set or a map. */
+    default boolean isCollection() {
+        return this instanceof Sequence || this instanceof SetOf || this instanceof MapOf;
+    }
+
+    /** Returns whether the type is or contains a text, data value or collection whose limit is {@link #MAX_LENGTH}. */
+    default boolean hasDefaultLimit() {
+        return parts().stream().anyMatch(FieldType::hasDefaultLimit);
+    }
+
+    /** Returns whether the type is or contains a record with an {@linkplain RecordType.Field#added added} field. */
+    default boolean hasAddedFields() {
+        return parts().stream().anyMatch(FieldType::hasAddedFields);
+    }
+
+    /** Returns whether a value takes no bytes, apart from its added fields. */
+    default boolean takesNoBytes() {
+        return maxSize() == 0;
+    }
 
     /** Types without parameters. */
     enum Basic implements FieldType {
@@ -62,7 +89,9 @@ public sealed interface FieldType
         /** A {@link Duration} with millisecond precision; may be negative. */
         DURATION(8),
         /** A {@link Decimal}. */
-        DECIMAL(16);
+        DECIMAL(16),
+        /** A {@link java.util.UUID}. */
+        UUID(16);
 
         private static final Map<Class<?>, Basic> BY_CLASS = Map.ofEntries(
                 Map.entry(Void.class, NOTHING),
@@ -78,6 +107,7 @@ public sealed interface FieldType
                 Map.entry(YearMonth.class, MONTH),
                 Map.entry(Duration.class, DURATION),
                 Map.entry(Decimal.class, DECIMAL),
+                Map.entry(java.util.UUID.class, UUID),
                 Map.entry(Hash.class, HASH),
                 Map.entry(AccountId.class, ACCOUNT),
                 Map.entry(PublicKey.class, KEY),
@@ -117,6 +147,11 @@ public sealed interface FieldType
         public long maxSize() {
             return maxBytes + 1L; // zero terminator
         }
+
+        @Override
+        public boolean hasDefaultLimit() {
+            return maxBytes == MAX_LENGTH;
+        }
     }
 
     /** At most {@code maxBytes} arbitrary bytes; the limit is from 1 to {@link #MAX_LENGTH}. */
@@ -129,6 +164,11 @@ public sealed interface FieldType
         @Override
         public long maxSize() {
             return maxBytes + 2L; // length prefix
+        }
+
+        @Override
+        public boolean hasDefaultLimit() {
+            return maxBytes == MAX_LENGTH;
         }
     }
 
@@ -143,6 +183,11 @@ public sealed interface FieldType
         public long maxSize() {
             return of.maxSize() + 1; // presence flag
         }
+
+        @Override
+        public List<FieldType> parts() {
+            return List.of(of);
+        }
     }
 
     /** A list of at most {@code maxItems} values of one type; the limit is from 1 to {@link #MAX_LENGTH}. */
@@ -150,14 +195,76 @@ public sealed interface FieldType
         /** Checks the bounds. */
         public Sequence {
             requireLength(maxItems);
-            if (of.maxSize() == 0) { // a few bytes could otherwise decode to any number of items
-                throw new IllegalArgumentException("the items of a list have at least one field");
-            }
+            requireBytes(of, "the items of a list");
         }
 
         @Override
         public long maxSize() {
-            return Math.min(RecordType.SIZE_CEILING, 2 + maxItems * of.maxSize()); // length prefix
+            return collectionSize(maxItems, of.maxSize());
+        }
+
+        @Override
+        public List<FieldType> parts() {
+            return List.of(of);
+        }
+
+        @Override
+        public boolean hasDefaultLimit() {
+            return maxItems == MAX_LENGTH || of.hasDefaultLimit();
+        }
+    }
+
+    /** A set of at most {@code maxItems} values of one type, ordered by their encodings. */
+    record SetOf(FieldType of, int maxItems) implements FieldType {
+        /** Checks the bounds. */
+        public SetOf {
+            requireLength(maxItems);
+            requireBytes(of, "the items of a set");
+        }
+
+        @Override
+        public long maxSize() {
+            return collectionSize(maxItems, of.maxSize());
+        }
+
+        @Override
+        public List<FieldType> parts() {
+            return List.of(of);
+        }
+
+        @Override
+        public boolean hasDefaultLimit() {
+            return maxItems == MAX_LENGTH || of.hasDefaultLimit();
+        }
+    }
+
+    /** A map of at most {@code maxItems} entries, ordered by the encodings of their keys. */
+    record MapOf(FieldType key, FieldType value, int maxItems) implements FieldType {
+        /** Checks the bounds. */
+        public MapOf {
+            requireLength(maxItems);
+            requireBytes(key, "the keys of a map");
+            requireBytes(value, "the values of a map");
+        }
+
+        /** Returns whether the keys are scalars. In JSON, the map is then an object rather than a list of entries. */
+        public boolean hasScalarKeys() {
+            return key.parts().isEmpty();
+        }
+
+        @Override
+        public long maxSize() {
+            return collectionSize(maxItems, key.maxSize() + value.maxSize());
+        }
+
+        @Override
+        public List<FieldType> parts() {
+            return List.of(key, value);
+        }
+
+        @Override
+        public boolean hasDefaultLimit() {
+            return maxItems == MAX_LENGTH || key.hasDefaultLimit() || value.hasDefaultLimit();
         }
     }
 
@@ -204,6 +311,22 @@ public sealed interface FieldType
                     .mapToLong(option -> option.name().length() + 1 + option.maxSize())
                     .max()
                     .orElse(0);
+        }
+
+        @Override
+        public List<FieldType> parts() {
+            return List.copyOf(options);
+        }
+    }
+
+    private static long collectionSize(int maxItems, long itemSize) {
+        return Math.min(RecordType.SIZE_CEILING, 2 + maxItems * itemSize); // length prefix
+    }
+
+    /** A few bytes could otherwise decode to any number of items. */
+    private static void requireBytes(FieldType type, String what) {
+        if (type.takesNoBytes()) {
+            throw new IllegalArgumentException(what + " have at least one field");
         }
     }
 

@@ -24,6 +24,9 @@ public record RecordType(String name, List<Field> fields) implements FieldType {
     /** The maximum name length in characters. */
     public static final int MAX_NAME = 64;
 
+    /** An added field that is present has a record number, a position and a length in place of its presence flag. */
+    private static final int ADDED_FIELD_OVERHEAD = 8;
+
     private static final Pattern FIELD_NAME = Pattern.compile("[a-z][A-Za-z0-9]{0,63}");
     private static final Pattern RECORD_NAME = Pattern.compile("[A-Z][A-Za-z0-9<>,]{0,63}");
 
@@ -34,8 +37,15 @@ public record RecordType(String name, List<Field> fields) implements FieldType {
      * @param type the type
      * @param published whether users are warned that their input is permanently public
      * @param unit of a number, such as {@code km}, or empty
+     * @param added whether the record gained this field after its first release. It is then optional, and takes no bytes when
+     *     it is empty
      */
-    public record Field(String name, FieldType type, boolean published, Optional<String> unit) {
+    public record Field(String name, FieldType type, boolean published, Optional<String> unit, boolean added) {
+        /** A field that the record has had from its first release. */
+        public Field(String name, FieldType type, boolean published, Optional<String> unit) {
+            this(name, type, published, unit, false);
+        }
+
         /** Checks the name. */
         public Field {
             Objects.requireNonNull(type, "type");
@@ -64,12 +74,45 @@ public record RecordType(String name, List<Field> fields) implements FieldType {
                 throw new IllegalArgumentException("record " + name + " has two fields " + field.name());
             }
         }
+        requireAddedFieldsLast(name, fields);
+    }
+
+    private static void requireAddedFieldsLast(String record, List<Field> fields) {
+        boolean followsAdded = false;
+        for (Field field : fields) {
+            if (field.added() && !(field.type() instanceof Maybe)) {
+                throw new IllegalArgumentException(record + "." + field.name()
+                        + " is @Added, so its type must be Optional<…>: older values do not have it");
+            } else if (followsAdded && !field.added()) {
+                throw new IllegalArgumentException(
+                        record + "." + field.name() + " follows an @Added field; put new fields at the end of " + record
+                                + ", each as @Added Optional<…>");
+            }
+            followsAdded = field.added();
+        }
     }
 
     @Override
     public long maxSize() {
         return Math.min(
                 SIZE_CEILING,
-                fields.stream().mapToLong(field -> field.type().maxSize()).sum());
+                fields.stream()
+                        .mapToLong(field -> field.type().maxSize() + (field.added() ? ADDED_FIELD_OVERHEAD : 0))
+                        .sum());
+    }
+
+    @Override
+    public List<FieldType> parts() {
+        return fields.stream().map(Field::type).toList();
+    }
+
+    @Override
+    public boolean hasAddedFields() {
+        return fields.stream().anyMatch(field -> field.added() || field.type().hasAddedFields());
+    }
+
+    @Override
+    public boolean takesNoBytes() {
+        return fields.stream().allMatch(field -> field.added() || field.type().takesNoBytes());
     }
 }

@@ -1,7 +1,9 @@
 package org.tallystick.schema;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
@@ -49,8 +51,12 @@ public record RecordValue(RecordType type, List<Object> values) {
             return record.toString(language);
         } else if (value instanceof String text) {
             return PLAIN_WORD.matcher(text).matches() ? text : SafeText.quote(text);
-        } else if (value instanceof List<?> items) {
+        } else if (value instanceof Collection<?> items) {
             return items.stream().map(item -> show(item, language)).collect(Collectors.joining(", ", "[", "]"));
+        } else if (value instanceof Map<?, ?> map) {
+            return map.entrySet().stream()
+                    .map(entry -> show(entry.getKey(), language) + "=" + show(entry.getValue(), language))
+                    .collect(Collectors.joining(", ", "{", "}"));
         } else if (value instanceof Optional<?> maybe) {
             return maybe.map(present -> show(present, language)).orElse(ABSENT);
         } else if (value instanceof Duration duration) {

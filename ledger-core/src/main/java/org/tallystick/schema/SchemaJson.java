@@ -79,6 +79,9 @@ final class SchemaJson {
                 entry.put("published", true);
             }
             field.unit().ifPresent(unit -> entry.put("unit", unit));
+            if (field.added()) {
+                entry.put("added", true);
+            }
             fields.add(entry);
         }
         types.put(record.name(), fields);
@@ -94,6 +97,10 @@ final class SchemaJson {
             return object("type", "optional", "of", type(maybe.of()));
         } else if (type instanceof FieldType.Sequence sequence) {
             return object("type", "list", "of", type(sequence.of()), "max", sequence.maxItems());
+        } else if (type instanceof FieldType.SetOf set) {
+            return object("type", "set", "of", type(set.of()), "max", set.maxItems());
+        } else if (type instanceof FieldType.MapOf map) {
+            return object("type", "map", "key", type(map.key()), "of", type(map.value()), "max", map.maxItems());
         } else if (type instanceof FieldType.Variant variant) {
             return object(
                     "type",
@@ -228,7 +235,11 @@ final class SchemaJson {
                         : Optional.empty();
                 unit.ifPresent(text -> work.accept(text.length() / UNIT_CHARACTERS_PER_PART));
                 fields.add(new RecordType.Field(
-                        member(members, "name").text(), type(item, depth + 1), members.containsKey("published"), unit));
+                        member(members, "name").text(),
+                        type(item, depth + 1),
+                        members.containsKey("published"),
+                        unit,
+                        members.containsKey("added")));
             }
             return new RecordType(name.text(), fields);
         }
@@ -243,6 +254,15 @@ final class SchemaJson {
                 case "optional" -> new FieldType.Maybe(type(member(members, "of"), depth));
                 case "list" ->
                     new FieldType.Sequence(
+                            type(member(members, "of"), depth),
+                            member(members, "max").natural());
+                case "set" ->
+                    new FieldType.SetOf(
+                            type(member(members, "of"), depth),
+                            member(members, "max").natural());
+                case "map" ->
+                    new FieldType.MapOf(
+                            type(member(members, "key"), depth),
                             type(member(members, "of"), depth),
                             member(members, "max").natural());
                 case "named" -> new FieldType.Variant(records(member(members, "of"), depth));

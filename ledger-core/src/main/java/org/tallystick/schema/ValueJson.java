@@ -5,11 +5,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
+import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.codec.TimeFields;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -24,6 +27,12 @@ public final class ValueJson {
     /** The type discriminator of a variant. */
     public static final String TYPE = "_type";
 
+    /** The member for the key in an entry of a map whose keys are not scalars. */
+    public static final String KEY = "key";
+
+    /** The member for the value in such an entry. */
+    public static final String VALUE = "value";
+
     /** An input alias for the maximum {@code long} or {@code Amount}, which means no limit. Never written. */
     public static final String UNLIMITED = "unlimited";
 
@@ -35,6 +44,9 @@ public final class ValueJson {
 
     private static final DateTimeFormatter MILLIS =
             new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
+
+    /** {@link UUID#fromString} also accepts groups of other lengths. */
+    private static final Pattern UUID_FORMAT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private ValueJson() {}
 
@@ -57,11 +69,26 @@ public final class ValueJson {
             return ((Optional<?>) value)
                     .map(present -> write(maybe.of(), present))
                     .orElse(null);
-        } else if (type instanceof FieldType.Sequence list) {
-            return ((List<?>) value)
-                    .stream().map(item -> write(list.of(), item)).toList();
+        } else if (type instanceof FieldType.Sequence || type instanceof FieldType.SetOf) {
+            FieldType itemType = type.parts().get(0);
+            return ((Collection<?>) value)
+                    .stream().map(item -> write(itemType, item)).toList();
+        } else if (type instanceof FieldType.MapOf map) {
+            return writeMap(map, (Map<?, ?>) value);
         }
         return scalar(value);
+    }
+
+    private static Object writeMap(FieldType.MapOf type, Map<?, ?> map) {
+        if (!type.hasScalarKeys()) {
+            return map.entrySet().stream()
+                    .map(entry -> JsonText.object(
+                            KEY, write(type.key(), entry.getKey()), VALUE, write(type.value(), entry.getValue())))
+                    .toList();
+        }
+        Map<String, Object> members = new LinkedHashMap<>();
+        map.forEach((key, value) -> members.put(scalar(key).toString(), write(type.value(), value)));
+        return members;
     }
 
     /** Converts a scalar to its JSON representation. */
@@ -99,6 +126,7 @@ public final class ValueJson {
                 case MONTH -> TimeFields.parseMonth(text);
                 case DURATION -> TimeFields.parseDuration(text);
                 case DECIMAL -> Decimal.parse(text);
+                case UUID -> parseUuid(text);
                 case HASH -> parseId(text);
                 case ACCOUNT -> new AccountId(parseId(text));
                 case KEY -> PublicKey.parse(text);
@@ -119,6 +147,13 @@ public final class ValueJson {
             case DECIMAL -> "a decimal such as -12.5, with at most 20 digits before the point and 18 after it";
             default -> "a value of the type " + type;
         };
+    }
+
+    private static UUID parseUuid(String text) {
+        if (!UUID_FORMAT.matcher(text).matches()) {
+            throw new IllegalArgumentException("expected a UUID such as 123e4567-e89b-42d3-a456-426614174000");
+        }
+        return UUID.fromString(text);
     }
 
     private static Hash parseId(String text) {

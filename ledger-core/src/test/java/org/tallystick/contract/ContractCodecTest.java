@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
@@ -16,11 +17,11 @@ import org.tallystick.model.MaxItems;
 
 /** Invalid values are rejected on encoding and decoding, with a message that names the field and its limit. */
 class ContractCodecTest {
-    record Unlimited(String text) implements Call<Void> {}
+    record Misplaced(@MaxBytes(10) Optional<String> text) implements Call<Void> {}
 
     record Floating(double amount) implements Call<Void> {}
 
-    record Mapping(Map<String, Long> map) implements Call<Void> {}
+    record Mapping(TreeMap<String, Long> map) implements Call<Void> {}
 
     record Endless(Optional<Endless> next) implements Call<Void> {}
 
@@ -33,6 +34,16 @@ class ContractCodecTest {
     record Box<T>(T content) {}
 
     record TwoBoxes(Box<Long> number, Box<Boolean> truth) implements Call<Void> {}
+
+    record AddedRequired(@Added long number) implements Call<Void> {}
+
+    record AddedFirst(@Added Optional<Long> first, Optional<Long> second) implements Call<Void> {}
+
+    record OnlyAdded(@Added Optional<Long> number) {}
+
+    record ManyOfAdded(Set<OnlyAdded> items) implements Call<Void> {}
+
+    record GrownKey(long number, @Added Optional<Long> part) {}
 
     record LongKey(@MaxBytes(300) String key) {}
 
@@ -52,11 +63,14 @@ class ContractCodecTest {
 
     @Test
     void anImpossibleContractNamesTheField() {
-        assertImpossible(Unlimited.class, "Unlimited.text needs a limit: write @MaxBytes(…) before its type");
+        assertImpossible(Misplaced.class, "Misplaced.text has @MaxBytes on a java.util.Optional; write it directly");
+        assertImpossible(AddedRequired.class, "AddedRequired.number is @Added, so its type must be Optional<…>");
+        assertImpossible(AddedFirst.class, "AddedFirst.second follows an @Added field");
+        assertImpossible(ManyOfAdded.class, "the items of a set have at least one field");
         assertImpossible(
                 Floating.class,
                 "Floating.amount has the type double; use Decimal, or Amount for money; supported types are long,");
-        assertImpossible(Mapping.class, "Mapping.map has the type java.util.Map");
+        assertImpossible(Mapping.class, "Mapping.map has the type java.util.TreeMap; use Map<K, V>");
         assertImpossible(Endless.class, "a record cannot contain itself");
         assertImpossible(ManyOfNothing.class, "the items of a list have at least one field");
         assertImpossible(TwoBoxes.class, "TwoBoxes.truth has a Box<Basic> whose fields differ from another use");
@@ -71,12 +85,12 @@ class ContractCodecTest {
         }
     }
 
-    /** With texts as values, and as keys. */
-    private static final class Texts extends RecordContract {
-        Texts() {
-            super("texts", 1);
-            value("title", String.class);
-            table("names", String.class, Long.class);
+    /** With an added field in a key, or in a record that is indexed as a whole. */
+    private static final class Grown extends RecordContract {
+        Grown(boolean inKey) {
+            super("grown", 1);
+            Class<?> key = inKey ? GrownKey.class : Long.class;
+            index(table("rows", key, GrownKey.class), "value");
         }
     }
 
@@ -96,8 +110,11 @@ class ContractCodecTest {
                 .isThrownBy(Keys::new)
                 .withMessage("the keys of table entries can have 301 bytes; at most 255 are possible");
         assertThatIllegalArgumentException()
-                .isThrownBy(Texts::new)
-                .withMessage("String needs a limit: make it a record with a field that has @MaxBytes(…)");
+                .isThrownBy(() -> new Grown(true))
+                .withMessageStartingWith("the key of table rows has an @Added field");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new Grown(false))
+                .withMessageStartingWith("an index of table rows contains all of value");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Forgotten().codec())
                 .withMessage("Forget has no handler in the contract's constructor");

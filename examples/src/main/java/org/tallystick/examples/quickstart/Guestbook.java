@@ -12,12 +12,11 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.MaxBytes;
 
 /** A guest book in which each account may write one entry. */
 public final class Guestbook extends RecordContract {
     /** Writes an entry, and returns its number. */
-    public record Write(@Published @MaxBytes(200) String text) implements Call<Long> {}
+    public record Write(@Published String text) implements Call<Long> {}
 
     /** The first entries after a number, at most ten. */
     public record Read(long after) implements Query<List<Entry>> {}

@@ -23,7 +23,7 @@ import org.tallystick.schema.ValueJson;
 
 /**
  * Converts Java records to and from JSON by reflection, in the format that {@link ValueJson} defines for schema values. It also
- * supports maps, and a {@link Blob} as Base64. Error messages never include values, which could be personal data. Immutable;
+ * supports a {@link Blob} as Base64. Error messages never include values, which could be personal data. Immutable;
  * keep an instance in a constant, since it caches the reflection metadata.
  */
 public final class RecordBinder {
@@ -118,9 +118,7 @@ public final class RecordBinder {
         } else if (value instanceof Collection<?> items) {
             return items.stream().map(this::toPlain).toList();
         } else if (value instanceof Map<?, ?> map) {
-            Map<String, Object> members = new LinkedHashMap<>();
-            map.forEach((name, member) -> members.put(String.valueOf(toPlain(name)), toPlain(member)));
-            return members;
+            return entriesOf(map);
         } else if (value instanceof Record record) {
             return membersOf(record);
         }
@@ -130,6 +128,26 @@ public final class RecordBinder {
 
     static boolean isScalar(Class<?> type) {
         return type == String.class || type == Bytes.class || Basic.of(type).isPresent();
+    }
+
+    /** Returns whether the keys of a map become the names in a JSON object. */
+    static boolean isMemberName(Class<?> type) {
+        return isScalar(type) || type.isEnum();
+    }
+
+    private Object entriesOf(Map<?, ?> map) {
+        Map<String, Object> members = new LinkedHashMap<>();
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            Object name = toPlain(entry.getKey());
+            if (name instanceof Map || name instanceof List) {
+                return map.entrySet().stream()
+                        .map(each -> JsonText.object(
+                                ValueJson.KEY, toPlain(each.getKey()), ValueJson.VALUE, toPlain(each.getValue())))
+                        .toList();
+            }
+            members.put(String.valueOf(name), toPlain(entry.getValue()));
+        }
+        return members;
     }
 
     private Map<String, Object> membersOf(Record record) {

@@ -5,9 +5,11 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +35,8 @@ record RecordReader(
         ClassValue<RecordShape> shapes, List<Class<? extends RuntimeException>> rethrown, boolean isStrict) {
     /** This many values take about 10 MB during parsing. */
     private static final int MAX_REQUEST_VALUES = 50_000;
+
+    private static final int MAX_UNORDERED_KEYS = 1_000;
 
     /** A declared type, with the bindings of its type variables. */
     private record Declared(Type type, Map<Type, Declared> variables) {
@@ -89,14 +93,10 @@ record RecordReader(
                 items.add(value(declared.argument(0), item, path + "[]"));
             }
             return Collections.unmodifiableList(items);
+        } else if (type == Set.class) {
+            return set(declared, as(List.class, json, path, "a list"), path);
         } else if (type == Map.class) {
-            Map<Object, Object> members = new LinkedHashMap<>();
-            for (Map.Entry<?, ?> member : object(json, path).entrySet()) {
-                members.put(
-                        value(declared.argument(0), member.getKey(), path + "{}"),
-                        value(declared.argument(1), member.getValue(), path + "{}"));
-            }
-            return Collections.unmodifiableMap(members);
+            return map(declared, json, path);
         } else if (RecordBinder.isScalar(type) || type == Blob.class || type.isEnum()) {
             return scalar(type, json, path);
         } else if (type.isRecord()) {
@@ -105,6 +105,49 @@ record RecordReader(
             return record(option(type, object(json, path), path), object(json, path), path);
         }
         throw new IllegalArgumentException(path + " has the type " + type.getName() + ", which JSON cannot hold");
+    }
+
+    private Set<Object> set(Declared declared, List<?> json, String path) throws MalformedException {
+        requireCheapToHash(declared.argument(0), json.size(), path);
+        Set<Object> items = new LinkedHashSet<>();
+        for (Object item : json) {
+            if (!items.add(value(declared.argument(0), item, path + "[]"))) {
+                throw new MalformedException(path + " must not have an item twice");
+            }
+        }
+        return Collections.unmodifiableSet(items);
+    }
+
+    /** Reads an object, or for keys that are not scalars a list of entries. */
+    private Map<Object, Object> map(Declared declared, Object json, String path) throws MalformedException {
+        Map<Object, Object> members = new LinkedHashMap<>();
+        Declared keys = declared.argument(0);
+        if (json instanceof List<?> entries
+                && !RecordBinder.isMemberName(keys.resolved().raw())) {
+            requireCheapToHash(keys, entries.size(), path);
+            for (Object item : entries) {
+                Map<?, ?> entry = object(item, path + "{}");
+                members.put(
+                        value(keys, entry.get(ValueJson.KEY), path + "{}"),
+                        value(declared.argument(1), entry.get(ValueJson.VALUE), path + "{}"));
+            }
+        } else {
+            for (Map.Entry<?, ?> member : object(json, path).entrySet()) {
+                members.put(
+                        value(keys, member.getKey(), path + "{}"),
+                        value(declared.argument(1), member.getValue(), path + "{}"));
+            }
+        }
+        return Collections.unmodifiableMap(members);
+    }
+
+    /** A hash table takes quadratic time for colliding keys that it cannot order. */
+    private void requireCheapToHash(Declared keys, int size, String path) throws MalformedException {
+        if (isStrict
+                && size > MAX_UNORDERED_KEYS
+                && !Comparable.class.isAssignableFrom(keys.resolved().raw())) {
+            throw new MalformedException(path + " must have at most " + MAX_UNORDERED_KEYS + " items");
+        }
     }
 
     private static Object scalar(Class<?> type, Object json, String path) throws MalformedException {
@@ -169,7 +212,8 @@ record RecordReader(
                 value instanceof String text && limits.maxBytes() < Limits.UNLIMITED ? Bytes.utf8(text) : value;
         if (content instanceof Bytes bytes && bytes.size() > limits.maxBytes()) {
             throw new MalformedException(path + " must have at most " + limits.maxBytes() + " bytes");
-        } else if (value instanceof List<?> items && items.size() > limits.maxItems()) {
+        } else if ((value instanceof Collection<?> items && items.size() > limits.maxItems())
+                || (value instanceof Map<?, ?> map && map.size() > limits.maxItems())) {
             throw new MalformedException(path + " must have at most " + limits.maxItems() + " items");
         } else if (!limits.arguments().isEmpty()) {
             requireContentWithin(limits.arguments(), value, path);
@@ -180,7 +224,7 @@ record RecordReader(
             throws MalformedException {
         if (container instanceof Optional<?> maybe && maybe.isPresent()) {
             requireWithin(arguments.get(0), maybe.get(), path);
-        } else if (container instanceof List<?> items) {
+        } else if (container instanceof Collection<?> items) {
             for (Object item : items) {
                 requireWithin(arguments.get(0), item, path + "[]");
             }

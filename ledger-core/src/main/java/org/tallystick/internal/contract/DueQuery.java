@@ -39,7 +39,11 @@ public record DueQuery(SchemaDecoder decoder, RecordType type) {
     }
 
     private static boolean takesATime(RecordType query) {
-        return query.fields().size() == 1 && query.fields().get(0).type() == FieldType.Basic.INSTANT;
+        return query.fields().stream()
+                .filter(field -> !field.added())
+                .map(RecordType.Field::type)
+                .toList()
+                .equals(List.of(FieldType.Basic.INSTANT));
     }
 
     private static boolean listsCalls(FieldType result, ContractSchema schema) {
@@ -80,6 +84,10 @@ public record DueQuery(SchemaDecoder decoder, RecordType type) {
     }
 
     private RecordValue at(Instant now) {
-        return new RecordValue(type, List.of(now));
+        return new RecordValue(
+                type,
+                type.fields().stream()
+                        .<Object>map(field -> field.added() ? Optional.empty() : now)
+                        .toList());
     }
 }

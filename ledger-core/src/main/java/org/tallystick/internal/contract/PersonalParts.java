@@ -64,7 +64,7 @@ public final class PersonalParts {
 
     /** Returns whether a type is composite, and is therefore written as JSON even in plain-text input. */
     public static boolean isComposite(FieldType type) {
-        return type instanceof RecordType || type instanceof FieldType.Sequence || type instanceof FieldType.Variant;
+        return type instanceof RecordType || type instanceof FieldType.Variant || type.isCollection();
     }
 
     private static void requireSmall(RecordType.Field field, Bytes content) throws MalformedException {
@@ -94,6 +94,11 @@ public final class PersonalParts {
             return "a text in UTF-8 of at most " + Math.min(text.maxBytes(), PersonalCodec.MAX_JSON) + " bytes";
         } else if (type instanceof FieldType.Sequence list) {
             return "a list in JSON of at most " + list.maxItems() + " items, each " + expectation(list.of());
+        } else if (type instanceof FieldType.SetOf set) {
+            return "a list in JSON of at most " + set.maxItems() + " different items, each " + expectation(set.of());
+        } else if (type instanceof FieldType.MapOf map) {
+            return "a map in JSON of at most " + map.maxItems() + " entries, each from " + expectation(map.key())
+                    + " to " + expectation(map.value());
         } else if (type instanceof RecordType record) {
             return "JSON with the fields "
                     + record.fields().stream().map(RecordType.Field::name).toList();

@@ -2,13 +2,17 @@ package org.tallystick.internal.schema;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
@@ -72,17 +76,28 @@ final class CodecBuilder {
         } else if (type instanceof FieldType.Text text) {
             return new Simple<String>(
                     what,
-                    (value, out) -> out.string(what, value, text.maxBytes()),
+                    (value, out) -> writeText(value, out, what, text.maxBytes()),
                     in -> in.string(what, text.maxBytes()));
         } else if (type instanceof FieldType.Data data) {
             return new Simple<Bytes>(
                     what,
-                    (value, out) -> out.bytes16(value, what, data.maxBytes()),
+                    (value, out) ->
+                            out.bytes16(requireNotAboveDefault(value, what, data.maxBytes()), what, data.maxBytes()),
                     in -> in.bytes16(what, data.maxBytes()));
         } else if (type instanceof FieldType.Maybe maybe) {
             return optional(codec(maybe.of(), what), what);
         } else if (type instanceof FieldType.Sequence sequence) {
             return list(codec(sequence.of(), what), what, sequence.maxItems());
+        } else if (type instanceof FieldType.SetOf set) {
+            return set(
+                    new SortedEntriesCodec<>(codec(set.of(), what), null, hasRecords(set.of()), set.maxItems(), what));
+        } else if (type instanceof FieldType.MapOf map) {
+            return map(new SortedEntriesCodec<>(
+                    codec(map.key(), "a key of " + what),
+                    codec(map.value(), what),
+                    hasRecords(map.key()),
+                    map.maxItems(),
+                    what));
         } else if (type instanceof FieldType.Choice choice) {
             return constant(binding.constants(choice), choice, what);
         } else if (type instanceof FieldType.Variant variant) {
@@ -133,6 +148,7 @@ final class CodecBuilder {
                         (value, out) -> out.i64(TimeFields.millis(value, what)),
                         in -> Duration.ofMillis(in.i64(what)));
             case DECIMAL -> new Simple<Decimal>(what, CodecBuilder::writeDecimal, in -> readDecimal(in, what));
+            case UUID -> new Simple<UUID>(what, CodecBuilder::writeUuid, in -> readUuid(in, what));
             case HASH -> new Simple<Hash>(what, (value, out) -> out.hash(value), in -> in.hash(what));
             case ACCOUNT ->
                 new Simple<AccountId>(what, (value, out) -> out.hash(value.hash()), in -> new AccountId(in.hash(what)));
@@ -143,6 +159,39 @@ final class CodecBuilder {
                         (value, out) -> out.publicKey(value.key()).raw(value.signature()),
                         in -> signature(in, what));
         };
+    }
+
+    private static void writeText(String value, CanonicalWriter out, String what, int max) {
+        try {
+            out.string(what, value, max);
+        } catch (IllegalArgumentException e) {
+            if (max == FieldType.MAX_LENGTH) {
+                requireNotAboveDefault(Bytes.wrap(value.getBytes(StandardCharsets.UTF_8)), what, max);
+            }
+            throw e;
+        }
+    }
+
+    private static Bytes requireNotAboveDefault(Bytes value, String what, int max) {
+        if (max == FieldType.MAX_LENGTH && value.size() > max) {
+            throw new IllegalArgumentException(what + " has " + value.size() + " bytes, at most " + max
+                    + ", the default and highest limit of @MaxBytes; split the content, or store only its hash");
+        }
+        return value;
+    }
+
+    static IllegalArgumentException tooManyItems(String what, int size, int max) {
+        String advice = max == FieldType.MAX_LENGTH ? ", the default and highest limit of @MaxItems; use a table" : "";
+        return new IllegalArgumentException(what + " has " + size + " items, at most " + max + advice);
+    }
+
+    /** Writes the 16 bytes of RFC 9562. Flipping the sign bit cancels the flip by {@code i64}. */
+    private static void writeUuid(UUID value, CanonicalWriter out) {
+        out.i64(value.getMostSignificantBits() ^ Long.MIN_VALUE).i64(value.getLeastSignificantBits() ^ Long.MIN_VALUE);
+    }
+
+    private static UUID readUuid(CanonicalReader in, String what) throws MalformedException {
+        return new UUID(in.i64(what) ^ Long.MIN_VALUE, in.i64(what) ^ Long.MIN_VALUE);
     }
 
     private static boolean flag(CanonicalReader in, String what) throws MalformedException {
@@ -205,7 +254,7 @@ final class CodecBuilder {
                 what,
                 (value, out) -> {
                     if (value.size() > max) {
-                        throw new IllegalArgumentException(what + " has " + value.size() + " items, at most " + max);
+                        throw tooManyItems(what, value.size(), max);
                     }
                     if (value.size() >= MIN_ITEMS_FOR_LIMITER) { // empty records cost time but no bytes
                         ExecutionLimiter.allocateIfActive((long) Sizes.ELEMENT * value.size());
@@ -220,6 +269,18 @@ final class CodecBuilder {
                     }
                     return List.copyOf(in.list(size, of::read));
                 });
+    }
+
+    private static boolean hasRecords(FieldType type) {
+        return type instanceof RecordType || type.parts().stream().anyMatch(CodecBuilder::hasRecords);
+    }
+
+    private static <T> ValueCodec<Set<T>> set(SortedEntriesCodec<T, ?> entries) {
+        return new Simple<>(entries.what(), entries::writeSet, entries::readSet);
+    }
+
+    private static <K, V> ValueCodec<Map<K, V>> map(SortedEntriesCodec<K, V> entries) {
+        return new Simple<>(entries.what(), entries::writeMap, entries::readMap);
     }
 
     private static <T> ValueCodec<T> constant(List<T> constants, FieldType.Choice type, String what) {

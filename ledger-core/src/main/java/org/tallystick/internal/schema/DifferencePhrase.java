@@ -40,6 +40,9 @@ enum DifferencePhrase {
     NEW_RECORD("New record %s.", "Nieuw record %s."),
     NEW_ENUM("New enum %s.", "Nieuwe keuzelijst %s."),
     GROWN_ENUM("The enum %s gets %s.", "De keuzelijst %s krijgt er %s bij."),
+    GROWN_RECORD(
+            "The record %s gains %s. Old values read as empty there.",
+            "Het record %s krijgt er %s bij. In oude waarden is dat leeg."),
     CHANGED_TYPE("%s becomes %s.", "%s wordt %s."),
     NEW_LABEL("%s gets the label %s (%s).", "%s krijgt de tekst %s (%s)."),
     DROPPED_LABEL("%s loses the label %s (%s).", "%s verliest de tekst %s (%s)."),

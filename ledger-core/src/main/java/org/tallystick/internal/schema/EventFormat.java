@@ -60,7 +60,7 @@ public final class EventFormat {
             out.text("record").text(record.name()).u32(record.fields().size());
             for (RecordType.Field field : record.fields()) {
                 out.text(field.name()).text(field.unit().orElse(""));
-                write(field.type(), out);
+                write(field.type(), field.added() ? out.text("added") : out);
             }
         } else if (type instanceof FieldType.Text text) {
             out.text("text").u32(text.maxBytes());
@@ -70,6 +70,11 @@ public final class EventFormat {
             write(maybe.of(), out.text("optional"));
         } else if (type instanceof FieldType.Sequence list) {
             write(list.of(), out.text("list").u32(list.maxItems()));
+        } else if (type instanceof FieldType.SetOf set) {
+            write(set.of(), out.text("set").u32(set.maxItems()));
+        } else if (type instanceof FieldType.MapOf map) {
+            write(map.key(), out.text("map").u32(map.maxItems()));
+            write(map.value(), out);
         } else if (type instanceof FieldType.Choice choice) {
             out.text("enum").text(choice.name()).u32(choice.values().size());
             choice.values().forEach(out::text);

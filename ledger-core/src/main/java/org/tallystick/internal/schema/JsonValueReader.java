@@ -1,9 +1,13 @@
 package org.tallystick.internal.schema;
 
+import java.util.AbstractMap;
+import java.util.AbstractSet;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.schema.FieldType;
@@ -15,7 +19,7 @@ import org.tallystick.schema.ValueJson;
 public final class JsonValueReader {
     private JsonValueReader() {}
 
-    /** Reads a value. Text and byte lengths are checked later, during encoding. */
+    /** Reads a value. Lengths and duplicates are checked later, during encoding, which also sorts sets and maps. */
     public static Object read(FieldType type, JsonNode json) throws MalformedException {
         if (type instanceof RecordType record) {
             return record(record, json);
@@ -24,15 +28,69 @@ public final class JsonValueReader {
         } else if (type instanceof FieldType.Maybe maybe) {
             return json.isNull() ? Optional.empty() : Optional.of(read(maybe.of(), json));
         } else if (type instanceof FieldType.Sequence list) {
-            List<Object> items = new ArrayList<>();
-            for (JsonNode item : json.list(list.maxItems())) {
-                items.add(read(list.of(), item));
-            }
-            return items;
+            return items(list.of(), json.list(list.maxItems()));
+        } else if (type instanceof FieldType.SetOf set) {
+            return new UncheckedSet<>(items(set.of(), json.list(set.maxItems())));
+        } else if (type instanceof FieldType.MapOf map) {
+            return map(map, json);
         }
         boolean isUnquoted =
                 type instanceof FieldType.Basic && (json.value() instanceof Long || json.value() instanceof Boolean);
         return json.create(() -> ValueJson.parse(type, isUnquoted ? json.value().toString() : json.text()));
+    }
+
+    private static List<Object> items(FieldType type, List<JsonNode> nodes) throws MalformedException {
+        List<Object> items = new ArrayList<>();
+        for (JsonNode item : nodes) {
+            items.add(read(type, item));
+        }
+        return items;
+    }
+
+    /** Any map may be given as a list of entries. */
+    private static Map<Object, Object> map(FieldType.MapOf type, JsonNode json) throws MalformedException {
+        List<Map.Entry<Object, Object>> entries = new ArrayList<>();
+        if (type.hasScalarKeys() && !(json.value() instanceof List)) {
+            for (Map.Entry<String, JsonNode> member : json.members().entrySet()) {
+                Object key = member.getValue().create(() -> ValueJson.parse(type.key(), member.getKey()));
+                entries.add(Map.entry(key, read(type.value(), member.getValue())));
+            }
+        } else {
+            RecordType entryType = new RecordType(
+                    "Entry",
+                    List.of(
+                            new RecordType.Field(ValueJson.KEY, type.key(), false, Optional.empty()),
+                            new RecordType.Field(ValueJson.VALUE, type.value(), false, Optional.empty())));
+            for (JsonNode item : json.list(type.maxItems())) {
+                List<Object> keyAndValue = record(entryType, item).values();
+                entries.add(Map.entry(keyAndValue.get(0), keyAndValue.get(1)));
+            }
+        }
+        return new AbstractMap<>() {
+            @Override
+            public Set<Map.Entry<Object, Object>> entrySet() {
+                return new UncheckedSet<>(entries);
+            }
+        };
+    }
+
+    /** Holds items until they are encoded. A hash set would let the sender choose items that collide. */
+    private static final class UncheckedSet<E> extends AbstractSet<E> {
+        private final List<E> items;
+
+        UncheckedSet(List<E> items) {
+            this.items = List.copyOf(items);
+        }
+
+        @Override
+        public Iterator<E> iterator() {
+            return items.iterator();
+        }
+
+        @Override
+        public int size() {
+            return items.size();
+        }
     }
 
     /** Resolves the record type named in an object. The name is optional if there is only one candidate. */

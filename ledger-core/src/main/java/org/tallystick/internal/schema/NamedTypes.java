@@ -44,16 +44,10 @@ final class NamedTypes {
     }
 
     private void add(FieldType type) {
-        if (type instanceof FieldType.Maybe maybe) {
-            add(maybe.of());
-        } else if (type instanceof FieldType.Sequence list) {
-            add(list.of());
-        } else if (type instanceof FieldType.Variant variant) {
-            variant.options().forEach(this::add);
-        } else if (type instanceof FieldType.Choice choice) {
+        if (type instanceof FieldType.Choice choice) {
             define(choice.name(), choice);
-        } else if (type instanceof RecordType record && define(record.name(), record)) {
-            record.fields().forEach(field -> add(field.type()));
+        } else if (!(type instanceof RecordType record) || define(record.name(), record)) {
+            type.parts().forEach(this::add);
         }
     }
 

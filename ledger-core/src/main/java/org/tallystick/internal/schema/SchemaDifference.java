@@ -191,9 +191,27 @@ public final class SchemaDifference {
             List<String> added =
                     grown.values().subList(old.values().size(), grown.values().size());
             addSentence(DifferencePhrase.GROWN_ENUM, grown.name(), String.join(", ", added));
+        } else if (was instanceof RecordType old
+                && type instanceof RecordType grown
+                && hasOnlyGainedFields(old, grown)) {
+            List<String> fields = notations(grown);
+            addSentence(
+                    DifferencePhrase.GROWN_RECORD,
+                    grown.name(),
+                    String.join(", ", fields.subList(old.fields().size(), fields.size())));
         } else {
             addSentence(DifferencePhrase.CHANGED_TYPE, TypeNotation.definition(was), TypeNotation.definition(type));
         }
+    }
+
+    /** False if an old field has also changed, as one does whose sealed interface has more records. */
+    private static boolean hasOnlyGainedFields(RecordType old, RecordType grown) {
+        return SchemaEvolution.isSameOrGrown(old, grown)
+                && notations(grown).subList(0, old.fields().size()).equals(notations(old));
+    }
+
+    private static List<String> notations(RecordType record) {
+        return record.fields().stream().map(TypeNotation::field).toList();
     }
 
     /** Compares labels in all languages, because signers may use a different language from the reader. */

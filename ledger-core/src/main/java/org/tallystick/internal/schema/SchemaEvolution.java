@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.Bytes;
@@ -23,7 +24,8 @@ import org.tallystick.schema.RecordType;
  * The schema compatibility rule: a name never changes its meaning in the contract's whole history.
  *
  * <ul>
- *   <li>A record keeps its fields with their order, types, limits and units. It may go out of use and come back.
+ *   <li>A record keeps its fields with their order, types, limits and units. It may gain added fields at its end, and may
+ *       go out of use and come back.
  *   <li>An enum may get values at its end, and a sealed interface more records, wherever they are used.
  *   <li>Calls and queries stay, with their result types. Tables stay, with their numbers; so do their indexes.
  *   <li>A personal record keeps its blobs and its retention class.
@@ -37,6 +39,7 @@ public final class SchemaEvolution {
     public static final int MAX_PROBLEMS = 20;
 
     private static final int MAX_QUOTED = 400;
+    private static final int MAX_ADVISED_FIELDS = 4;
 
     private final ContractSchema next;
     private final Map<String, FieldType> types;
@@ -116,7 +119,7 @@ public final class SchemaEvolution {
 
     /**
      * Returns the conflicts between a client's records and the ledger's. The client may have an earlier or a later version, so
-     * either side may lack a name, or trailing enum values.
+     * either side may lack a name, trailing enum values, or added fields.
      */
     public static List<String> conflicts(ContractSchema ledger, ContractSchema client) {
         List<String> conflicts = new ArrayList<>();
@@ -191,12 +194,26 @@ public final class SchemaEvolution {
         if (present == null || isSameOrGrown(old, present)) {
             return;
         }
-        String advice = old instanceof FieldType.Choice
-                ? "an enum keeps its values in their order, and gets new ones at its end"
-                : "a record never changes, so leave it as it was and give the new one another name";
         report(
                 "type " + name,
-                name + " was " + definition(old) + when + " and is now " + definition(present) + "; " + advice);
+                name + " was " + definition(old) + when + " and is now " + definition(present) + "; "
+                        + advice(old, present));
+    }
+
+    private static String advice(FieldType before, FieldType now) {
+        if (before instanceof FieldType.Choice) {
+            return "an enum keeps its values in their order, and gets new ones at its end";
+        } else if (before instanceof RecordType old && now instanceof RecordType grown && startsWith(grown, old)) {
+            return newFields(old, grown).stream()
+                    .filter(field -> !field.added())
+                    .map(field -> field.type() instanceof FieldType.Maybe
+                            ? "write @Added before the type of " + field.name()
+                            : "declare " + field.name() + " as @Added Optional<…>")
+                    .limit(MAX_ADVISED_FIELDS)
+                    .collect(Collectors.joining(", and ", "", ", so that old values read as empty there"));
+        }
+        return "a record can only gain @Added Optional fields at its end; for any other change, leave it as it was and"
+                + " give the new one another name";
     }
 
     private static String definition(FieldType type) {
@@ -278,8 +295,18 @@ public final class SchemaEvolution {
             int kept = Math.min(old.values().size(), grown.values().size());
             return grown.values().subList(0, kept).equals(old.values());
         }
-        if (!(before instanceof RecordType old && now instanceof RecordType present)
-                || old.fields().size() != present.fields().size()) {
+        return before instanceof RecordType old
+                && now instanceof RecordType present
+                && startsWith(present, old)
+                && newFields(old, present).stream().allMatch(RecordType.Field::added);
+    }
+
+    private static List<RecordType.Field> newFields(RecordType old, RecordType grown) {
+        return grown.fields().subList(old.fields().size(), grown.fields().size());
+    }
+
+    private static boolean startsWith(RecordType present, RecordType old) {
+        if (present.fields().size() < old.fields().size()) {
             return false;
         }
         for (int i = 0; i < old.fields().size(); i++) {
@@ -287,6 +314,7 @@ public final class SchemaEvolution {
             RecordType.Field is = present.fields().get(i);
             if (!is.name().equals(was.name())
                     || is.published() != was.published()
+                    || is.added() != was.added()
                     || !is.unit().equals(was.unit())
                     || !reads(is.type(), was.type())) {
                 return false;
@@ -301,6 +329,10 @@ public final class SchemaEvolution {
             return reads(maybe.of(), old.of());
         } else if (before instanceof FieldType.Sequence old && now instanceof FieldType.Sequence list) {
             return list.maxItems() == old.maxItems() && reads(list.of(), old.of());
+        } else if (before instanceof FieldType.SetOf old && now instanceof FieldType.SetOf set) {
+            return set.maxItems() == old.maxItems() && reads(set.of(), old.of());
+        } else if (before instanceof FieldType.MapOf old && now instanceof FieldType.MapOf map) {
+            return map.maxItems() == old.maxItems() && reads(map.key(), old.key()) && reads(map.value(), old.value());
         } else if (before instanceof FieldType.Variant old && now instanceof FieldType.Variant variant) {
             return Set.copyOf(NamedTypes.names(variant.options())).containsAll(NamedTypes.names(old.options()));
         } else if (before instanceof FieldType.Choice old && now instanceof FieldType.Choice choice) {

@@ -111,6 +111,10 @@ public final class SchemaUnion {
             return new FieldType.Maybe(renew(maybe.of()));
         } else if (type instanceof FieldType.Sequence list) {
             return new FieldType.Sequence(renew(list.of()), list.maxItems());
+        } else if (type instanceof FieldType.SetOf set) {
+            return new FieldType.SetOf(renew(set.of()), set.maxItems());
+        } else if (type instanceof FieldType.MapOf map) {
+            return new FieldType.MapOf(renew(map.key()), renew(map.value()), map.maxItems());
         } else if (type instanceof FieldType.Variant variant) {
             return new FieldType.Variant(
                     variant.options().stream().map(this::renew).toList());
@@ -130,7 +134,8 @@ public final class SchemaUnion {
         int partsBefore = parts;
         count(1 + record.fields().size());
         List<RecordType.Field> fields = record.fields().stream()
-                .map(field -> new RecordType.Field(field.name(), renew(field.type()), field.published(), field.unit()))
+                .map(field -> new RecordType.Field(
+                        field.name(), renew(field.type()), field.published(), field.unit(), field.added()))
                 .toList();
         RecordType made = new RecordType(record.name(), fields);
         renewed.put(made.name(), made);

@@ -85,22 +85,20 @@ final class SchemaValidator {
 
     /** Clients decode by the schema without an execution limiter, so one byte must not expand to thousands of records. */
     private void checkField(String where, FieldType type) {
-        if (type instanceof RecordType record && record.maxSize() == 0) {
+        if (type instanceof RecordType record && record.takesNoBytes()) {
             problems.add(where + " holds nothing, as " + record.name() + " takes no bytes; remove the field");
         }
         checkUse(where, type);
     }
 
     private void checkUse(String where, FieldType type) {
-        if (type instanceof FieldType.Maybe maybe) {
-            checkUse(where, maybe.of());
-        } else if (type instanceof FieldType.Sequence list) {
-            checkUse(where, list.of());
-        } else if (type instanceof FieldType.Variant variant) {
+        if (type instanceof FieldType.Variant variant) {
             requireDistinct("the records of " + where, NamedTypes.names(variant.options()));
             if (variant.options().isEmpty()) {
                 problems.add(where + " is a choice between no records");
             }
+        } else if (!(type instanceof RecordType)) { // a record is checked under its own name
+            type.parts().forEach(part -> checkUse(where, part));
         }
     }
 

@@ -22,6 +22,10 @@ final class TypeNotation {
             return "optional<" + of(maybe.of()) + ">";
         } else if (type instanceof FieldType.Sequence list) {
             return "list<" + of(list.of()) + ">(" + list.maxItems() + ")";
+        } else if (type instanceof FieldType.SetOf set) {
+            return "set<" + of(set.of()) + ">(" + set.maxItems() + ")";
+        } else if (type instanceof FieldType.MapOf map) {
+            return "map<" + of(map.key()) + ", " + of(map.value()) + ">(" + map.maxItems() + ")";
         } else if (type instanceof FieldType.Variant variant) {
             return String.join(" | ", NamedTypes.names(variant.options()));
         } else if (type instanceof FieldType.Choice choice) {
@@ -47,10 +51,11 @@ final class TypeNotation {
                 .collect(Collectors.joining(", ", personal.type().name() + "(", ")"));
     }
 
-    private static String field(RecordType.Field field) {
+    static String field(RecordType.Field field) {
         String unit = field.unit()
                 .map(name -> " [" + SafeText.quote(SafeText.line(name, MAX_UNIT)) + "]")
                 .orElse("");
-        return field.name() + ": " + of(field.type()) + unit + (field.published() ? " @Published" : "");
+        return field.name() + ": " + of(field.type()) + unit + (field.published() ? " @Published" : "")
+                + (field.added() ? " @Added" : "");
     }
 }

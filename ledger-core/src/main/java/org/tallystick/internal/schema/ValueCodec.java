@@ -12,9 +12,18 @@ import org.tallystick.schema.FieldType;
  * @param <T> the Java type that the binding gives the values
  */
 public interface ValueCodec<T> {
-    /** Creates the codec of a type; {@code what} names it in messages. */
+    /**
+     * Creates the codec of a type; {@code what} names it in messages. If the type has added fields, a value extends to the end
+     * of its input.
+     */
     static ValueCodec<?> of(FieldType type, Binding binding, String what) {
-        return new CodecBuilder(binding).codec(type, what);
+        ValueCodec<?> inline = new CodecBuilder(binding).codec(type, what);
+        return type.hasAddedFields() ? new AddedFieldsCodec<>(type, inline, what) : inline;
+    }
+
+    /** Rejects the bytes after a value, and says so if they are fields that a later version has added. */
+    static void requireEnd(CanonicalReader in, String what) throws MalformedException {
+        AddedFieldsCodec.requireEnd(in, what);
     }
 
     /**
@@ -41,7 +50,7 @@ public interface ValueCodec<T> {
     default T decode(Bytes encoded) throws MalformedException {
         CanonicalReader in = CanonicalReader.of(encoded);
         T value = read(in);
-        in.end("the value");
+        requireEnd(in, "the value");
         return value;
     }
 }

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -265,5 +267,20 @@ class RecordBinderTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> BINDER.write(List.of(0.5)))
                 .withMessage("JSON cannot hold a java.lang.Double");
+    }
+
+    record Aisle(String name) {}
+
+    record Shelf(UUID id, Set<Aisle> places, Map<Aisle, Integer> counts) {}
+
+    @Test
+    void setsMapsAndUuidsHaveTheJsonOfSchemaValues() throws Exception {
+        RecordBinder plain = new RecordBinder(member -> member.setAccessible(true));
+        Shelf shelf = new Shelf(new UUID(-1, 1), Set.of(new Aisle("a")), Map.of(new Aisle("b"), 1));
+        String json = "{\"id\":\"ffffffff-ffff-ffff-0000-000000000001\",\"places\":[{\"name\":\"a\"}],"
+                + "\"counts\":[{\"key\":{\"name\":\"b\"},\"value\":1}]}";
+
+        assertThat(plain.write(shelf)).isEqualTo(json);
+        assertThat(plain.readStrict(Shelf.class, json)).isEqualTo(shelf);
     }
 }

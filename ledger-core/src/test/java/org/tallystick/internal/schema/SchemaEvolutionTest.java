@@ -53,6 +53,9 @@ class SchemaEvolutionTest {
             Map.entry("value", type -> schema().table("rows", LONG, type)),
             Map.entry("part of a value", type -> schema().table("rows", LONG, oneOf(holding(type)))),
             Map.entry("list", type -> schema().event(holding(new FieldType.Sequence(type, 3)))),
+            Map.entry("set", type -> schema().event(holding(new FieldType.SetOf(type, 3)))),
+            Map.entry("key of a map", type -> schema().event(holding(new FieldType.MapOf(type, LONG, 3)))),
+            Map.entry("value of a map", type -> schema().event(holding(new FieldType.MapOf(LONG, type, 3)))),
             Map.entry("statement", type -> schema().call(signed(holding(type)), NOTHING)),
             Map.entry("personal record", type -> schema().personal(holding(type), "files")));
 
@@ -112,12 +115,69 @@ class SchemaEvolutionTest {
                 .hasSize(1);
         assertThat(problems(place, new FieldType.Sequence(LONG, 3), new FieldType.Sequence(LONG, 4)))
                 .hasSize(1);
+        assertThat(problems(place, new FieldType.Sequence(LONG, 3), new FieldType.SetOf(LONG, 3)))
+                .hasSize(1);
+        assertThat(problems(place, new FieldType.SetOf(LONG, 3), new FieldType.SetOf(LONG, 4)))
+                .hasSize(1);
+        assertThat(problems(place, new FieldType.MapOf(INT, LONG, 3), new FieldType.MapOf(LONG, LONG, 3)))
+                .hasSize(1);
+        assertThat(problems(place, new FieldType.MapOf(LONG, INT, 3), new FieldType.MapOf(LONG, LONG, 3)))
+                .hasSize(1);
         assertThat(problems(place, inMetres, inMiles))
                 .singleElement()
                 .asString()
                 .contains("\"m\"", "\"mi\"");
         assertThat(problems(place, record("Size", field("value", LONG)), TWO_SIZES))
                 .isNotEmpty();
+    }
+
+    static Stream<String> placesOutsideKeys() {
+        return places().filter(place -> !place.endsWith("key"));
+    }
+
+    private static RecordType paidWith(FieldType tip, boolean added) {
+        return record(
+                "Paid",
+                field("cents", LONG),
+                field("fee", LONG),
+                new RecordType.Field("tip", tip, false, Optional.empty(), added));
+    }
+
+    @ParameterizedTest
+    @MethodSource("placesOutsideKeys")
+    void aRecordGainsAddedFieldsAndKeepsThem(String place) {
+        RecordType grown = paidWith(new FieldType.Maybe(LONG), true);
+        RecordType unmarked = paidWith(new FieldType.Maybe(LONG), false);
+
+        assertThat(problems(place, PAID, grown)).isEmpty();
+        assertThat(problems(place, PAID, unmarked))
+                .singleElement()
+                .asString()
+                .endsWith("write @Added before the type of tip, so that old values read as empty there");
+        assertThat(problems(place, PAID, paidWith(LONG, false)))
+                .singleElement()
+                .asString()
+                .contains("declare tip as @Added Optional<…>");
+        assertThat(problems(place, grown, PAID)).hasSize(1);
+        assertThat(problems(place, grown, unmarked)).hasSize(1);
+        assertThat(problems(place, unmarked, grown)).hasSize(1);
+        assertThat(problems(place, SWAPPED, grown)).hasSize(1);
+        assertThat(problems(place, grown, paidWith(new FieldType.Maybe(INT), true)))
+                .hasSize(1);
+    }
+
+    @Test
+    void votersAndClientsSeeAnAddedField() {
+        ContractSchema first = schema().event(PAID).version(1);
+        ContractSchema second =
+                schema().event(paidWith(new FieldType.Maybe(LONG), true)).version(2);
+
+        assertThat(SchemaDifference.inWords(first, second, "en"))
+                .containsExactly("The record Paid gains tip: optional<long> @Added. Old values read as empty there.");
+        assertThat(SchemaEvolution.conflicts(first, second)).isEmpty();
+        assertThat(SchemaEvolution.conflicts(second, first)).isEmpty();
+        assertThat(EventFormat.encode(second.events().get(0)))
+                .isNotEqualTo(EventFormat.encode(paidWith(new FieldType.Maybe(LONG), false)));
     }
 
     @Test
@@ -130,7 +190,8 @@ class SchemaEvolutionTest {
                 .hasSize(1);
         assertThat(SchemaEvolution.problems(history, schema().event(SWAPPED).version(3)))
                 .containsExactly("Paid was Paid(cents: long, fee: long) in version 1 and is now Paid(fee: long, cents:"
-                        + " long); a record never changes, so leave it as it was and give the new one another name");
+                        + " long); a record can only gain @Added Optional fields at its end; for any other change, leave"
+                        + " it as it was and give the new one another name");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.PrivateKey;
@@ -260,6 +261,11 @@ public final class Generators {
     public Decimal decimal() {
         Decimal whole = Decimal.of(random.nextLong() >> random.nextInt(Long.SIZE));
         return whole.plus(Decimal.of(random.nextLong() >> random.nextInt(Long.SIZE), between(0, Decimal.MAX_PLACES)));
+    }
+
+    /** A UUID of 128 random bits. */
+    public UUID uuid() {
+        return new UUID(random.nextLong(), random.nextLong());
     }
 
     /** Parameters, not necessarily sensible ones. */

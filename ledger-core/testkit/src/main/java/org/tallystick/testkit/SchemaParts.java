@@ -47,12 +47,10 @@ final class SchemaParts {
         return record.name().replaceFirst("<.*", "");
     }
 
-    /** The element type after unwrapping all optionals and lists. */
+    /** The element type after unwrapping all optionals and collections; of a map, that of its values. */
     static FieldType content(FieldType type) {
-        if (type instanceof FieldType.Maybe maybe) {
-            return content(maybe.of());
-        }
-        return type instanceof FieldType.Sequence list ? content(list.of()) : type;
+        boolean isWrapper = type instanceof FieldType.Maybe || type.isCollection();
+        return isWrapper ? content(type.parts().get(type.parts().size() - 1)) : type;
     }
 
     private void visitValue(String name, FieldType type) {
@@ -69,8 +67,7 @@ final class SchemaParts {
         }
     }
 
-    private void visit(FieldType declared) {
-        FieldType type = content(declared);
+    private void visit(FieldType type) {
         if (type instanceof FieldType.Choice choice) {
             enums.add(choice);
         } else if (type instanceof FieldType.Variant variant) {
@@ -78,6 +75,8 @@ final class SchemaParts {
             variant.options().forEach(option -> visit(option, need));
         } else if (type instanceof RecordType record) {
             visitRecord(record);
+        } else {
+            type.parts().forEach(this::visit);
         }
     }
 

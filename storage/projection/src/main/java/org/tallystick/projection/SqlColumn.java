@@ -13,11 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.CallContext;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Decimal;
@@ -27,7 +31,7 @@ import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.ValueJson;
 
 /**
- * Maps a table or event field to a column. Nested records are flattened, and a list becomes one JSON column. A SQL timestamp
+ * Maps a table or event field to a column. Nested records are flattened, and a collection becomes one JSON column. A SQL timestamp
  * cannot represent every instant, so a time field has two columns: a timestamp for the application and milliseconds for
  * filters.
  *
@@ -105,10 +109,12 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
             return decimal.toBigDecimal();
         } else if (value instanceof Bytes bytes) {
             return bytes.toArray();
-        } else if (value instanceof List) {
+        } else if (type.isCollection()) {
             return JsonText.compact(ValueJson.write(type, value));
         }
-        return value instanceof Long || value instanceof LocalDate ? value : ValueJson.scalar(value);
+        return value instanceof Long || value instanceof LocalDate || value instanceof UUID
+                ? value
+                : ValueJson.scalar(value);
     }
 
     private static Instant nearestTimestamp(Instant time) {
@@ -128,19 +134,33 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         if (type instanceof FieldType.Variant variant) {
             requireOneOf(variant.options().stream().map(RecordType::name).toList(), text);
             return text;
-        } else if (type instanceof FieldType.Sequence) {
+        } else if (type.isCollection()) {
             try {
-                Object list = JsonValueReader.read(type, JsonText.parse(text));
-                requireKnownConstants(type, list);
-                return jdbc(list);
+                Object collection = JsonValueReader.read(type, JsonText.parse(text));
+                requireKnownConstants(type, collection);
+                return jdbc(hasSetOrMap(type) ? sorted(collection) : collection);
             } catch (MalformedException e) {
-                throw new IllegalArgumentException("expected a list in JSON: " + e.getMessage(), e);
+                String kind = type instanceof FieldType.MapOf ? "map" : "list";
+                throw new IllegalArgumentException("expected a " + kind + " in JSON: " + e.getMessage(), e);
             }
         }
         // An amount may be compared with a number that is not a valid amount, such as a negative one.
         Object value = ValueJson.parse(type == FieldType.Basic.AMOUNT ? FieldType.Basic.LONG : type, text);
         requireKnownConstants(type, value);
         return inMillis ? millis((Instant) value) : jdbc(value);
+    }
+
+    private static boolean hasSetOrMap(FieldType type) {
+        return type instanceof FieldType.SetOf
+                || type instanceof FieldType.MapOf
+                || type.parts().stream().anyMatch(SqlColumn::hasSetOrMap);
+    }
+
+    /** The column has sets and maps in the order of their encoding. */
+    @SuppressWarnings("unchecked")
+    private Object sorted(Object collection) throws MalformedException {
+        ValueCodec<Object> codec = (ValueCodec<Object>) ValueCodec.of(type, Binding.GENERIC, path);
+        return codec.decode(codec.encode(collection));
     }
 
     /** A misspelt name would silently match no row or every row. */
@@ -223,6 +243,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
             case DECIMAL -> "numeric(38, 18)";
             case DATE -> "date";
             case MONTH -> "varchar(7)";
+            case UUID -> "uuid";
             case INT -> "integer";
             case BOOLEAN -> "boolean";
             case INSTANT -> inMillis ? "bigint" : "timestamp with time zone";
@@ -238,7 +259,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
 
     private String comparisonGroup() {
         if (!(type instanceof FieldType.Basic basic)) {
-            return type instanceof FieldType.Sequence ? "list" : sqlType();
+            return type.isCollection() ? "list" : sqlType();
         }
         return switch (basic) {
             case INT, LONG, AMOUNT, DECIMAL -> "number";
@@ -255,7 +276,8 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
 
     /** Returns the maximum encoded size of a value, in bytes. */
     long maxSize() {
-        return type instanceof FieldType.Variant ? RecordType.MAX_NAME : type.maxSize();
+        long ofType = type instanceof FieldType.Variant ? RecordType.MAX_NAME : type.maxSize();
+        return path.startsWith("key") ? Math.min(ofType, CallContext.MAX_KEY) : ofType;
     }
 
     /** Whether the column is used for filtering and sorting; timestamps that may be rounded are not. */
@@ -268,7 +290,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
      * exceed PostgreSQL's index entry limit.
      */
     boolean isIndexed() {
-        boolean isPartOfKey = path.startsWith("key") && !(type instanceof FieldType.Sequence);
+        boolean isPartOfKey = path.startsWith("key") && !type.isCollection();
         boolean isAccount = type == FieldType.Basic.ACCOUNT && !equals(SENDER);
         return isPartOfKey || isAccount || equals(TIME);
     }

@@ -249,7 +249,7 @@ final class SqlSelect {
     }
 
     private String cursorAfter(Row row, ResultSet resultSet) throws SQLException {
-        String value = order.isPresent() ? order.get().field().toCursor(resultSet, ORDER_COLUMN) : null;
+        String value = order.isPresent() ? order.get().toCursor(resultSet, ORDER_COLUMN) : null;
         return value == null ? row.key().toHex() : row.key().toHex() + CURSOR_SEPARATOR + value;
     }
 

@@ -292,7 +292,8 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
     @Test
     void datesDurationsAndDecimalsAreFilteredAndOrderedAsTheirValues() throws Exception {
         try (var keepsAnEmbeddedDatabaseOpen = source().getConnection()) {
-            new RoundTrip(7).checkTypes(source(), Basic.DATE, Basic.MONTH, Basic.DURATION, Basic.DECIMAL);
+            new RoundTrip(7).checkTypes(source(), Basic.DATE, Basic.MONTH, Basic.DURATION, Basic.DECIMAL, Basic.UUID);
+            new RoundTrip(8).checkCollectionsAndDefaultLimits(source());
         }
     }
 

@@ -5,11 +5,14 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.tallystick.fixtures.Town;
 import org.tallystick.model.AccountId;
@@ -173,7 +176,7 @@ final class RandomSchemas {
         if (type instanceof Basic basic) {
             return basic(basic);
         } else if (type instanceof FieldType.Text text) {
-            return text.maxBytes() > 1_000 && random.nextInt(8) == 0
+            return text.maxBytes() > 1_000 && !text.hasDefaultLimit() && random.nextInt(8) == 0
                     ? bytes(text.maxBytes() / 2).toHex()
                     : pick(PIECES) + (random.nextBoolean() ? "" : pick(PIECES));
         } else if (type instanceof FieldType.Data) {
@@ -186,6 +189,13 @@ final class RandomSchemas {
             return IntStream.range(0, pick(List.of(0, 1, list.maxItems())))
                     .mapToObj(i -> value(list.of()))
                     .toList();
+        } else if (type instanceof FieldType.SetOf set) {
+            return new HashSet<>((List<?>) value(new FieldType.Sequence(set.of(), set.maxItems())));
+        } else if (type instanceof FieldType.MapOf map) {
+            Map<Object, Object> entries = new HashMap<>();
+            IntStream.range(0, random.nextInt(map.maxItems()))
+                    .forEach(i -> entries.put(value(map.key()), value(map.value())));
+            return entries;
         }
         RecordType record = type instanceof FieldType.Variant variant ? pick(variant.options()) : (RecordType) type;
         return new RecordValue(
@@ -204,6 +214,7 @@ final class RandomSchemas {
             case MONTH -> YearMonth.from(LocalDate.parse(pick(DATES)));
             case DURATION -> Duration.ofMillis(pick(LONGS));
             case DECIMAL -> Decimal.parse(pick(DECIMALS));
+            case UUID -> new UUID(pick(LONGS), pick(LONGS));
             case HASH -> Hash.of(bytes(32).toArray());
             case ACCOUNT -> new AccountId(Hash.of(bytes(32).toArray()));
             case KEY -> pick(List.of(Town.FAMILY, Town.FOUNDATION)).publicKey();

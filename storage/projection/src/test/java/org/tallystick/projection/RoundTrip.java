@@ -59,7 +59,7 @@ final class RoundTrip {
     private record Leaf(FieldType type, Object value) {
         String text() {
             Object json = ValueJson.write(type, value);
-            return value instanceof List ? JsonText.compact(json) : json.toString();
+            return type.isCollection() ? JsonText.compact(json) : json.toString();
         }
 
         int compare(Leaf other) {
@@ -91,6 +91,16 @@ final class RoundTrip {
         Map<String, FieldType> fields = new TreeMap<>();
         Arrays.stream(types).forEach(type -> fields.put(type.toString(), type));
         check(source, generator.record(fields), generator.record(fields));
+    }
+
+    /** A table with a text as its key, and a set, a map and a text without a declared limit in its values. */
+    void checkCollectionsAndDefaultLimits(DataSource source) throws Exception {
+        FieldType text = new FieldType.Text(FieldType.MAX_LENGTH);
+        Map<String, FieldType> fields = new TreeMap<>(Map.of(
+                "tags", new FieldType.SetOf(text, 3),
+                "counts", new FieldType.MapOf(text, FieldType.Basic.LONG, 4),
+                "shared", text));
+        check(source, text, generator.record(fields));
     }
 
     /** A table whose records share a field, each with another of some types. */
@@ -152,16 +162,17 @@ final class RoundTrip {
         sql.begin();
         RejectedRows rejected = new RejectedRows(sql);
         RowWriter rows = new RowWriter(sql, tables, rejected, () -> false);
+        ValueCodec<Object> values = codec(valueType);
         for (int i = 0; i < ROWS; i++) {
             Object key = generator.value(keyType);
             Object value = generator.value(valueType);
             Bytes rowKey = Bytes.fromHex("01" + encode(keyType, key).toHex());
             Map<String, Leaf> leaves = new HashMap<>();
             collect("key", keyType, key, leaves);
-            collect("value", valueType, value, leaves);
+            collect("value", valueType, values.decode(values.encode(value)), leaves); // sorts sets and maps
             if (model.putIfAbsent(rowKey.toHex(), leaves) == null) {
-                Row row = new Row(
-                        rowKey, encode(valueType, value), 1, Optional.empty(), Optional.empty(), Optional.empty());
+                Row row =
+                        new Row(rowKey, values.encode(value), 1, Optional.empty(), Optional.empty(), Optional.empty());
                 rows.put(table, new SqlTable.Source(contract.name(), "rows"), row);
             }
         }
@@ -170,9 +181,13 @@ final class RoundTrip {
         sql.commit();
     }
 
-    @SuppressWarnings("unchecked")
     private static Bytes encode(FieldType type, Object value) {
-        return ((ValueCodec<Object>) ValueCodec.of(type, Binding.GENERIC, "value")).encode(value);
+        return codec(type).encode(value);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static ValueCodec<Object> codec(FieldType type) {
+        return (ValueCodec<Object>) ValueCodec.of(type, Binding.GENERIC, "value");
     }
 
     private static void collect(String path, FieldType type, Object value, Map<String, Leaf> leaves) {
@@ -217,7 +232,7 @@ final class RoundTrip {
 
     private void checkOrder(String path, FieldType type, boolean descending) throws SQLException {
         boolean hasColumn = table.columnOf(table.fieldsAt(path).get(0)).isPresent();
-        if (!hasColumn || type instanceof FieldType.Sequence || type.maxSize() > 1_100) {
+        if (!hasColumn || type.isCollection() || (type.maxSize() > 1_100 && !type.hasDefaultLimit())) {
             return;
         }
         List<String> expected = new ArrayList<>(model.keySet());

@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
 final class ContractCommands {
     private static final String PARAM_LABEL = "CONTRACT NAME FIELD=VALUE...";
     private static final String HELP =
-            "Nested fields as a.b=1, lists as JSON, no limit as unlimited. Omit trailing arguments to list the choices.";
+            "Nested fields as a.b=1, lists, sets and maps as JSON, no limit as unlimited. Omit trailing arguments to list the choices.";
 
     /** Matches an entire result or an entire JSON value. */
     private static final Pattern MAX_LONG_PATTERN = Pattern.compile("(?<=^|\")" + Long.MAX_VALUE + "(?=$|\")");

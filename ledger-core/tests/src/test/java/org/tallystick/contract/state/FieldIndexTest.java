@@ -159,7 +159,7 @@ class FieldIndexTest {
     private static final class Shelf extends RecordContract {
         record Author(@MaxBytes(20) String name) {}
 
-        record Book(Author author, int year, String text) {}
+        record Book(Author author, int year, @MaxBytes(300) String text) {}
 
         Shelf(boolean listed, String... indexes) {
             super("shelf", 1);

@@ -135,6 +135,20 @@ class QueriesAcrossLoadersTest {
     }
 
     @Test
+    void recordsThatHaveGainedAFieldServeAnOlderCallerWhileItIsEmpty() throws Exception {
+        String grown = SOURCE.replace("Unit unit)", "Unit unit, @Added Optional<Long> deposit)")
+                .replace("[of.item()])", "[of.item()], of.item() == 0 ? Optional.empty() : Optional.of(15L))")
+                .replace("record PriceOf(int item)", "record PriceOf(int item, @Added Optional<String> shop)")
+                .replace("PriceOf(ring.item())", "PriceOf(ring.item(), Optional.empty())");
+        Contract<?> prices = LoadedCode.load(Compiled.of(grown).code("Prices"));
+
+        assertThat(ring(0, prices)).isEqualTo(65);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ring(1, prices))
+                .withMessageContaining("has an added field that this version of the contract does not have");
+    }
+
+    @Test
     void aCopyIsNoQueryOfTheContractThatHoldsIt() throws Exception {
         ContractCode till = FIRST.code("Till");
 

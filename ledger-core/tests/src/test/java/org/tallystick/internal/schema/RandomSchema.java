@@ -3,7 +3,10 @@ package org.tallystick.internal.schema;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.tallystick.model.Amount;
@@ -33,11 +36,15 @@ final class RandomSchema {
             Optional<String> unit = random.nextInt(8) == 0 ? Optional.of("km") : Optional.empty();
             fields.add(new RecordType.Field("f" + i, type(depth), random.nextInt(8) == 0, unit));
         }
+        for (int i = depth > 0 ? random.nextInt(5) - 2 : 0; i > 0; i--) {
+            fields.add(new RecordType.Field(
+                    "added" + i, new FieldType.Maybe(type(depth - 1)), false, Optional.empty(), true));
+        }
         return new RecordType(name, fields);
     }
 
     private FieldType type(int depth) {
-        return switch (random.nextInt(depth == 0 ? 12 : 16)) {
+        return switch (random.nextInt(depth == 0 ? 12 : 18)) {
             case 0 -> new FieldType.Text(1 + random.nextInt(40));
             case 1 -> new FieldType.Data(1 + random.nextInt(40));
             case 2 -> new FieldType.Choice("E" + names++, List.of("A", "B", "C"));
@@ -45,6 +52,8 @@ final class RandomSchema {
             case 13 -> new FieldType.Sequence(type(depth - 1), 1 + random.nextInt(5));
             case 14 -> record(depth - 1);
             case 15 -> new FieldType.Variant(List.of(record(depth - 1), record(depth - 1)));
+            case 16 -> new FieldType.SetOf(type(depth - 1), 1 + random.nextInt(5));
+            case 17 -> new FieldType.MapOf(type(depth - 1), type(depth - 1), 1 + random.nextInt(5));
             default -> Basic.values()[1 + random.nextInt(Basic.values().length - 1)];
         };
     }
@@ -66,6 +75,14 @@ final class RandomSchema {
                 items.add(value(sequence.of()));
             }
             return items;
+        } else if (type instanceof FieldType.SetOf set) {
+            return new LinkedHashSet<>((List<?>) value(new FieldType.Sequence(set.of(), set.maxItems())));
+        } else if (type instanceof FieldType.MapOf map) {
+            Map<Object, Object> entries = new LinkedHashMap<>();
+            for (int i = random.nextInt(map.maxItems() + 1); i > 0; i--) {
+                entries.put(value(map.key()), value(map.value()));
+            }
+            return entries;
         } else if (type instanceof FieldType.Variant variant) {
             return value(variant.options().get(random.nextInt(variant.options().size())));
         }
@@ -87,6 +104,7 @@ final class RandomSchema {
             case MONTH -> YearMonth.from(make.date());
             case DURATION -> make.duration();
             case DECIMAL -> make.decimal();
+            case UUID -> make.uuid();
             case HASH -> make.hash();
             case ACCOUNT -> make.account();
             case KEY -> make.publicKey();
@@ -103,6 +121,34 @@ final class RandomSchema {
             }
         }
         return text.toString();
+    }
+
+    /** The type as an earlier version had it: without some or all of the added fields of each record. */
+    FieldType earlier(FieldType type) {
+        List<FieldType> parts = type.parts().stream().map(this::earlier).toList();
+        if (type instanceof FieldType.Maybe) {
+            return new FieldType.Maybe(parts.get(0));
+        } else if (type instanceof FieldType.Sequence list) {
+            return new FieldType.Sequence(parts.get(0), list.maxItems());
+        } else if (type instanceof FieldType.SetOf set) {
+            return new FieldType.SetOf(parts.get(0), set.maxItems());
+        } else if (type instanceof FieldType.MapOf map) {
+            return new FieldType.MapOf(parts.get(0), parts.get(1), map.maxItems());
+        } else if (type instanceof FieldType.Variant) {
+            return new FieldType.Variant(
+                    parts.stream().map(RecordType.class::cast).toList());
+        } else if (type instanceof RecordType record) {
+            List<RecordType.Field> fields = new ArrayList<>();
+            for (RecordType.Field field : record.fields()) {
+                if (field.added() && random.nextBoolean()) {
+                    break;
+                }
+                fields.add(new RecordType.Field(
+                        field.name(), parts.get(fields.size()), field.published(), field.unit(), field.added()));
+            }
+            return new RecordType(record.name(), fields);
+        }
+        return type;
     }
 
     /** The same bytes with a few changes. */

@@ -17,6 +17,7 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
+import org.tallystick.schema.ValueJson;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
@@ -51,6 +52,47 @@ class ValueCodecTest {
             }
         }
         assertThat(read).as("changed encodings that mean something").isGreaterThan(ENCODINGS / 100);
+    }
+
+    /** Empty optionals are omitted from JSON, so two versions show the same value as the same JSON. */
+    @Test
+    @LongRun
+    void anEarlierVersionAndALaterOneAgreeOnEveryValueThatBothCanHold() throws Exception {
+        int rejected = 0;
+        for (int seed = 0; seed < ENCODINGS / PER_SCHEMA; seed++) {
+            RandomSchema random = new RandomSchema(seed);
+            RecordType later = random.record(3);
+            FieldType earlier = random.earlier(later);
+            ValueCodec<Object> laterCodec = codec(later);
+            ValueCodec<Object> earlierCodec = codec(earlier);
+            for (int i = 0; i < PER_SCHEMA / 4; i++) {
+                Bytes old = earlierCodec.encode(random.value(earlier));
+                Object upgraded = laterCodec.decode(old);
+                assertThat(laterCodec.encode(upgraded)).as("seed %s", seed).isEqualTo(old);
+                assertThat(ValueJson.write(later, upgraded))
+                        .as("seed %s", seed)
+                        .isEqualTo(ValueJson.write(earlier, earlierCodec.decode(old)));
+
+                Bytes recent = laterCodec.encode(random.value(later));
+                Object downgraded = decode(earlierCodec, recent);
+                if (downgraded == null) {
+                    assertThatExceptionOfType(MalformedException.class)
+                            .isThrownBy(() -> earlierCodec.decode(recent))
+                            .withMessageContaining("has an added field that this version");
+                    rejected++;
+                } else {
+                    assertThat(ValueJson.write(earlier, downgraded))
+                            .as("seed %s", seed)
+                            .isEqualTo(ValueJson.write(later, laterCodec.decode(recent)));
+                }
+            }
+        }
+        assertThat(rejected).isPositive();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static ValueCodec<Object> codec(FieldType type) {
+        return (ValueCodec<Object>) ValueCodec.of(type, Binding.GENERIC, "value");
     }
 
     private static Object decode(ValueCodec<Object> codec, Bytes encoded) {

@@ -55,8 +55,8 @@ final class ContractTypes {
             return variantSchema(variant);
         } else if (type instanceof FieldType.Maybe maybe) { // its record does not list it as required
             return JsonSchemas.optional(schemaOf(maybe.of()));
-        } else if (type instanceof FieldType.Sequence list) {
-            return listSchema(list, /* isInner= */ false);
+        } else if (type.isCollection()) {
+            return collectionSchema(type, /* isInner= */ false);
         } else if (type instanceof FieldType.Choice choice) {
             return defineOnce(choice, choice.name(), "Choice", () -> choiceSchema(choice));
         } else if (type instanceof FieldType.Text text) {
@@ -80,19 +80,45 @@ final class ContractTypes {
         return defineOnce(record, record.name(), "Record", () -> objectSchema(record, files));
     }
 
+    /** A set is not declared with {@code uniqueItems}, as generated TypeScript would then use a class that JSON cannot hold. */
+    private Map<String, Object> collectionSchema(FieldType type, boolean isInner) {
+        if (type instanceof FieldType.Sequence list) {
+            return arraySchema(list.maxItems(), itemSchema(list.of(), isInner)).build();
+        } else if (type instanceof FieldType.SetOf set) {
+            return arraySchema(set.maxItems(), itemSchema(set.of(), isInner))
+                    .and("description", "A set: no item occurs twice")
+                    .build();
+        }
+        FieldType.MapOf map = (FieldType.MapOf) type;
+        if (map.hasScalarKeys()) {
+            return JsonSchemas.ofType("object")
+                    .and("maxProperties", map.maxItems())
+                    .and(ADDITIONAL_PROPERTIES, itemSchema(map.value(), isInner))
+                    .build();
+        }
+        JsonMembers entry = JsonSchemas.ofType("object").and("description", "A plain object with key and value");
+        return arraySchema(map.maxItems(), entry.build())
+                .and("description", "A map: no key occurs twice")
+                .build();
+    }
+
+    private static JsonMembers arraySchema(int maxItems, Map<String, Object> item) {
+        return JsonSchemas.ofType("array").and("maxItems", maxItems).and("items", item);
+    }
+
     /**
      * Items are plain objects where classes would not work: generated TypeScript converts no item of an inner list, and generated
      * Java reads no absent variant.
      */
-    private Map<String, Object> listSchema(FieldType.Sequence list, boolean isInner) {
-        boolean hasGaps = list.of() instanceof FieldType.Maybe;
-        FieldType type = list.of();
+    private Map<String, Object> itemSchema(FieldType declared, boolean isInner) {
+        boolean hasGaps = declared instanceof FieldType.Maybe;
+        FieldType type = declared;
         while (type instanceof FieldType.Maybe maybe) {
             type = maybe.of();
         }
         Map<String, Object> item;
-        if (type instanceof FieldType.Sequence inner) {
-            item = listSchema(inner, /* isInner= */ true);
+        if (type.isCollection()) {
+            item = collectionSchema(type, /* isInner= */ true);
         } else if (type instanceof FieldType.Variant variant && (isInner || hasGaps)) {
             item = plainObject(variant.options(), ContractTypes::tagAndFieldNames);
         } else if (type instanceof RecordType record && isInner) {
@@ -103,10 +129,7 @@ final class ContractTypes {
         if (hasGaps) {
             item = JsonSchemas.oneOf(List.of(item, JsonSchemas.ofType("null").build()));
         }
-        return JsonSchemas.ofType("array")
-                .and("maxItems", list.maxItems())
-                .and("items", item)
-                .build();
+        return item;
     }
 
     private Map<String, Object> recordSchema(RecordType record) {

@@ -33,6 +33,9 @@ final class JsonSchemas {
     static Map<String, Object> optional(Map<String, Object> schema) {
         Map<String, Object> copy = new LinkedHashMap<>(schema);
         copy.replace("type", "array", List.of("array", "null"));
+        if (copy.containsKey("maxProperties")) { // likewise for a map
+            copy.put("type", List.of("object", "null"));
+        }
         return copy;
     }
 
@@ -74,6 +77,7 @@ final class JsonSchemas {
             case MONTH -> matching(TimeFields.MONTH);
             case DURATION -> matching(TimeFields.DURATION); // the format "duration" has neither sign nor fraction
             case DECIMAL -> matching("-?[0-9]{1,20}([.][0-9]{1,18})?");
+            case UUID -> matching("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
             case HASH, ACCOUNT -> matching("[0-9a-f]{64}");
             case KEY -> matching("ed25519:[0-9a-f]{64}");
             case SIGNATURE -> matching("ed25519:[0-9a-f]{64}:[0-9a-f]{128}");

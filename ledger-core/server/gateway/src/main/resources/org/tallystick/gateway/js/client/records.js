@@ -18,7 +18,7 @@ const MESSAGE_MARKER = 'ff';
 
 /**
  * Extracts the schema of some version of a contract from a verified proof. A name never changes its meaning, so any
- * version that defines the name decodes it correctly.
+ * version that defines the name decodes it correctly, or fails if a later version has extended the value.
  * @param {Pick<Proof, 'values'>} proof
  * @param {string} contract
  * @returns {Schema | undefined}

@@ -27,10 +27,13 @@ import { DATE, DECIMAL, DURATION, MONTH } from './scalars.js';
  * A type in a schema.
  * @typedef {object} ValueType
  * @property {string} type a built-in type such as `long` or `list`, or the name of a record or enum of the schema
- * @property {any} [of] for `optional` and `list` the ValueType of the content; for `named` the names of the records
- * @property {number} [max] the most bytes of a `text` or `bytes`, or the most items of a `list`
+ * @property {any} [of] for `optional`, `list` and `set` the ValueType of the content; for `map` that of the values; for
+ *   `named` the names of the records
+ * @property {ValueType} [key] the type of the keys of a `map`
+ * @property {number} [max] the most bytes of a `text` or `bytes`, or the most items of a `list`, `set` or `map`
  * @property {string} [unit] of a number, such as `EUR/100`
  * @property {boolean} [published] whether a text is public for good
+ * @property {boolean} [added] whether a record gained this optional field after its first release
  */
 
 /** @typedef {ValueType & {name: string}} Field a field of a record */
@@ -76,9 +79,13 @@ const DECIMAL_SIZE = 16;
 const FIRST_DATE_MILLIS = Date.parse('0001-01-01T00:00:00.000Z');
 const LAST_DATE_MILLIS = Date.parse('9999-12-31T23:59:59.999Z');
 const TIME_WITH_ZONE = /T.*(Z|[+-]\d\d:\d\d)$/;
+const UUID_SIZE = 16;
+const UUID_FORM = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+const COLLECTIONS = ['list', 'set', 'map'];
 const END_OF_TEXT = 0;
 const ABSENT = 0;
 const PRESENT = 1;
+const FROM_LATER_VERSION = 'has an added field that this version of the contract does not have';
 
 /** The type of the name that precedes a `named` record. */
 const RECORD_NAME = { type: 'text', max: 64 };
@@ -182,6 +189,111 @@ function hexCodec(form, read) {
 
 const HASH_CODEC = hexCodec(/^[0-9a-f]{64}$/, (input) => input.hash());
 
+/**
+ * Whether a type is a list, a set or a map.
+ * @param {ValueType} type
+ */
+export function isCollection({ type }) {
+  return COLLECTIONS.includes(type);
+}
+
+/**
+ * Whether a map is an object in JSON. If its keys are not scalars, it is a list of `{key, value}` instead.
+ * @param {SchemaTypes} schema
+ * @param {ValueType} map
+ */
+function hasScalarKeys(schema, map) {
+  const key = keyTypeOf(map);
+  if (Object.hasOwn(BUILT_IN_CODECS, key.type)) {
+    return key.of === undefined;
+  }
+  return isEnum(schema.types[key.type]);
+}
+
+/** @param {ValueType} map */
+export function keyTypeOf({ key }) {
+  return /** @type {ValueType} */ (key);
+}
+
+/**
+ * The keys and values of a map in its JSON form. A key has the JSON form of its own type, such as a number for `int`.
+ * @param {ValueType} map
+ * @param {any} value
+ * @returns {[any, any][]}
+ */
+export function entriesOf(map, value) {
+  if (Array.isArray(value)) {
+    return value.map((entry) => [entry?.key, entry?.value]);
+  }
+  const { type } = keyTypeOf(map);
+  const parse = (/** @type {string} */ name) => {
+    if (type === 'boolean' && /^(true|false)$/.test(name)) {
+      return name === 'true';
+    }
+    return type === 'int' && /^-?\d+$/.test(name) ? Number(name) : name;
+  };
+  return Object.entries(value).map(([name, member]) => [parse(name), member]);
+}
+
+/**
+ * Writes the entries of a map or the items of a set in the order of their encoded keys.
+ * @param {[BytePart, BytePart][]} entries
+ * @param {ValueType} type
+ * @param {string} path
+ */
+function sortedEntries(entries, { type, max = 0 }, path) {
+  expect(entries.length <= max, path, `a ${type} of at most ${max} items`);
+  const byKey = new Map(entries.map(([key, value]) => [toHex(join(key)), value]));
+  expect(byKey.size === entries.length, path, `a ${type} without duplicates`);
+  const sorted = [...byKey.keys()].sort().map((key) => [key, byKey.get(key) ?? []]);
+  return sized(U16, sorted);
+}
+
+/**
+ * Returns a function that reads the next key of a map or item of a set, and checks that they ascend.
+ * @param {SchemaTypes} schema
+ * @param {ValueType} type of the keys or items
+ * @param {ByteReader} input
+ */
+function ascendingReader(schema, type, input) {
+  let previous = '';
+  return () => {
+    const start = input.position;
+    const key = read(schema, type, input);
+    const encoded = toHex(input.since(start));
+    check(encoded > previous, 'a set or map is not sorted, or has duplicates');
+    previous = encoded;
+    return key;
+  };
+}
+
+/** @type {Codec} */
+const MAP_CODEC = {
+  write(value, type, path, schema) {
+    const isObject = hasScalarKeys(schema, type);
+    const isEntry = (/** @type {any} */ entry) =>
+      entry !== null && typeof entry === 'object' && Object.keys(entry).every((name) => /^(key|value)$/.test(name));
+    const hasForm = Array.isArray(value)
+      ? value.every(isEntry)
+      : isObject && value !== null && typeof value === 'object' && !isDate(value);
+    expect(hasForm, path, isObject ? 'an object' : 'a list of {key, value}');
+    /** @type {[BytePart, BytePart][]} */
+    const entries = entriesOf(type, value).map(([key, member], index) => [
+      write(schema, keyTypeOf(type), key, `${path}[${index}].key`),
+      write(schema, type.of, member, `${path}[${index}].value`),
+    ]);
+    return sortedEntries(entries, type, path);
+  },
+  read(input, type, schema) {
+    const readKey = ascendingReader(schema, keyTypeOf(type), input);
+    const entries = input.list(U16, () => [readKey(), read(schema, type.of, input)], type.max);
+    if (hasScalarKeys(schema, type)) {
+      return Object.fromEntries(entries);
+    }
+    return entries.map(([key, value]) => ({ ...(key !== null && { key }), ...(value !== null && { value }) }));
+  },
+};
+
 /** @type {Record<string, Codec>} */
 const BUILT_IN_CODECS = {
   long: integerCodec(U64, LONG_OFFSET, String),
@@ -192,6 +304,13 @@ const BUILT_IN_CODECS = {
   month: scalarCodec(U32, MONTH),
   duration: scalarCodec(U64, DURATION),
   decimal: scalarCodec(DECIMAL_SIZE, DECIMAL),
+  uuid: {
+    write(value, _type, path) {
+      expect(typeof value === 'string' && UUID_FORM.test(value), path, 'a UUID');
+      return value.replaceAll('-', '');
+    },
+    read: (input) => toHex(input.raw(UUID_SIZE)).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
+  },
   hash: HASH_CODEC,
   account: HASH_CODEC,
   key: hexCodec(/^ed25519:[0-9a-f]{64}$/, (input) => input.key()),
@@ -244,6 +363,16 @@ const BUILT_IN_CODECS = {
     },
     read: (input, { of, max }, schema) => input.list(U16, () => read(schema, of, input), max),
   },
+  set: {
+    write(/** @type {unknown[]} */ value, type, path, schema) {
+      expect(Array.isArray(value), path, 'a list without duplicates');
+      /** @type {[BytePart, BytePart][]} */
+      const entries = value.map((item, index) => [write(schema, type.of, item, `${path}[${index}]`), []]);
+      return sortedEntries(entries, type, path);
+    },
+    read: (input, { of, max }, schema) => input.list(U16, ascendingReader(schema, of, input), max),
+  },
+  map: MAP_CODEC,
   named: {
     write(value, { of: names }, path, schema) {
       const name = value?._type ?? (names.length === 1 ? names[0] : undefined);
@@ -345,6 +474,95 @@ function read(schema, type, input) {
 }
 
 /**
+ * Copies an encoded value except for its added fields, for which it inserts what a function returns.
+ * @param {SchemaTypes} schema
+ * @param {ValueType} root
+ * @param {ByteReader} input
+ * @param {(record: number, field: number, content: ValueType) => BytePart} atAddedField gets the number of records that
+ *   have ended before, and the position of the field in its own record
+ * @returns {BytePart}
+ */
+function copyEncoded(schema, root, input, atAddedField) {
+  let records = 0;
+  /** @type {(type: ValueType) => BytePart} */
+  const copy = (type) => {
+    const start = input.position;
+    if (type.type === 'optional') {
+      return input.flag() ? [PRESENT, copy(type.of)] : ABSENT;
+    }
+    if (isCollection(type)) {
+      const copyItem = () => [type.key ? copy(type.key) : [], copy(type.of)];
+      return sized(U16, input.list(U16, copyItem, type.max));
+    }
+    if (type.type === 'named') {
+      const name = read(schema, RECORD_NAME, input);
+      check(type.of.includes(name), `${name} is none of ${type.of.join(', ')}`);
+      return [input.since(start), copy({ type: name })];
+    }
+    const fields = Object.hasOwn(BUILT_IN_CODECS, type.type) ? undefined : schema.types[type.type];
+    if (!fields || isEnum(fields)) {
+      read(schema, type, input);
+      return input.since(start);
+    }
+    const parts = fields.map((field, index) => (field.added ? atAddedField(records, index, field.of) : copy(field)));
+    records++;
+    return parts;
+  };
+  return copy(root);
+}
+
+/** @param {SchemaTypes} schema */
+function hasAddedFields({ types = {} }) {
+  return Object.values(types).some((fields) => !isEnum(fields) && fields.at(-1)?.added);
+}
+
+/**
+ * The codecs treat an added field as an ordinary optional. This moves those that are present to the value's trailer.
+ * @param {SchemaTypes} schema
+ * @param {ValueType} type
+ * @param {ByteReader} inline
+ * @returns {Uint8Array<ArrayBuffer>}
+ */
+function toStored(schema, type, inline) {
+  /** @type {BytePart[]} */
+  const trailer = [];
+  const base = copyEncoded(schema, type, inline, (record, field, content) => {
+    if (inline.flag()) {
+      trailer.push([uint(U32, record), field, sized(U32, toStored(schema, content, inline))]);
+    }
+    return [];
+  });
+  return join(base, trailer);
+}
+
+/**
+ * The inverse of `toStored`. The first pass finds the trailer.
+ * @param {SchemaTypes} schema
+ * @param {ValueType} type
+ * @param {Uint8Array} stored
+ * @returns {Uint8Array<ArrayBuffer>}
+ */
+function toInline(schema, type, stored) {
+  const input = new ByteReader(stored);
+  const withEmptyFields = copyEncoded(schema, type, input, () => ABSENT);
+  if (input.isAtEnd) {
+    return join(withEmptyFields);
+  }
+  /** @type {{record: number, field: number, value: Uint8Array}[]} */
+  const trailer = [];
+  while (!input.isAtEnd) {
+    trailer.push({ record: input.uint(U32), field: input.uint(U8), value: input.bytes(U32) });
+  }
+  let used = 0;
+  const merged = copyEncoded(schema, type, new ByteReader(stored), (record, field, content) => {
+    const isNext = trailer[used]?.record === record && trailer[used].field === field;
+    return isNext ? [PRESENT, toInline(schema, content, trailer[used++].value)] : ABSENT;
+  });
+  check(used === trailer.length, `the value ${FROM_LATER_VERSION}`);
+  return join(merged);
+}
+
+/**
  * Encodes a value.
  * @param {SchemaTypes} schema
  * @param {ValueType} type
@@ -354,7 +572,8 @@ function read(schema, type, input) {
  * @throws {LedgerError} MALFORMED, with the path to the part that does not fit its type
  */
 export function encode(schema, type, value, path = 'value') {
-  return join(write(schema, type, snapshot(value, path), path));
+  const inline = join(write(schema, type, snapshot(value, path), path));
+  return hasAddedFields(schema) ? toStored(schema, type, new ByteReader(inline)) : inline;
 }
 
 /**
@@ -366,7 +585,10 @@ export function encode(schema, type, value, path = 'value') {
  * @throws {LedgerError} MALFORMED unless the bytes are exactly one value of the type
  */
 export function decode(schema, type, bytes) {
-  return ByteReader.whole(bytes, (input) => read(schema, type, input));
+  const input = new ByteReader(hasAddedFields(schema) ? toInline(schema, type, bytes) : bytes);
+  const value = read(schema, type, input);
+  check(input.isAtEnd, `trailing bytes after the value: it is malformed, or ${FROM_LATER_VERSION}`);
+  return value;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Input controls for any contract's values, generated from its schema.
 import { personalRecordOf } from '../client/attachments.js';
 import { DURATION } from '../client/scalars.js';
+import { keyTypeOf } from '../client/values.js';
 import { disclosure, el, fill, note } from './elements.js';
 import { DECIMAL_SIGN, TIME_UNITS, UNLIMITED, unitOf } from './formats.js';
 import { contentType, fieldsOf, inRecord, title, unitPath, withShownUnit } from './labels.js';
@@ -20,6 +21,7 @@ import { findText, phrase, t } from './texts.js';
 /** @typedef {Iterable<string[]>} Options each `[value, text]` */
 
 const ID_ATTRIBUTES = { required: true, pattern: '\\s*[0-9a-fA-F]{64}\\s*' };
+const UUID_ATTRIBUTES = { required: true, pattern: '\\s*[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}\\s*' };
 
 /** A counter for unique suggestion list ids. */
 let suggestionLists = 0;
@@ -204,9 +206,10 @@ function variantControl(schema, records, name) {
  * @param {Schema} schema
  * @param {ValueType} type
  * @param {string} name
+ * @param {(name: string) => Control} [itemControl]
  * @returns {Control}
  */
-function listControl(schema, type, name) {
+function listControl(schema, type, name, itemControl = (itemName) => control(schema, contentType(type), itemName)) {
   /** @type {Control[]} */
   const items = [];
   const place = el('div');
@@ -216,7 +219,7 @@ function listControl(schema, type, name) {
   };
   const add = () => {
     if (items.length < (type.max ?? 0)) {
-      items.push(control(schema, contentType(type), `${name} ${items.length + 1}`));
+      items.push(itemControl(`${name} ${items.length + 1}`));
     }
     showItems();
   };
@@ -230,6 +233,24 @@ function listControl(schema, type, name) {
     el('button', { type: 'button', onclick: remove }, t('form.remove')),
   );
   return { node: el('fieldset', el('legend', name), place, buttons), read: () => items.map((item) => item.read()) };
+}
+
+/**
+ * Reads a map as a list of entries, so that encoding reports a duplicate key.
+ * @param {Schema} schema
+ * @param {ValueType} type
+ * @param {string} name
+ * @returns {Control}
+ */
+function mapControl(schema, type, name) {
+  return listControl(schema, type, name, (entryName) => {
+    const key = control(schema, { published: type.published, ...keyTypeOf(type) }, t('form.mapKey'));
+    const value = control(schema, contentType(type), t('common.value'));
+    return {
+      node: el('fieldset', el('legend', entryName), key.node, value.node),
+      read: () => ({ key: key.read(), value: value.read() }),
+    };
+  });
 }
 
 /**
@@ -397,8 +418,13 @@ export function control(schema, type, name = '') {
     case 'key':
     case 'signature':
       return textField(name, { required: true, pattern: 'ed25519:[0-9a-f:]+' }, { hint: 'ed25519:…', parse: tidyHex });
+    case 'uuid':
+      return textField(name, UUID_ATTRIBUTES, { hint: 'UUID', parse: tidyHex });
     case 'list':
+    case 'set':
       return listControl(schema, type, name);
+    case 'map':
+      return mapControl(schema, type, name);
     case 'optional':
       return optionalControl(schema, type, name);
     case 'named':

@@ -217,6 +217,7 @@ export const EN = {
   'form.fillIn': 'Fill in: {field}',
   'form.add': 'Add an item',
   'form.remove': 'Remove the last',
+  'form.mapKey': 'Key',
   'form.published': 'All members can read this, for good. Write nothing personal.',
   'form.count': 'Number',
   'form.unit': 'Unit',

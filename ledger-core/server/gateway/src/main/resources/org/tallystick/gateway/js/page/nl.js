@@ -225,6 +225,7 @@ export const NL = {
   'form.fillIn': 'Invullen: {field}',
   'form.add': 'Voeg een regel toe',
   'form.remove': 'Verwijder de laatste',
+  'form.mapKey': 'Sleutel',
   'form.published': 'Alle leden kunnen dit lezen, voor altijd. Schrijf niets persoonlijks.',
   'form.count': 'Aantal',
   'form.unit': 'Eenheid',

@@ -1,6 +1,7 @@
 // Renders any contract's values, calls and events using its schema and labels.
 import { stepEvent } from '../client/orders.js';
 import { revertMessage } from '../client/records.js';
+import { entriesOf, keyTypeOf } from '../client/values.js';
 import { safeText } from '../../tallystick.js';
 import { accountLink } from './account-names.js';
 import { badge, commas, el, facts, lines, link, short } from './elements.js';
@@ -77,6 +78,22 @@ function showDeclared(schema, name, value, options) {
 }
 
 /**
+ * @param {OptionalSchema} schema
+ * @param {ValueType} type
+ * @param {any} value
+ * @param {ShowOptions} options
+ * @returns {Child}
+ */
+function showMap(schema, type, value, options) {
+  const entries = entriesOf(type, value).map(([key, member]) => [
+    show(schema, keyTypeOf(type), key, options),
+    ': ',
+    show(schema, contentType(type), member, options),
+  ]);
+  return entries.length === 0 ? ABSENT : lines(entries);
+}
+
+/**
  * Renders any value according to its type.
  * @param {OptionalSchema} schema
  * @param {ValueType & {name?: string}} type
@@ -124,6 +141,11 @@ export function show(schema, type, value, options = {}) {
     case 'signature':
     case 'bytes':
       return showHex(value, options);
+    case 'uuid':
+      return el('code', String(value));
+    case 'map':
+      return showMap(schema, type, value, options);
+    case 'set':
     case 'list': {
       const items = value.map((/** @type {unknown} */ item) => show(schema, contentType(type), item, options));
       return typeof value[0] === 'object' ? lines(items) : commas(items);

@@ -3,7 +3,10 @@ package org.tallystick.gateway.internal.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Call;
@@ -101,6 +104,25 @@ class ContractTypesTest {
         assertThat(schemaNamed("CarParkParkRecord"))
                 .contains("'link':{'type':'object','description':'A plain object: Link with url, uRL'}")
                 .contains("Van with _type, type");
+    }
+
+    public record Count(Set<UUID> cars, Optional<Map<Zone, Cash>> tills, Map<Cash, Long> coins) implements Call<Void> {}
+
+    public static final class Census extends RecordContract {
+        Census() {
+            super("car-park", 1);
+            act(Count.class, (count, context) -> {});
+        }
+    }
+
+    @Test
+    void aSetIsAnArrayAndAMapAnObjectUnlessItsKeysAreRecords() {
+        types.schemaOf(new Census().codec().schema().calls().get(0).type());
+
+        assertThat(schemaNamed("CarParkCountRecord"))
+                .contains("'cars':{'type':'array','maxItems':65535,'items':{'type':'string','pattern':'^[0-9a-f]{8}")
+                .contains("'tills':{'type':['object','null'],'maxProperties':65535,'additionalProperties':{'$ref':")
+                .contains("'coins':{'type':'array'");
     }
 
     @Test

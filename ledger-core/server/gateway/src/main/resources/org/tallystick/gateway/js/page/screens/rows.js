@@ -1,4 +1,5 @@
 // Lists table rows or events of one type, with filtering, sorting and pagination.
+import { isCollection } from '../../client/values.js';
 import { tableOf } from '../../client/records.js';
 import { live, output, secondaryButton } from '../actions.js';
 import { cellOf, columnsOf, typeIn } from '../columns.js';
@@ -61,7 +62,7 @@ function conditionOf({ columns, parameters }) {
 
 /** @param {Listing} listing */
 function filterForm(listing) {
-  const comparable = listing.columns.filter((column) => column.type.type !== 'list');
+  const comparable = listing.columns.filter((column) => !isCollection(column.type));
   if (comparable.length === 0) {
     return null;
   }
