@@ -27,6 +27,26 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- The CLI's commands run in the node's process. The application chooses its extensions and drivers itself. -->
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-cli</artifactId>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.tallystick</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.postgresql</groupId>
+          <artifactId>postgresql</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>net.java.dev.jna</groupId>
+          <artifactId>jna</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <scope>test</scope>
@@ -63,6 +83,7 @@
                     <include>org.tallystick:tallystick-ledger-core</include>
                     <include>org.tallystick:tallystick-support</include>
                     <include>org.tallystick:tallystick-attachments</include>
+                    <include>org.tallystick:tallystick-cli</include>
                     <include>org.tallystick:tallystick-consensus</include>
                     <include>org.tallystick:tallystick-gateway</include>
                     <include>org.tallystick:tallystick-node</include>
@@ -70,6 +91,7 @@
                     <include>org.tallystick:tallystick-projection</include>
                     <include>org.tallystick:tallystick-signers</include>
                     <include>org.tallystick:tallystick-storage</include>
+                    <include>info.picocli:picocli</include>
                     <include>io.netty</include>
                     <include>org.rocksdb:rocksdbjni</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>

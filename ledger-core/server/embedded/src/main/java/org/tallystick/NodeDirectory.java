@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Contract;
@@ -31,6 +33,9 @@ import org.tallystick.support.AtomicFiles;
  * creation, and is created. From then on it is a loss, and is never replaced.
  */
 final class NodeDirectory implements AutoCloseable {
+    /** The default listen address. */
+    static final String ANY_LOOPBACK_PORT = "127.0.0.1:0";
+
     private static final int NAME_SUFFIX_LENGTH = 8;
 
     private final NodeSettings settings;
@@ -96,7 +101,7 @@ final class NodeDirectory implements AutoCloseable {
         }
     }
 
-    /** Stores the genesis of an existing ledger and the peers' addresses, so that a later start needs neither. */
+    /** Stores the genesis of an existing ledger and the addresses, so that a later start needs neither. */
     void join(Genesis genesis) throws IOException {
         if (Files.exists(genesisFile())) {
             if (!settings.genesis().equals(genesis)) {
@@ -112,11 +117,28 @@ final class NodeDirectory implements AutoCloseable {
             throw new LedgerException("the genesis has other keys or delegates for this node's account, which can act"
                     + " in its name; if they are yours, run tallystick join --accept-other-keys");
         }
-        String peers = settings.text(Setting.PEERS).replaceAll("[,\\s]+", ",");
-        if (!peers.isEmpty()) {
-            AtomicFiles.appendLine(settings.file(SettingsFile.NAME), "\npeers=" + peers);
-        }
+        storeAddresses();
         GenesisFile.save(genesisFile(), genesis);
+    }
+
+    /**
+     * Adds the listen address and the peers to the settings file, unless it has its own. Other validators depend on them, also
+     * after a start without options or with the CLI.
+     */
+    synchronized void storeAddresses() {
+        Path file = settings.file(SettingsFile.NAME);
+        try {
+            Map<String, String> stored = SettingsFile.read(path());
+            for (Setting setting : List.of(Setting.LISTEN, Setting.PEERS)) {
+                String value = settings.text(setting).replaceAll("[,\\s]+", ",");
+                if (!value.isEmpty() && !value.equals(ANY_LOOPBACK_PORT) && !stored.containsKey(setting.key())) {
+                    AtomicFiles.appendLine(file, "\n" + setting.key() + "=" + value);
+                }
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(NodeDirectory.class)
+                    .warn("every start must set listen and peers, since {} cannot be written: {}", file, e.toString());
+        }
     }
 
     private MemberCard cardOrNewKeys(Optional<String> name) throws IOException {

@@ -38,6 +38,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Validator;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
@@ -77,8 +78,8 @@ public final class Tallystick implements Ledger {
     }
 
     /**
-     * Opens the ledger in a directory, and creates it if there is none. Blocks until it is ready for calls. It has no port that
-     * other machines can reach. See {@link TallystickBuilder#open()} for the exceptions.
+     * Opens the ledger in a directory, and creates it if there is none. Blocks until it is ready for calls. Other machines
+     * cannot reach a new ledger. See {@link TallystickBuilder#open()} for the exceptions.
      *
      * @param contracts the application's smart contracts, if any; see {@link TallystickBuilder#contracts}
      */
@@ -138,6 +139,7 @@ public final class Tallystick implements Ledger {
     /**
      * Makes other nodes validators, all at once. Each must have {@linkplain TallystickBuilder#join joined}, or do so later. From then
      * on, calls become final only while more than two thirds of the validators run: four tolerate one failure, fewer tolerate none.
+     * This node's listen address and peers are stored in the directory, so that later starts keep them.
      *
      * @param cards a copy of each node's {@link #card()}, transferred over a secure channel
      * @return completes when all of them have caught up and vote. Fails with {@link LedgerException} if the account is not a
@@ -150,8 +152,9 @@ public final class Tallystick implements Ledger {
             throw new LedgerException("other nodes cannot reach this one; open it with an address, as in"
                     + " Tallystick.builder(directory).listen(\"0.0.0.0:30303\")");
         }
-        return worker.submit(GovernanceGoal.addValidators(
-                node, account, read(cards).map(MemberCard::validator).toList()));
+        List<Validator> validators = read(cards).map(MemberCard::validator).toList();
+        directory.storeAddresses();
+        return worker.submit(GovernanceGoal.addValidators(node, account, validators));
     }
 
     /**

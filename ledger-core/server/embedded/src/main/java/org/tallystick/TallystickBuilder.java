@@ -12,10 +12,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerService;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
 import org.tallystick.internal.runtime.DedicatedThread;
@@ -37,7 +39,7 @@ import org.tallystick.spi.storage.StorageException;
  * {@code tallystick.properties} in the directory, and apply to one opening unless they are documented otherwise. Not thread-safe.
  */
 public final class TallystickBuilder {
-    private static final String ANY_LOOPBACK_PORT = "127.0.0.1:0";
+    private static final String CONTROL_SERVER = "org.tallystick.cli.ControlServer";
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration READY_POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -47,6 +49,7 @@ public final class TallystickBuilder {
     private Map<String, String> environment = Map.of();
     private Optional<char[]> passphrase = Optional.empty();
     private Optional<String> name = Optional.empty();
+    private boolean servesCli = true;
     private String network = "ledger";
     private Consumer<Genesis.Builder> genesisCustomizer = genesis -> {};
     private Consumer<LedgerBuilder> nodeCustomizer = node -> {};
@@ -119,6 +122,15 @@ public final class TallystickBuilder {
     }
 
     /**
+     * Sets whether the CLI can reach the open ledger, through a Unix domain socket in its directory. Defaults to true. Only the
+     * process's user can connect, and its commands are signed with {@link Tallystick#account()}. Has no effect on the module path.
+     */
+    public TallystickBuilder cli(boolean enabled) {
+        servesCli = enabled;
+        return this;
+    }
+
+    /**
      * Sets the name of this node as a validator and governor. Applies only when its keys are created. Defaults to {@code node-}
      * and eight characters derived from its key.
      *
@@ -184,8 +196,8 @@ public final class TallystickBuilder {
 
     /**
      * Opens a further node of an existing ledger, and creates its keys and its {@linkplain Tallystick#card() card} if it has none.
-     * The node connects and catches up once a governor has passed that card to {@link Tallystick#addValidators}. The genesis and
-     * the {@link #peers} are stored in the directory, so later starts may use this method or {@link #open()}.
+     * The node connects and catches up once a governor has passed that card to {@link Tallystick#addValidators}. The genesis, the
+     * {@link #listen} address and the {@link #peers} are stored in the directory, so later starts may use this method or {@link #open()}.
      *
      * @param genesisFile a copy of another node's {@link Tallystick#genesisFile()}. It decides whom this node trusts, and which
      *     code it runs, so transfer it over a secure channel
@@ -220,7 +232,7 @@ public final class TallystickBuilder {
     /** Validates the addresses too, so that a typing error creates nothing. */
     private NodeSettings nodeSettings(SettingsFile given) {
         Map<Setting, String> own =
-                new HashMap<>(Map.of(Setting.LISTEN, ANY_LOOPBACK_PORT, Setting.PROJECTION, "false"));
+                new HashMap<>(Map.of(Setting.LISTEN, NodeDirectory.ANY_LOOPBACK_PORT, Setting.PROJECTION, "false"));
         own.putAll(given.own());
         own.put(Setting.DIRECTORY, directory.toString());
         NodeSettings settings = new NodeSettings("the setting ", own, given.ofApplication());
@@ -272,11 +284,25 @@ public final class TallystickBuilder {
         Optional<SqlProjection> projection =
                 settings.flag(Setting.PROJECTION) ? Optional.of(SqlProjection.embedded(directory)) : Optional.empty();
         LedgerBuilder node = settings.addServices(settings.builder(own).service(unreleased), projection);
+        if (servesCli) {
+            controlServer(settings).ifPresent(node::service);
+        }
         nodeCustomizer.accept(node);
         try {
             return node.open();
         } catch (StorageException e) {
             throw e.kind() == StorageException.Kind.LOST ? home.lost(withJavaRemedy(e.getMessage()), e) : e;
+        }
+    }
+
+    /** The CLI's commands run in the node's process. Its module cannot be required, since it needs the optional extensions. */
+    private static Optional<LedgerService> controlServer(NodeSettings settings) {
+        try {
+            Class<? extends LedgerService> type = Class.forName(CONTROL_SERVER).asSubclass(LedgerService.class);
+            return Optional.of(type.getConstructor(NodeSettings.class).newInstance(settings));
+        } catch (ReflectiveOperationException e) {
+            LoggerFactory.getLogger(TallystickBuilder.class).debug("the CLI cannot reach this node", e);
+            return Optional.empty();
         }
     }
 

@@ -58,6 +58,17 @@ final class CounterBuilds implements AutoCloseable {
         return (Contract<?>) loader.loadClass("Counter").getConstructor().newInstance();
     }
 
+    /** Packs the classes of a build into a jar. */
+    Path jarOf(Contract<?> build) throws Exception {
+        Path classes = Path.of(
+                build.getClass().getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path jar = Path.of(classes + ".jar");
+        String[] arguments = {"--create", "--file", jar.toString(), "-C", classes.toString(), "."};
+        assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, arguments))
+                .isZero();
+        return jar;
+    }
+
     /** Calls the counter with the record of one build, and returns the total. */
     static long count(Tallystick ledger, Contract<?> build) throws ReflectiveOperationException {
         Class<?> type = build.getClass().getClassLoader().loadClass("Counter$Count");

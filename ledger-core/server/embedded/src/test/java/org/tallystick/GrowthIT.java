@@ -7,11 +7,13 @@ import static org.tallystick.CounterBuilds.activeVersion;
 import static org.tallystick.CounterBuilds.count;
 
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,6 +125,35 @@ class GrowthIT {
                 .hasMessageContaining("another process");
         partner.close();
         assertThatThrownBy(() -> node("partner", edited).join(otherGenesis())).hasMessageContaining("another ledger");
+    }
+
+    @Test
+    void theCliGrowsAnEmbeddedLedgerAndReleasesAVersion() throws Exception {
+        Contract<?> counter = builds.counter(1, 1);
+        Tallystick first = track(node("first", counter).listen(ANY_PORT).open());
+        String address = first.operations().listenAddress();
+        cli("second", "init", "second", "--listen", ANY_PORT);
+        cli("second", "join", first.genesisFile(), first.chainId().toHex(), "--peers", address);
+        Tallystick second = track(node("second", counter).acceptDecidedCode().open());
+
+        cli("first", "propose", "add", second.card());
+        await().atMost(TIMEOUT).until(() -> first.config().epoch() == 1);
+        cli("first", "status", "--wait");
+        cli("first", "propose", "release", builds.jarOf(builds.counter(2, 10)));
+        await().atMost(TIMEOUT).until(() -> activeVersion(second) == 2);
+
+        assertThat(count(second, counter)).isEqualTo(10);
+        assertThat(second.config().validators().validators()).hasSize(2);
+    }
+
+    private void cli(String node, Object... words) {
+        String[] arguments = Stream.concat(Stream.of("-d", temporary.resolve(node)), Stream.of(words))
+                .map(Object::toString)
+                .toArray(String[]::new);
+        StringWriter output = new StringWriter();
+        assertThat(org.tallystick.cli.Tallystick.run(output, output, arguments))
+                .as(output::toString)
+                .isZero();
     }
 
     private Path otherGenesis() {

@@ -185,7 +185,7 @@ class TallystickTest {
     @Test
     void closingFailsAPendingChangeAndLeavesNoThread() throws IOException {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
-        Tallystick ledger = Tallystick.builder(home()).listen("127.0.0.1:0").open();
+        Tallystick ledger = Tallystick.builder(home()).listen("localhost:0").open();
         CompletableFuture<Void> growth;
         try (ledger) {
             Path absent = temporary.resolve("absent");
@@ -195,6 +195,7 @@ class TallystickTest {
 
         assertThatThrownBy(growth::join).hasCauseInstanceOf(LedgerClosedException.class);
         ledger.close();
+        assertThat(home().resolve("tallystick.properties")).content().contains("listen=localhost:0");
         await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(thread -> !before.contains(thread))
                 .noneMatch(thread -> thread.getName().contains("governance")));
