@@ -1,41 +1,18 @@
 package org.tallystick.examples.quickstart;
 
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Instant;
-import org.tallystick.api.AccountClient;
-import org.tallystick.api.Ledger;
-import org.tallystick.api.bootstrap.LedgerBuilder;
-import org.tallystick.consensus.bft.BftEngine;
-import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.Identity;
-import org.tallystick.crypto.PrivateKey;
-import org.tallystick.model.Amount;
-import org.tallystick.model.Genesis;
-import org.tallystick.model.Hash;
-import org.tallystick.p2p.NettyTransport;
-import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.Tallystick;
 
-/** A ledger inside an application; this node is its only validator. */
+/** Opens a ledger, appends an entry to a log, reads it back, and verifies its proof. */
 public class Quickstart {
-    public static void main(String[] args) throws Exception {
-        Identity identity = Identity.openOrCreate(Path.of("quickstart.keys"), "a passphrase".toCharArray());
-        Genesis genesis = Genesis.builder("quickstart", BftEngine.NAME, Instant.parse("2026-01-01T00:00:00Z"))
-                .validator(identity.validator("first"))
-                .contract(TokenContract.ID, TokenContract.VERSION)
-                .build();
-        try (Ledger ledger = new LedgerBuilder()
-                .genesis(genesis)
-                .identity(identity)
-                .storage(RocksDbStorage.at(Path.of("quickstart.store")))
-                .transport(NettyTransport.listen("127.0.0.1", 0))
-                .engine(new BftEngine())
-                .open()) {
-            AccountClient alice = ledger.account(PrivateKey.generate(new SecureRandom()));
-            Hash asset = alice.call(new TokenContract.Issue("EUR", alice.id(), Amount.of(100)))
-                    .get()
-                    .resultOrThrow();
-            System.out.println("Block " + ledger.head().height() + " is final and has the new asset " + asset);
+    public static void main(String[] args) {
+        try (var ledger = Tallystick.open(Path.of("ledger"))) {
+            var log = ledger.log("orders");
+            long index = log.append("3 lamps").join();
+            System.out.println("Entry " + index + ": "
+                    + log.get(index).join().orElseThrow().text());
+            var proven = log.prove(index).join().verify(ledger.lightClient());
+            System.out.println("Verified: " + proven.text() + ", appended at " + proven.time());
         }
     }
 }

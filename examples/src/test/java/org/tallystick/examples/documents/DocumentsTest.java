@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.examples.modules.MavenModule;
+import org.tallystick.examples.quickstart.BuilderExample;
+import org.tallystick.examples.quickstart.Quickstart;
 
 /** The code that readers copy from the documents. */
 class DocumentsTest {
@@ -241,13 +243,41 @@ class DocumentsTest {
     }
 
     @Test
-    @Timeout(60)
+    @Timeout(180)
     @Tag("slow")
     void theReadmeExampleRunsAndResumesItsLedgerOnTheSecondRun() throws Exception {
-        assertThat(run("org.tallystick.examples.quickstart.Quickstart")).contains("Block 1 is final");
-        assertThat(run("org.tallystick.examples.quickstart.Quickstart")).contains("Block 2 is final");
+        String source = readmeExample();
+        Path file = Files.writeString(directory.resolve("Quickstart.java"), source);
+
+        assertThat(run(file.toString())).contains("Entry 0: 3 lamps", "Verified: 3 lamps");
+        assertThat(run(Quickstart.class.getName())).contains("Entry 1: 3 lamps", "Verified: 3 lamps");
     }
 
+    @Test
+    void theReadmeExampleHasAtMostFifteenLinesAndFourImports() throws IOException {
+        List<String> lines = readmeExample().lines().toList();
+
+        assertThat(lines).hasSizeLessThanOrEqualTo(15).allMatch(line -> line.length() <= 120);
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("import "))
+                .hasSizeLessThanOrEqualTo(4)
+                .noneMatch(line -> line.contains("*"));
+    }
+
+    private static String readmeExample() throws IOException {
+        Matcher code = CODE.matcher(Files.readString(ROOT.resolve("README.md")));
+        assertThat(code.find()).isTrue();
+        return code.group(1);
+    }
+
+    @Test
+    @Timeout(60)
+    @Tag("slow")
+    void theBuilderExampleRuns() throws Exception {
+        assertThat(run(BuilderExample.class.getName())).contains("Block 1 is final");
+    }
+
+    /** Runs a class or a source file in a new JVM. */
     private String run(String program) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

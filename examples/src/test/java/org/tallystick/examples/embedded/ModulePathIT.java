@@ -139,7 +139,7 @@ class ModulePathIT {
         assertThat(complaints).isEmpty();
 
         assertThat(run(classes, "Everything"))
-                .contains("Block 1 is final", "Entry 1 was written in module org.tallystick.core", "<html")
+                .contains("Verified: 3 lamps", "Entry 1 was written in module org.tallystick.core", "<html")
                 .doesNotContain("Exception", "ERROR");
     }
 
@@ -150,7 +150,7 @@ class ModulePathIT {
         assertThat(compile(classes, write("module-info.java", DESCRIPTOR), quickstart))
                 .isEmpty();
 
-        assertThat(run(classes, "Quickstart")).contains("Block 1 is final");
+        assertThat(run(classes, "Quickstart")).contains("Verified: 3 lamps");
     }
 
     @Test

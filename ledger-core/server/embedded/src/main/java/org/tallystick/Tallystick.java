@@ -13,10 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Health;
 import org.tallystick.api.Keeper;
+import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
 import org.tallystick.api.LedgerGovernance;
@@ -47,8 +49,8 @@ import org.tallystick.proof.VerificationResult;
  * A durable ledger in a directory, which also holds its keys and its genesis. Thread-safe.
  *
  * <pre>{@code
- * try (var ledger = Tallystick.open(Path.of("ledger"), new Guestbook())) {
- *     ledger.account().call(new Guestbook.Write("Hello")).join().resultOrThrow();
+ * try (var ledger = Tallystick.open(Path.of("ledger"))) {
+ *     long index = ledger.log("orders").append("3 lamps").join();
  * }
  * }</pre>
  *
@@ -95,6 +97,18 @@ public final class Tallystick implements Ledger {
     /** Returns the client of this node's own account, whose key is in the directory. */
     public AccountClient account() {
         return account;
+    }
+
+    /** Returns the append-only log with a name, which {@link #account()} writes to; see {@link Ledger#log}. */
+    @Override
+    public AppendOnlyLog log(String name) {
+        return node.log(name).as(account);
+    }
+
+    /** Returns the key-value store with a name, which {@link #account()} writes to; see {@link Ledger#keyValueStore}. */
+    @Override
+    public KeyValueStore keyValueStore(String name) {
+        return node.keyValueStore(name).as(account);
     }
 
     /** Returns the key of {@link #account()}, for example to sign in at a gateway. Reads the key file. */

@@ -60,8 +60,11 @@ final class CounterBuilds implements AutoCloseable {
 
     /** Packs the classes of a build into a jar. */
     Path jarOf(Contract<?> build) throws Exception {
-        Path classes = Path.of(
-                build.getClass().getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path classes = Path.of(build.getClass()
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         Path jar = Path.of(classes + ".jar");
         String[] arguments = {"--create", "--file", jar.toString(), "-C", classes.toString(), "."};
         assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, arguments))

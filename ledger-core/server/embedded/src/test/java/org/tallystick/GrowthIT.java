@@ -66,6 +66,7 @@ class GrowthIT {
         try (Tallystick alone = node("first", counter).open()) {
             chainId = alone.chainId();
             count(alone, counter);
+            alone.log("orders").append("before the growth").join();
         }
         Tallystick first = track(node("first", counter).listen(ANY_PORT).open());
         Tallystick second = join(node("second", counter).acceptDecidedCode(), first);
@@ -77,6 +78,12 @@ class GrowthIT {
         assertThat(first.config().validators().validators()).hasSize(4);
         assertThat(count(fourth, counter)).isEqualTo(2);
         assertThat(fourth.chainId()).isEqualTo(chainId);
+        assertThat(fourth.log("orders")
+                        .prove(0)
+                        .join()
+                        .verify(first.lightClient())
+                        .text())
+                .isEqualTo("before the growth");
 
         Contract<?> next = builds.counter(2, 10);
         assertThatThrownBy(second.release(next)::join).hasMessageContaining("is not a governor");

@@ -58,6 +58,7 @@ class TallystickTest {
             assertThat(ledger.health().describe()).isEqualTo("The node is finalizing transactions.");
             asset = issue(ledger, "EUR");
             owner = ledger.account().id();
+            ledger.keyValueStore("prices").put("lamp", "20").join();
             assertThat(ledger.config().governance().orElseThrow().find(owner)).isPresent();
             assertThat(ledger.operations().listenAddress()).startsWith("127.0.0.1:");
             assertThat(ledger.gatewayUri()).isEmpty();
@@ -70,6 +71,7 @@ class TallystickTest {
 
         try (Tallystick ledger = Tallystick.open(home())) {
             assertThat(ledger.account().id()).isEqualTo(owner);
+            assertThat(ledger.keyValueStore("prices").get("lamp").join()).isPresent();
             assertThat(ledger.query(new TokenContract.BalanceOf(asset, owner)).join())
                     .isEqualTo(Amount.of(5));
         }
