@@ -17,7 +17,9 @@ import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Health;
+import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.Keeper;
+import org.tallystick.api.KeyHistory;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
@@ -292,6 +294,11 @@ public final class Tallystick implements Ledger {
     @Override
     public CompletableFuture<BlockRef> latestBlock() {
         return node.latestBlock();
+    }
+
+    @Override
+    public <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
+        return node.history(query);
     }
 
     @Override
