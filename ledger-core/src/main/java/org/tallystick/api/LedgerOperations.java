@@ -28,13 +28,23 @@ public interface LedgerOperations {
      */
     CompletableFuture<RepairReport> repair();
 
+    /**
+     * Ends the {@linkplain org.tallystick.api.bootstrap.LedgerBuilder#standby standby}: the node listens for peers, takes part in
+     * consensus and accepts transactions. Blocks until it is listening, but does not wait for peers. Does nothing if the node is
+     * not in standby. After a failure the ledger is closed.
+     *
+     * @throws org.tallystick.spi.transport.TransportException if the listen address cannot be bound
+     * @throws LedgerClosedException if the ledger was closed in standby
+     */
+    void activate();
+
     /** Returns this node's current metrics. May block while reading the store's size. */
     Metrics metrics();
 
     /** Returns the currently connected peers. */
     Collection<PeerInfo> peers();
 
-    /** The address on which this node accepts peers, such as {@code 127.0.0.1:30303}. */
+    /** The address on which this node accepts peers, such as {@code 127.0.0.1:30303}; empty in standby. */
     String listenAddress();
 
     /**

@@ -85,6 +85,7 @@ public final class LedgerBuilder {
     private Optional<Duration> trustingPeriod = Optional.empty();
     private SyncLimits syncLimits = SyncLimits.DEFAULT;
     private boolean autoRejoin = true;
+    private boolean inStandby;
     private Clock clock = SystemRuntime.CLOCK;
     private Retention retention = Retention.ALL_BLOCKS;
     private final List<Consumer<StoreCorruption>> onStoreCorruption = new ArrayList<>();
@@ -399,6 +400,17 @@ public final class LedgerBuilder {
     }
 
     /**
+     * Opens the node in standby, for an application whose start can still fail after it has opened the node. The node serves
+     * reads from its store, and its services run. Until {@link org.tallystick.api.LedgerOperations#activate} it has no peers,
+     * signs nothing, and rejects transactions as {@code NOT_RUNNING}, which an {@link AccountClient} retries until the call
+     * expires. Its health is {@link Health.Starting}, so do not wait for {@link Ledger#ready()} before activating it.
+     */
+    public LedgerBuilder standby() {
+        inStandby = true;
+        return this;
+    }
+
+    /**
      * Opens the node. Blocks until the store is open and the node is listening, but does not wait for peers. Not interruptible.
      *
      * @throws LedgerException if a component is not configured, does not match the genesis, or is missing from the Java runtime
@@ -440,7 +452,8 @@ public final class LedgerBuilder {
                 onHealthChange,
                 allServices,
                 attachments.map(Supplier::get),
-                true);
+                /* autoRestart= */ true,
+                inStandby);
         Ledger ledger = HostEnvironment.open(() -> DedicatedThread.call("open", () -> shared.open(clock, opener)));
         recoveries.forEach(ledger.governance()::acceptRecovery);
         return ledger;

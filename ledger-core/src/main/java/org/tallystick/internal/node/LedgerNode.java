@@ -87,6 +87,10 @@ final class LedgerNode implements Ledger {
         if (supervisor.isClosed()) {
             return CompletableFuture.failedFuture(new LedgerClosedException());
         }
+        if (supervisor.standby().isOn()) {
+            return CompletableFuture.completedFuture(
+                    new SubmitResult.Rejected(new Rejection(Rejection.Reason.NOT_RUNNING, Standby.MESSAGE)));
+        }
         NodeParts parts = parts();
         // If the node has stopped for lack of consent to contract code, its own governor's approval resumes it.
         List<Hash> approved = supervisor.code().approvedWhileStopped(parts, transaction);

@@ -540,23 +540,7 @@ public final class NodeFactory {
             changes.shutDown(reason);
         });
         BlockState head = chain.head();
-        driver.post(startEvent(head));
-        Network network = config.transport()
-                .open(
-                        new NetworkContext(
-                                chainId,
-                                PROTOCOL_VERSION,
-                                config.nodeKey(),
-                                permissioning::admits,
-                                permissioning::isOfValidator,
-                                permissioning::isListed,
-                                runtime),
-                        router);
-        opened.add(0, network); // close the network first, as in a normal shutdown
-        peers.connect(network);
-        router.onNetworkOpen();
-        lifecycle.started();
-        repairer.addOldBlocks();
+        whenActive(this::joinNetwork);
         NodeParts parts = new NodeParts(
                 genesis,
                 self,
@@ -583,14 +567,48 @@ public final class NodeFactory {
                 repairer,
                 new CallbackDispatcher(supervisor.callbacks()),
                 changes);
-        parts.scheduleMaintenance();
-        if (genesis.staking().isPresent() && !config.validatorKeys().isEmpty()) {
-            maintainStake();
-        }
+        whenActive(() -> startMaintenance(parts));
         if (head.height() > 0 && !skipsHistory) {
             processor.requireVersions(head);
         }
         return parts;
+    }
+
+    /** A node that has failed or been replaced during its standby never runs the step. */
+    private void whenActive(Runnable step) {
+        boolean isDeferred = supervisor.standby().isOn();
+        supervisor.standby().runWhenActive(() -> {
+            if (!isDeferred || lifecycle.isAlive()) {
+                step.run();
+            }
+        });
+    }
+
+    private void joinNetwork() {
+        driver.post(startEvent(chain.head()));
+        Network network = config.transport()
+                .open(
+                        new NetworkContext(
+                                chainId,
+                                PROTOCOL_VERSION,
+                                config.nodeKey(),
+                                permissioning::admits,
+                                permissioning::isOfValidator,
+                                permissioning::isListed,
+                                runtime),
+                        router);
+        opened.add(0, network); // close the network first, as in a normal shutdown
+        peers.connect(network);
+        router.onNetworkOpen();
+        lifecycle.started();
+        repairer.addOldBlocks();
+    }
+
+    private void startMaintenance(NodeParts parts) {
+        parts.scheduleMaintenance();
+        if (genesis.staking().isPresent() && !config.validatorKeys().isEmpty()) {
+            maintainStake();
+        }
     }
 
     private void maintainStake() {

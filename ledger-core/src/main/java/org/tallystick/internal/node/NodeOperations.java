@@ -30,6 +30,13 @@ final class NodeOperations implements LedgerOperations {
     }
 
     @Override
+    public void activate() {
+        if (supervisor.standby().isOn()) {
+            supervisor.leaveStandby();
+        }
+    }
+
+    @Override
     public Metrics metrics() {
         List<Metrics.Series> series = new ArrayList<>(supervisor.serviceMetrics());
         supervisor.runtimes().tenant().map(TenantMemory::metrics).ifPresent(series::addAll);

@@ -1,5 +1,7 @@
 package org.tallystick.internal.node;
 
+import org.tallystick.internal.runtime.DedicatedThread;
+import org.tallystick.internal.lifecycle.HostEnvironment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -63,6 +65,9 @@ public final class NodeSupervisor {
     /** If a node fails again within this time, the backoff continues to grow. */
     private static final long BACKOFF_RESET_NANOS = 60_000_000_000L;
 
+    /** An application that waits for its node before it activates it would otherwise hang without a sign. */
+    private static final Duration STANDBY_WARNING_DELAY = Duration.ofSeconds(45);
+
     private final NodeConfig config;
     private final Retention retention;
     private final NodeRuntime runtime;
@@ -75,6 +80,7 @@ public final class NodeSupervisor {
     private final NodeCode code;
     private final HealthWatch watch;
     private final boolean autoRestart;
+    private final Standby standby;
     private final NodeMeters meters;
     private final RecentChanges recent;
     private final Deque<LedgerService> services = new ConcurrentLinkedDeque<>();
@@ -98,7 +104,9 @@ public final class NodeSupervisor {
             Retention retention,
             List<Consumer<StoreCorruption>> corruptionListeners,
             boolean keepsChanges,
-            boolean autoRestart) {
+            boolean autoRestart,
+            boolean inStandby) {
+        this.standby = new Standby(inStandby);
         this.config = config;
         this.retention = retention;
         this.code = new NodeCode(config);
@@ -123,6 +131,7 @@ public final class NodeSupervisor {
      * @param onHealthChange listeners for health changes
      * @param custodian the setup for storing attachments, if the node is a custodian
      * @param autoRestart whether to restart a node whose store fails or is corrupt
+     * @param inStandby whether the node stays out of its network until {@link #leaveStandby}
      * @throws LedgerException if the components do not match the genesis, or a custodian lacks the attachments module
      * @throws RuntimeException as documented by the storage and the transport
      */
@@ -133,11 +142,12 @@ public final class NodeSupervisor {
             List<Consumer<Health>> onHealthChange,
             List<LedgerService> services,
             Optional<CustodianSetup> custodian,
-            boolean autoRestart) {
+            boolean autoRestart,
+            boolean inStandby) {
         Optional<AttachmentProvider> provider = custodian.map(setup -> AttachmentModule.provider());
         boolean keepsChanges = !services.isEmpty() || custodian.isPresent();
         NodeSupervisor supervisor =
-                new NodeSupervisor(config, retention, corruptionListeners, keepsChanges, autoRestart);
+                new NodeSupervisor(config, retention, corruptionListeners, keepsChanges, autoRestart, inStandby);
         supervisor.awaitsAttachments = custodian.isPresent();
         try {
             supervisor.node = supervisor.openNode();
@@ -145,6 +155,9 @@ public final class NodeSupervisor {
                     supervisor::restartIfFailed); // it may have failed before it was registered
             onHealthChange.forEach(supervisor.watch::subscribe);
             config.runtime().tenant().ifPresent(supervisor::limitMemory);
+            if (inStandby) {
+                supervisor.runtime.schedule(STANDBY_WARNING_DELAY, supervisor::warnIfInStandby);
+            }
         } catch (RuntimeException | Error e) {
             supervisor.closed = true;
             supervisor.runtime.close();
@@ -161,6 +174,35 @@ public final class NodeSupervisor {
         } catch (RuntimeException | Error e) {
             supervisor.close();
             throw e;
+        }
+    }
+
+    Standby standby() {
+        return standby;
+    }
+
+    /** Lets the node join its network. As in {@link #open}, a failure closes it. */
+    void leaveStandby() {
+        try {
+            HostEnvironment.explaining(() -> DedicatedThread.call("open", this::endStandby));
+        } catch (RuntimeException | Error e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Excludes restarts and closing. */
+    private synchronized Void endStandby() {
+        if (closed) {
+            throw new LedgerClosedException();
+        }
+        standby.end();
+        return null;
+    }
+
+    private void warnIfInStandby() {
+        if (standby.isOn() && !closed) {
+            LOG.warn("after {} s, {}", STANDBY_WARNING_DELAY.toSeconds(), Standby.MESSAGE);
         }
     }
 
@@ -460,6 +502,9 @@ public final class NodeSupervisor {
 
     /** Like {@link #read}, for an operation that changes something. */
     <T> CompletableFuture<T> change(Function<NodeParts, CompletableFuture<T>> operation) {
+        if (standby.isOn() && !closed) {
+            return CompletableFuture.failedFuture(new LedgerException(Standby.MESSAGE));
+        }
         NodeParts running = node();
         return running.changes().submit(() -> operation.apply(running));
     }

@@ -32,7 +32,8 @@ import org.tallystick.support.Throwables;
  *
  * <ul>
  * <li>On a development ledger, startup waits until they are active, and fails if they cannot be activated.
- * <li>Otherwise, with {@link #PROPERTY}, a background thread proposes or approves them until the proposal passes.
+ * <li>Otherwise, with {@link #PROPERTY}, a background thread proposes or approves them until the proposal passes. It
+ *     begins when the application is ready.
  * </ul>
  */
 final class ContractReleases implements SmartLifecycle {
@@ -48,6 +49,7 @@ final class ContractReleases implements SmartLifecycle {
     private final NodeSettings settings;
     private final List<Contract<?>> beans;
     private final ObjectProvider<AccountClient> account;
+    private final LedgerActivation activation;
     private final boolean proposes;
     private volatile Optional<Run> run = Optional.empty();
 
@@ -59,7 +61,9 @@ final class ContractReleases implements SmartLifecycle {
             NodeSettings settings,
             List<Contract<?>> beans,
             ObjectProvider<AccountClient> account,
+            LedgerActivation activation,
             Environment environment) {
+        this.activation = activation;
         this.ledger = ledger;
         this.settings = settings;
         this.beans = beans;
@@ -117,7 +121,7 @@ final class ContractReleases implements SmartLifecycle {
         BackgroundTask task = BackgroundTask.builder(policy, threads, threads.serial("releases"))
                 .reportTo(warnings)
                 .build(() -> ledger.health().isRunning() && proposer.step() ? BackgroundTask.UNTIL_WOKEN : INTERVAL);
-        task.wake();
+        activation.whenReady(task::wake);
         return new Run(task, threads);
     }
 

@@ -47,6 +47,7 @@ import org.tallystick.projection.SqlProjection;
 @Import({
     ContractBeans.class,
     ContractReleases.class,
+    LedgerActivation.class,
     BeanClasses.class,
     LedgerTables.class,
     MigrationHooks.class,
@@ -122,7 +123,7 @@ public final class LedgerAutoConfiguration {
 
     /**
      * Opens after migrations, which may set up its database. Depends on all data sources, so that Spring closes them after the
-     * node.
+     * node. It stays in standby until the application has started.
      */
     @Bean
     @ConditionalOnMissingBean
@@ -133,10 +134,26 @@ public final class LedgerAutoConfiguration {
             List<DataSource> databases,
             LedgerTables tables,
             ListenerWarnings listeners,
+            LedgerActivation activation,
             List<LedgerCustomizer> customizers) {
         settings.addServices(builder.service(listeners), tables.projection());
         customizers.forEach(customizer -> customizer.customize(builder));
-        return builder.open();
+        activation.holdUntilStarted(builder);
+        Ledger ledger = builder.open();
+        if (isPrivateToDeveloper(ledger)) {
+            ledger.operations().activate();
+        }
+        return ledger;
+    }
+
+    /** Such a node's votes concern nobody else, and the release of its edited contracts precedes the web server's start. */
+    private static boolean isPrivateToDeveloper(Ledger ledger) {
+        return ledger.genesis().network().equals(NodeSettings.DEVELOPMENT_NETWORK)
+                && ledger.config().validators().size() == 1
+                && ledger.config()
+                        .governance()
+                        .filter(governance -> governance.governors().size() > 1)
+                        .isEmpty();
     }
 
     /** Runs last, since a transaction manager can depend on any bean. */

@@ -32,6 +32,7 @@ import org.tallystick.node.SettingException;
 @Conditional(TenantsAutoConfiguration.HasTenants.class)
 @Import({
     ContractBeans.class,
+    LedgerActivation.class,
     LedgerHealth.OfHostForBoot3.class,
     LedgerHealth.OfHostForBoot4.class,
     LedgerMeters.OfHost.class
@@ -87,10 +88,14 @@ final class TenantsAutoConfiguration {
             NodeSettings settings,
             List<Contract<?>> contracts,
             ObjectProvider<DataSource> databases,
+            LedgerActivation activation,
             List<LedgerCustomizer> customizers) {
         NodeHost.Builder host = NodeHost.builder(settings);
         ContractBeans.unwrap(contracts).forEach(host::contract);
         customizers.forEach(customizer -> host.customize(customizer::customize));
+        if (!settings.flag(Setting.DEVELOPMENT)) {
+            host.customize((tenant, node) -> activation.holdUntilStarted(node));
+        }
         if (settings.flag(Setting.PROJECTION) && databases.stream().findAny().isPresent()) {
             host.database(HostBeans.withoutInnerTransactionProxy(databases.getIfUnique(() -> {
                 throw settings.wrong(Setting.PROJECTION, "it needs one DataSource, or a primary one");
