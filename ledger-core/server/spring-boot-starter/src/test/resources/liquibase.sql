@@ -1,4 +1,4 @@
 --liquibase formatted sql
 
 --changeset town:1
-create index rung_by_number on ledger_bell_rung_events (number);
+create index rung_by_number on tallystick.ledger_bell_rung_events (number);

@@ -1,3 +1,3 @@
-create index rung_by_number on ledger_bell_rung_events (number);
-create view balances as select account, amount from ledger_token_balances;
+create index rung_by_number on tallystick.ledger_bell_rung_events (number);
+create view balances as select account, amount from tallystick.ledger_token_balances;
 create table letters (bill varchar);

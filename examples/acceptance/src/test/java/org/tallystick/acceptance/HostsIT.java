@@ -124,7 +124,7 @@ class HostsIT {
         Files.writeString(
                 Files.createDirectories(project.resolve("src/main/resources/db/migration"))
                         .resolve("V1__index.sql"),
-                "create index tally_by_votes on ledger_poll_tally (value_);");
+                "create index tally_by_votes on tallystick.ledger_poll_tally (value_);");
         String tests = maven(
                 "test dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=classpath -Dsurefire.runOrder=alphabetical -DargLine=-XX:TieredStopAtLevel=1");
         assertThat(tests).contains("Tests run: 2, Failures: 0");

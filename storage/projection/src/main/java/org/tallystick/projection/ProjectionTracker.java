@@ -65,13 +65,14 @@ final class ProjectionTracker {
             SqlSession sql,
             long crashes,
             List<DerivedRows.Reference> references,
+            EagerTables eager,
             BooleanSupplier cancelled,
             LongSupplier nanoTime,
             LongConsumer pauseMillis) {
         this.ledger = ledger;
         this.sql = sql;
         this.position = new SqlPosition(sql, ledger);
-        this.writer = new SqlWriter(ledger, sql, position, crashes, cancelled);
+        this.writer = new SqlWriter(ledger, sql, position, crashes, eager, cancelled);
         this.derived = new DerivedRows(sql, position, references, pauseMillis);
         this.nanoTime = nanoTime;
     }

@@ -48,10 +48,11 @@ final class ProjectionWorker {
             CrashTracker crashes,
             String prefix,
             List<DerivedRows.Reference> derived,
+            EagerTables eager,
             List<Callable<?>> creations,
             WriterScheduler scheduler) {
         boolean isTenant() {
-            return source instanceof TenantSchema;
+            return SchemaView.isOfTenant(source);
         }
     }
 
@@ -173,7 +174,7 @@ final class ProjectionWorker {
 
     private void cancelStatementOf(Thread thread) {
         try {
-            if (target.source() instanceof TenantSchema schema) {
+            if (target.source() instanceof SchemaView schema) {
                 schema.cancelStatementOf(thread);
             }
         } catch (SQLException e) {
@@ -232,6 +233,7 @@ final class ProjectionWorker {
                                 sql,
                                 target.crashes().count(), // after connecting, which may detect a crash
                                 target.derived(),
+                                target.eager(),
                                 mustStop,
                                 runtime::nanoTime,
                                 this::pause),

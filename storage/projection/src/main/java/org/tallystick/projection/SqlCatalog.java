@@ -54,17 +54,19 @@ final class SqlCatalog {
         |[cx]m(in|ax)|ctid|tableoid|row_(key|value)""", Pattern.COMMENTS);
 
     private final SqlSession sql;
+    private final EagerTables eager;
     private final Map<String, Map<String, String>> names = new HashMap<>(); // by table and id
     private final Map<String, SqlTable> tables = new TreeMap<>();
     private final Set<String> indexesOfH2 = new HashSet<>();
 
-    private SqlCatalog(SqlSession sql) {
+    private SqlCatalog(SqlSession sql, EagerTables eager) {
         this.sql = sql;
+        this.eager = eager;
     }
 
-    /** Like {@link #prepare(SqlSession, List, Collection)} without a history; earlier contract versions come first. */
+    /** Creates all tables, without a history; earlier contract versions come first. */
     static Map<String, SqlTable> prepare(SqlSession sql, Collection<SchemaDecoder> schemas) throws SQLException {
-        return prepare(sql, List.of(), schemas);
+        return prepare(sql, List.of(), schemas, EagerTables.ALL);
     }
 
     /**
@@ -73,14 +75,15 @@ final class SqlCatalog {
      * @param history every schema in the order in which it took effect. Where two fields want one name, the older gets
      *     it, so a database that is built later has the names of one that followed every release.
      * @param schemas with which rows are read
-     * @return all tables of the projection by {@link SqlTable.Source#id()}, also those that these schemas lack
+     * @return all tables of the projection by {@link SqlTable.Source#id()}, also those that these schemas lack, and
+     *     the {@linkplain SqlTable#isDeferred deferred} ones
      */
     static Map<String, SqlTable> prepare(
-            SqlSession sql, List<ContractSchema> history, Collection<SchemaDecoder> schemas) throws SQLException {
+            SqlSession sql, List<ContractSchema> history, Collection<SchemaDecoder> schemas, EagerTables eager) throws SQLException {
         sql.begin();
         sql.requireUnicode();
         sql.lockCatalog();
-        SqlCatalog catalog = new SqlCatalog(sql);
+        SqlCatalog catalog = new SqlCatalog(sql, eager);
         catalog.createOwnTables();
         catalog.readNames();
         catalog.readIndexes();
@@ -97,6 +100,16 @@ final class SqlCatalog {
         catalog.addUnused();
         sql.commit();
         return catalog.tables;
+    }
+
+    /** Returns whether another writer has created one of these deferred tables. */
+    static boolean isAnyCreated(SqlSession sql, Collection<SqlTable> deferred) throws SQLException {
+        if (deferred.isEmpty()) {
+            return false;
+        }
+        Set<String> created = new HashSet<>(
+                sql.query("select distinct table_name from " + sql.prefixed(NAMES), row -> row.getString(1)));
+        return deferred.stream().map(SqlTable::name).anyMatch(created::contains);
     }
 
     private void createOwnTables() throws SQLException {
@@ -192,6 +205,10 @@ final class SqlCatalog {
         String stem = id.equals(SqlTable.OTHER_EVENTS) ? "other" : id;
         String preferred = SqlTable.isLog(id) ? stem + "_events" : stem;
         String table = name(TABLES, id, sql.prefixed(preferred), Set.of());
+        if (!eager.contains(id) && namesIn(table).isEmpty()) { // its name is reserved all the same
+            tables.put(id, new SqlTable(table, SqlTable.isLog(id), decoder, fields, Map.of()));
+            return;
+        }
         Set<String> present = sql.exists(table) ? sql.columnsOf(table) : Set.of();
         if (hasLostAColumn(table, fields, present)) {
             LOG.warn("the table {} or one of its columns has been dropped, and is written again", table);

@@ -1,5 +1,6 @@
 package org.tallystick.projection;
 
+import java.util.Optional;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -64,6 +65,7 @@ public final class SqlProjection implements Projection {
     private final DataSource source;
     private final CrashTracker crashes;
     private final String prefix;
+    private final EagerTables eager;
     private volatile List<DerivedRows.Reference> derived; // immutable once started
     private final List<Callable<?>> creations = new CopyOnWriteArrayList<>(); // create the tables of derived rows
     private final SharedLimits sharedLimits; // shared by all tenants derived from one projection
@@ -83,6 +85,7 @@ public final class SqlProjection implements Projection {
             DataSource source,
             CrashTracker crashes,
             String prefix,
+            EagerTables eager,
             List<DerivedRows.Reference> derived,
             SharedLimits sharedLimits) {
         this.crashes = crashes;
@@ -90,6 +93,7 @@ public final class SqlProjection implements Projection {
         this.derived = derived;
         this.source = Objects.requireNonNull(source, "source");
         this.prefix = prefix;
+        this.eager = eager;
     }
 
     /**
@@ -97,7 +101,7 @@ public final class SqlProjection implements Projection {
      * {@code ledger_}.
      */
     public static SqlProjection into(DataSource source) {
-        return new SqlProjection(source, CrashTracker.NONE, DEFAULT_PREFIX, List.of(), new SharedLimits());
+        return new SqlProjection(source, CrashTracker.NONE, DEFAULT_PREFIX, EagerTables.ALL, List.of(), new SharedLimits());
     }
 
     /**
@@ -113,7 +117,7 @@ public final class SqlProjection implements Projection {
     public static SqlProjection embedded(Path directory) {
         requireH2();
         EmbeddedDatabase database = EmbeddedDatabase.in(directory);
-        return new SqlProjection(database, database, DEFAULT_PREFIX, List.of(), new SharedLimits());
+        return new SqlProjection(database, database, DEFAULT_PREFIX, EagerTables.ALL, List.of(), new SharedLimits());
     }
 
     /** Without this check, the application would get a {@code NoClassDefFoundError} that does not name the missing dependency. */
@@ -137,7 +141,45 @@ public final class SqlProjection implements Projection {
         if (!value.matches("[a-z][a-z0-9_]{0,15}")) {
             throw new IllegalArgumentException("a prefix is a-z, then at most 15 of a-z, 0-9 and _, not " + value);
         }
-        return new SqlProjection(source, crashes, value, derived, sharedLimits);
+        return new SqlProjection(source, crashes, value, eager, derived, sharedLimits);
+    }
+
+    /**
+     * Returns a projection whose tables are in a schema of their own, which is created if missing. Qualify the tables of
+     * {@link #erasing} that are in another schema.
+     *
+     * @param name a letter a-z, followed by up to 62 characters from a-z, 0-9 and _; not a reserved word of SQL
+     */
+    public SqlProjection schema(String name) {
+        if (!name.matches("[a-z][a-z0-9_]{0,62}")) {
+            throw new IllegalArgumentException("a schema's name is a-z, then at most 62 of a-z, 0-9 and _, not " + name);
+        }
+        return new SqlProjection(SchemaView.of(source, name), crashes, prefix, eager, derived, sharedLimits);
+    }
+
+    /** Returns the schema selected by {@link #schema(String)} or {@link #tenant}; empty for the data source's default schema. */
+    public Optional<String> schema() {
+        return source instanceof SchemaView view ? Optional.of(view.name()) : Optional.empty();
+    }
+
+    /**
+     * Returns a projection that creates empty tables only for these contracts. Any other table is created for its first row, so
+     * the user must keep the privilege to create tables. {@link #list} treats it as empty until then. By default, all tables of
+     * all contracts are created, which are about a hundred.
+     *
+     * @param contracts the names of the contracts whose tables the application's SQL refers to
+     */
+    public SqlProjection emptyTablesOnlyFor(Collection<String> contracts) {
+        return new SqlProjection(source, crashes, prefix, EagerTables.of(Set.copyOf(contracts)), derived, sharedLimits);
+    }
+
+    /** The guards of derived rows need the table of attachments from the start. */
+    private EagerTables eagerTables() {
+        return derived.isEmpty() ? eager : eager.with(Set.of(DerivedRows.ATTACHMENTS));
+    }
+
+    private boolean isTenant() {
+        return SchemaView.isOfTenant(source);
     }
 
     /**
@@ -154,7 +196,7 @@ public final class SqlProjection implements Projection {
             throw new IllegalArgumentException("a tenant's name has 1 to 47 of a-z, 0-9 and -, not " + name);
         }
         return new SqlProjection(
-                new TenantSchema(source, prefix + name.replace('-', '_')), crashes, prefix, derived, sharedLimits);
+                SchemaView.ofTenant(source, prefix + name.replace('-', '_')), crashes, prefix, eager, derived, sharedLimits);
     }
 
     /**
@@ -165,7 +207,7 @@ public final class SqlProjection implements Projection {
      * @throws LedgerException when the database fails
      */
     public void dropSchema(Hash chainId) {
-        if (!(source instanceof TenantSchema schema) || (projectionWorker != null && !projectionWorker.isClosed())) {
+        if (!(source instanceof SchemaView schema) || !isTenant() || (projectionWorker != null && !projectionWorker.isClosed())) {
             throw new IllegalStateException("only the schema of a tenant that does not run can be dropped");
         }
         try {
@@ -191,6 +233,7 @@ public final class SqlProjection implements Projection {
                 source,
                 crashes,
                 prefix,
+                eager,
                 Stream.concat(derived.stream(), Stream.of(new DerivedRows.Reference(table, column)))
                         .toList(),
                 sharedLimits);
@@ -219,7 +262,7 @@ public final class SqlProjection implements Projection {
     /**
      * Creates the tables of contracts now, without a node, so that a migration can add indexes, views and foreign keys to them.
      * Otherwise the projection creates them once it runs. Also adds the triggers of {@link #erasing} to the tables that exist.
-     * Blocking and idempotent.
+     * Respects {@link #emptyTablesOnlyFor}. Blocking and idempotent.
      *
      * @param contracts the host's own, each version, in any order; the built-in ones are included, except
      *     {@code bridge}, {@code fees} and {@code staking}, which few ledgers have: add those that the genesis lists
@@ -258,7 +301,7 @@ public final class SqlProjection implements Projection {
     private void prepareDespiteLocks(SqlSession sql, List<SchemaDecoder> schemas) throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
-                SqlCatalog.prepare(sql, schemas);
+                SqlCatalog.prepare(sql, List.of(), schemas, eagerTables());
                 DerivedRows.prepare(sql, derived);
                 return;
             } catch (SQLException e) {
@@ -270,7 +313,7 @@ public final class SqlProjection implements Projection {
     }
 
     private Void createSchema() throws SQLException {
-        if (source instanceof TenantSchema schema) {
+        if (source instanceof SchemaView schema) {
             schema.create();
         }
         return null;
@@ -279,14 +322,15 @@ public final class SqlProjection implements Projection {
     /** Returns a projection with the same settings but a different data source, such as the migration user's. */
     public SqlProjection dataSource(DataSource other) {
         return new SqlProjection(
-                source instanceof TenantSchema schema ? schema.in(other) : other,
+                source instanceof SchemaView schema ? schema.in(other) : other,
                 crashes,
                 prefix,
+                eager,
                 derived,
                 sharedLimits);
     }
 
-    /** Returns the data source from which the application can read the tables. For a tenant, its schema is preselected. */
+    /** Returns the data source from which the application can read the tables. The schema of a {@link #tenant} or {@link #schema} is preselected. */
     public DataSource dataSource() {
         return source;
     }
@@ -308,9 +352,9 @@ public final class SqlProjection implements Projection {
         }
         creations.add(0, this::createSchema);
         // Only tenants share a scheduler; a standalone projection holds its lease while it runs.
-        WriterScheduler shared = source instanceof TenantSchema ? sharedLimits.writers : new WriterScheduler();
+        WriterScheduler shared = isTenant() ? sharedLimits.writers : new WriterScheduler();
         projectionWorker = new ProjectionWorker(
-                node, new ProjectionWorker.Target(source, crashes, prefix, derived, creations, shared));
+                node, new ProjectionWorker.Target(source, crashes, prefix, derived, eagerTables(), creations, shared));
         ledger = node;
         projectionWorker.wake();
     }
@@ -321,7 +365,7 @@ public final class SqlProjection implements Projection {
      * non-tenant projections.
      */
     public long schemaBytes() {
-        return projectionWorker != null && source instanceof TenantSchema ? projectionWorker.schemaBytes() : 0;
+        return projectionWorker != null && isTenant() ? projectionWorker.schemaBytes() : 0;
     }
 
     private Status status() {
@@ -368,14 +412,19 @@ public final class SqlProjection implements Projection {
 
     @Override
     public RowPage list(Selection selection) {
-        Map<String, SqlTable> tables = status().tables();
+        Status now = status();
+        Map<String, SqlTable> tables = now.tables();
         SqlTable table = tables.get(new SqlTable.Source(selection.contract().name(), selection.name()).id());
         if (tables.isEmpty() || projectionWorker.isClosed()) {
             throw new LedgerBusyException("its database has not been filled yet, or is closed");
         } else if (table == null || table.decoder().isEmpty()) {
             throw new IllegalArgumentException(selection.contract() + " has no table or event " + selection.name());
         }
-        if (!(source instanceof TenantSchema)) {
+        if (table.isDeferred()) {
+            SqlSelect.validate(table, selection);
+            return emptyPage(table, now.verified());
+        }
+        if (!isTenant()) {
             return read(table, selection);
         }
         acquireQueryPermit();
@@ -384,6 +433,19 @@ public final class SqlProjection implements Projection {
         } finally {
             sharedLimits.queryPermits.release();
         }
+    }
+
+    /** The database may be further, and have the table by now, so the page is as of the mark at which it was still deferred. */
+    private RowPage emptyPage(SqlTable table, Mark mark) {
+        if (!mark.hasState() || !SqlPosition.isOnChain(mark, ledger)) {
+            throw new LedgerBusyException("its database has not been filled yet");
+        }
+        long height = table.log() ? mark.events() : mark.height();
+        Hash block = ledger.chain()
+                .blockHash(height)
+                .join()
+                .orElseThrow(() -> new LedgerBusyException("its database is still being filled"));
+        return new RowPage(List.of(), height, block, Optional.empty());
     }
 
     private void acquireQueryPermit() {

@@ -71,6 +71,12 @@ final class SqlSelect {
         }
     }
 
+    /** Checks a selection as {@link #read} does, for a table that does not exist yet. */
+    static void validate(SqlTable table, Selection selection) {
+        selection.order().ifPresent(table::fieldsAt);
+        selection.where().forEach(filter -> conditions(table, filter));
+    }
+
     /** Selects one extra row, to detect whether another page follows. */
     private String statement(long height) {
         String rows =
@@ -104,7 +110,7 @@ final class SqlSelect {
         StringJoiner all = new StringJoiner(" and ");
         all.add(table.log() ? "block_height <= " + height : "true");
         for (Projection.Filter filter : selection.where()) {
-            List<Condition> alternatives = conditions(filter);
+            List<Condition> alternatives = conditions(table, filter);
             if (alternatives.stream().allMatch(this::hasColumn)) {
                 StringJoiner any = new StringJoiner(" or ", "(", ")");
                 alternatives.forEach(condition -> any.add(
@@ -138,7 +144,7 @@ final class SqlSelect {
      * Returns one condition per field at the filter's path that can be compared with the value; throws if there is none. The
      * value need not fit each field's own type: an {@code int} is less than a large {@code long}.
      */
-    private List<Condition> conditions(Projection.Filter filter) {
+    private static List<Condition> conditions(SqlTable table, Projection.Filter filter) {
         List<SqlColumn> fields = table.fieldsAt(filter.field());
         Map<SqlColumn, Object> parsed = new LinkedHashMap<>();
         List<IllegalArgumentException> misfits = new ArrayList<>();

@@ -47,6 +47,11 @@ record SqlTable(
         return id.equals(OTHER_EVENTS) || Character.isUpperCase(id.charAt(id.lastIndexOf('/') + 1));
     }
 
+    /** Whether the table has only its name so far, and is created for its first row; see {@link EagerTables}. */
+    boolean isDeferred() {
+        return decoder.isPresent() && columns.isEmpty();
+    }
+
     /** Decodes a row's fields into JDBC values, keyed by {@link SqlColumn#id()}; absent values are omitted. */
     Map<String, Object> decode(Source source, Row row) throws MalformedException {
         Map<String, Object> values = new HashMap<>();

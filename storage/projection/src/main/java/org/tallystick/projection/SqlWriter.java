@@ -1,5 +1,6 @@
 package org.tallystick.projection;
 
+import java.util.TreeMap;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,7 +56,11 @@ final class SqlWriter {
     private final RejectedRows rejected;
     private final BooleanSupplier cancelled;
     private SortedMap<String, SchemaDecoder> schemas; // the schemas the tables were prepared for; null forces a check
-    private Map<String, SqlTable> tables = Map.of();
+    private EagerTables eager;
+    private Map<String, SqlTable> tables = Map.of(); // those that exist
+    private Map<String, SqlTable> deferred = Map.of();
+    private Map<String, SqlTable> allTables = Map.of();
+    private final Set<String> needed = new HashSet<>(); // deferred tables for which this transaction has rows
     private RowWriter rows; // for the current transaction
     private long rejectedBefore;
     private int stepsUntilRetry;
@@ -73,7 +78,8 @@ final class SqlWriter {
      */
     record Step(Mark mark, boolean moved, Map<String, Long> rejected) {}
 
-    SqlWriter(Ledger ledger, SqlSession sql, SqlPosition position, long crashes, BooleanSupplier cancelled) {
+    SqlWriter(Ledger ledger, SqlSession sql, SqlPosition position, long crashes, EagerTables eager, BooleanSupplier cancelled) {
+        this.eager = eager;
         this.ledger = ledger;
         this.sql = sql;
         this.position = position;
@@ -82,8 +88,9 @@ final class SqlWriter {
         this.cancelled = cancelled;
     }
 
+    /** Returns all tables, including the deferred ones. These have no rows at the position of the last step. */
     Map<String, SqlTable> tables() {
-        return tables;
+        return allTables;
     }
 
     /** Makes the next step look for missing tables and columns. */
@@ -91,13 +98,35 @@ final class SqlWriter {
         schemas = null;
     }
 
-    /** Commits one transaction. */
+    /** Commits one transaction. Each repetition has fewer deferred tables than the one before. */
     Step step() throws SQLException {
+        boolean hadRewritten = hasRewritten;
+        Optional<Step> step = tryStep();
+        while (step.isEmpty()) {
+            sql.rollback();
+            hasRewritten = hadRewritten;
+            eager = eager.with(needed);
+            checkTables();
+            step = tryStep();
+        }
+        return step.get();
+    }
+
+    /** Returns empty if a deferred table is needed, or exists by now. H2 cannot create one within a transaction. */
+    private Optional<Step> tryStep() throws SQLException {
         prepareTables();
+        needed.clear();
         sql.begin();
         Mark before = position.lock();
+        if (SqlCatalog.isAnyCreated(sql, deferred.values())) {
+            return Optional.empty();
+        }
         rows = new RowWriter(sql, tables, rejected, cancelled);
         Mark after = advance(before);
+        return needed.isEmpty() ? Optional.of(commit(before, after)) : Optional.empty();
+    }
+
+    private Step commit(Mark before, Mark after) throws SQLException {
         rows.flush();
         Map<String, Long> counts = rejected.counts();
         if (!ledger.state().schemas().equals(schemas) || ledger.health() instanceof Health.Failed) {
@@ -129,7 +158,11 @@ final class SqlWriter {
             if (sql.exists(sql.prefixed(SqlPosition.TABLE))) {
                 position.read(); // throws for another ledger's database, before anything is added to it
             }
-            tables = SqlCatalog.prepare(sql, history(activeSchemas.keySet()), activeSchemas.values());
+            allTables = SqlCatalog.prepare(sql, history(activeSchemas.keySet()), activeSchemas.values(), eager);
+            tables = new TreeMap<>(allTables);
+            tables.values().removeIf(SqlTable::isDeferred);
+            deferred = new HashMap<>(allTables);
+            deferred.keySet().removeAll(tables.keySet());
             schemas = activeSchemas;
         }
     }
@@ -292,7 +325,9 @@ final class SqlWriter {
             SqlTable.Source source =
                     new SqlTable.Source(entry.contract(), read.get().table().name());
             SqlTable table = tables.get(source.id());
-            if (entry.value().isEmpty()) {
+            if (deferred.containsKey(source.id())) {
+                entry.value().ifPresent(first -> needed.add(source.id()));
+            } else if (entry.value().isEmpty()) {
                 rows.remove(table, entry.key());
             } else {
                 Row row = new Row(
@@ -368,7 +403,9 @@ final class SqlWriter {
                         Optional.of(block.timestamp()),
                         Optional.of(sender));
                 SqlTable.Source source = new SqlTable.Source(event.contract().name(), event.name());
-                if (!putEvent(tables.get(source.id()), source, row)) {
+                if (deferred.containsKey(source.id())) {
+                    needed.add(source.id());
+                } else if (!putEvent(tables.get(source.id()), source, row)) {
                     putEvent(tables.get(SqlTable.OTHER_EVENTS), source, row);
                 }
             }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class DataSourceViewTest {
     private final JdbcDataSource database = new JdbcDataSource();
-    private final DataSource view = new TenantSchema(database, "delft");
+    private final DataSource view = SchemaView.ofTenant(database, "delft");
 
     /** A connection of the other data source would lack the tenant's schema. */
     @Test

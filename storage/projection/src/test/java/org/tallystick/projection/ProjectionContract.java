@@ -1,5 +1,7 @@
 package org.tallystick.projection;
 
+import java.util.Set;
+import java.sql.Connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -119,6 +121,69 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
             assertThatThrownBy(() -> lists.list(given(Town.NASTY, false, Optional.empty())))
                     .hasMessageContaining("there is no field");
         }
+    }
+
+    private Ledger openSparse() {
+        return Town.node(directory)
+                .service(SqlProjection.into(source()).schema("sparse").emptyTablesOnlyFor(List.of("accounts")))
+                .open();
+    }
+
+    private List<String> tablesIn(String schema) throws SQLException {
+        return sql("select lower(TABLE_NAME) from INFORMATION_SCHEMA.TABLES where lower(TABLE_SCHEMA) = '" + schema + "'");
+    }
+
+    @Test
+    void aDeferredTableReadsAsEmptyAndAppearsInTheSchemaWithItsFirstRow() throws Exception {
+        try {
+            try (Ledger ledger = openSparse()) {
+                Projection lists = inStep(ledger);
+                assertThat(tablesIn("sparse"))
+                        .anyMatch(table -> table.startsWith("ledger_accounts_"))
+                        .noneMatch(table -> table.startsWith("ledger_grants_"));
+                assertThat(tablesIn("public")).noneMatch(table -> table.startsWith("ledger_"));
+                assertThat(lists.list(given("value.end", false, Optional.empty())).rows())
+                        .isEmpty();
+                assertThatThrownBy(() -> lists.list(given("nothing", false, Optional.empty())))
+                        .hasMessageContaining("there is no field");
+
+                call(ledger, grant(1, 100, "first"));
+                assertThat(inStep(ledger).list(given(null, false, Optional.empty())).rows())
+                        .hasSize(1);
+                assertThat(sql("select note from sparse.ledger_grants_given_events"))
+                        .containsExactly("first");
+            }
+            try (Ledger ledger = openSparse()) {
+                call(ledger, new Grants.Withdraw(1));
+                inStep(ledger);
+                assertThat(sql("select 1 from sparse.ledger_grants_given")).isEmpty();
+            }
+        } finally {
+            sql("drop schema if exists sparse cascade");
+        }
+    }
+
+    @Test
+    void aWriterNoticesADeferredTableThatAnotherHasCreated() throws Exception {
+        try (Ledger ledger = Town.node(directory).open();
+                Connection first = source().getConnection();
+                Connection second = source().getConnection()) {
+            SqlWriter late = sparseWriter(ledger, first);
+            late.step();
+            call(ledger, grant(1, 100, ""));
+            sparseWriter(ledger, second).step();
+            assertThat(sql("select 1 from ledger_grants_given")).hasSize(1);
+            call(ledger, new Grants.Withdraw(1));
+
+            late.step();
+
+            assertThat(sql("select 1 from ledger_grants_given")).isEmpty();
+        }
+    }
+
+    private static SqlWriter sparseWriter(Ledger ledger, Connection connection) throws SQLException {
+        SqlSession sql = new SqlSession(connection, "ledger_", SqlSession.WRITER_TIMEOUT_MS);
+        return new SqlWriter(ledger, sql, new SqlPosition(sql, ledger), 0, EagerTables.of(Set.of()), () -> false);
     }
 
     @Test

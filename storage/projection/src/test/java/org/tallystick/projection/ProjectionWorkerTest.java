@@ -56,7 +56,7 @@ class ProjectionWorkerTest {
         follower = new ProjectionWorker(
                 ledger,
                 new ProjectionWorker.Target(
-                        InMemoryH2.of(test), CrashTracker.NONE, "ledger_", List.of(), List.of(creation), scheduler));
+                        InMemoryH2.of(test), CrashTracker.NONE, "ledger_", List.of(), EagerTables.ALL, List.of(creation), scheduler));
         follower.wake();
     }
 

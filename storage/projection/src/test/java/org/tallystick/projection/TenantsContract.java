@@ -126,7 +126,7 @@ interface TenantsContract {
 
     @Test
     default void aStatementStaysInItsTenantsSchemaAfterACommit() throws Exception {
-        TenantSchema schema = new TenantSchema(source(), "information_schema");
+        SchemaView schema = SchemaView.ofTenant(source(), "information_schema");
         try (Connection connection = schema.getConnection()) {
             connection.setAutoCommit(false);
             try (PreparedStatement where = connection.prepareStatement("select lower(current_schema)")) {
@@ -152,7 +152,7 @@ interface TenantsContract {
                             method.getName().equals("close") ? null : method.invoke(pooled, arguments));
             DataSource pool = proxy(DataSource.class, (self, method, arguments) -> lent);
 
-            Town.sql(new TenantSchema(pool, "public"), "select 1");
+            Town.sql(SchemaView.ofTenant(pool, "public"), "select 1");
 
             assertThat(pooled.getSchema()).isEqualTo(before);
         }

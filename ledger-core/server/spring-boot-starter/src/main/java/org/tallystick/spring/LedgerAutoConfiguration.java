@@ -58,7 +58,7 @@ import org.tallystick.projection.SqlProjection;
     LedgerMeters.OfLedger.class
 })
 public final class LedgerAutoConfiguration {
-    private static final String PREFIX = "tallystick.";
+    private static final String PREFIX = StarterProperties.PREFIX;
 
     @Bean
     NodeSettings ledgerSettings(Environment environment) {
@@ -75,7 +75,8 @@ public final class LedgerAutoConfiguration {
         List<Setting> all = extensions.settings().stream()
                 .filter(setting -> !setting.is(Setting.Trait.CLI_ONLY))
                 .toList();
-        List<String> known = Stream.concat(all.stream().map(Setting::key), Stream.of("enabled", "propose-releases"))
+        List<String> known = Stream.concat(all.stream(), StarterProperties.ALL.stream())
+                .map(Setting::key)
                 .map(PREFIX::concat)
                 .collect(Collectors.toCollection(ArrayList::new));
         Map<Setting, String> given = new HashMap<>(defaults);
@@ -159,10 +160,13 @@ public final class LedgerAutoConfiguration {
     /** Runs last, since a transaction manager can depend on any bean. */
     @Bean
     @ConditionalOnClass(name = {"jakarta.transaction.UserTransaction", "org.springframework.jdbc.core.JdbcTemplate"})
-    SmartInitializingSingleton ledgerListsOutsideJta(Ledger ledger, BeanFactory beans) {
+    SmartInitializingSingleton ledgerListsOutsideJta(Ledger ledger, LedgerTables tables, BeanFactory beans) {
         return () -> ledger.service(SqlProjection.class)
-                .ifPresent(sqlProjection -> TransactionManagers.requirePlainPool(
-                        sqlProjection.dataSource(), beans, "declare a SqlProjection bean with a plain pool"));
+                .map(projection -> projection.schema().isEmpty()
+                        ? projection.dataSource()
+                        : tables.database().orElse(projection.dataSource())) // its schema may not exist yet
+                .ifPresent(database -> TransactionManagers.requirePlainPool(
+                        database, beans, "declare a SqlProjection bean with a plain pool"));
     }
 
     @Bean

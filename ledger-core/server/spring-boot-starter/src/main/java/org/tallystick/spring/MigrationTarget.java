@@ -1,5 +1,6 @@
 package org.tallystick.spring;
 
+import org.tallystick.projection.SqlProjection;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,6 +19,43 @@ record MigrationTarget(DataSource source, Optional<String> schema) {
     /** Identifies a database regardless of address, pooler and user. */
     private static final String POSTGRES_IDENTITY =
             "select current_database() || ' ' || extract(epoch from pg_postmaster_start_time())";
+
+    /** Returns the migration user's data source, if that is a dedicated user who is to own the projection's tables. */
+    Optional<DataSource> asOwnerOf(SqlProjection projection) throws SQLException {
+        if (projection.schema().isEmpty()) {
+            return asOwnerOf(projection.dataSource());
+        }
+        Login application = Login.of(projection.dataSource());
+        Login own = Login.of(source);
+        boolean isDedicated =
+                own.database().equals(application.database()) && !own.user().equals(application.user());
+        return isDedicated ? Optional.of(source) : Optional.empty();
+    }
+
+    /** Lets the application's user write the tables in a schema of their own, which the migration user has created. */
+    void grantSchemaTo(SqlProjection projection) throws SQLException {
+        if (projection.schema().isEmpty()) {
+            return;
+        }
+        String grantee = " to \"" + Login.of(projection.dataSource()).user().replace("\"", "\"\"") + "\"";
+        String ofSchema = " schema " + projection.schema().get() + grantee;
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            if (isPostgres(connection)) {
+                statement.execute("grant usage on" + ofSchema);
+                statement.execute("grant select, insert, update, delete on all tables in" + ofSchema);
+            } else {
+                statement.execute("grant select, insert, update, delete on" + ofSchema);
+            }
+            if (!connection.getAutoCommit()) {
+                connection.commit();
+            }
+        }
+    }
+
+    private static boolean isPostgres(Connection connection) throws SQLException {
+        return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
+    }
 
     /** Returns the migration user's data source, if migrations use a dedicated user in the application's schema. */
     Optional<DataSource> asOwnerOf(DataSource database) throws SQLException {
@@ -48,6 +86,16 @@ record MigrationTarget(DataSource source, Optional<String> schema) {
         return (DataSource) proxy.getProxy(getClass().getClassLoader());
     }
 
+    private record Login(String database, String user) {
+        static Login of(DataSource source) throws SQLException {
+            try (Connection connection = source.getConnection()) {
+                return new Login(
+                        SchemaIdentity.databaseOf(connection),
+                        connection.getMetaData().getUserName());
+            }
+        }
+    }
+
     private record SchemaIdentity(String database, Optional<String> schema) {
         static SchemaIdentity of(DataSource source) throws SQLException {
             try (Connection connection = source.getConnection()) {
@@ -56,7 +104,7 @@ record MigrationTarget(DataSource source, Optional<String> schema) {
         }
 
         private static String databaseOf(Connection connection) throws SQLException {
-            if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+            if (!isPostgres(connection)) {
                 return connection.getMetaData().getURL().split("[?;]", 2)[0]; // without its options
             }
             try (Statement statement = connection.createStatement();

@@ -25,13 +25,7 @@ class ConfigurationMetadataTest {
 
     @Test
     void theStarterDescribesItsOwnSettingsAndThoseOfTheNode() throws IOException {
-        List<Setting> settings = new ArrayList<>(
-                List.of(
-                        Setting.of("enabled", "true", "Whether to open a node"),
-                        Setting.of(
-                                ContractReleases.PROPERTY.replace("tallystick.", ""),
-                                "false",
-                                "Whether the account proposes or approves the release of contract beans that are newer than the ledger's")));
+        List<Setting> settings = new ArrayList<>(StarterProperties.ALL);
         settings.addAll(Setting.builtIn());
 
         assertDescribes(Path.of(FILE), "starter", settings);

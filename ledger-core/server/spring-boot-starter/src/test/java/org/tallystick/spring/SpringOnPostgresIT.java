@@ -1,5 +1,6 @@
 package org.tallystick.spring;
 
+import org.tallystick.api.Ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.tallystick.spring.Hosts.awaitNotes;
@@ -101,15 +102,22 @@ class SpringOnPostgresIT {
                                 + postgres.source().getPortNumbers()[0] + "/" + name + "?sslmode=disable",
                         "spring.datasource.username=town",
                         "spring.datasource.password=" + postgres.source().getPassword(),
-                        "spring.datasource.hikari.minimum-idle=1");
+                        "spring.datasource.hikari.minimum-idle=1",
+                        "tallystick.sql.contracts=token");
     }
 
     private void assertIndexedAndProjected(ApplicationContext context) throws SQLException {
+        String table = context.getBean(Ledger.class)
+                        .service(SqlProjection.class)
+                        .flatMap(SqlProjection::schema)
+                        .map(schema -> schema + ".")
+                        .orElse("")
+                + "ledger_bell_rung_events";
         assertThat(Town.sql(database, "select tablename from pg_indexes where indexname = 'rung_by_number'"))
                 .containsExactly("ledger_bell_rung_events");
         ring(context, 5);
         await().atMost(Hosts.TIMEOUT)
-                .untilAsserted(() -> assertThat(Town.sql(database, "select number from ledger_bell_rung_events"))
+                .untilAsserted(() -> assertThat(Town.sql(database, "select number from " + table))
                         .containsExactly("5"));
     }
 
@@ -145,7 +153,8 @@ class SpringOnPostgresIT {
                         SqlProjection.class, () -> SqlProjection.into(database).erasing("letters", "bill"))
                 .withPropertyValues(
                         "spring.sql.init.mode=always",
-                        "spring.sql.init.schema-locations=classpath:migrations/V1__index.sql",
+                        "spring.flyway.locations=classpath:in-own-schema",
+                        "spring.sql.init.schema-locations=classpath:in-own-schema/V1__index.sql",
                         "spring.sql.init.username=migrator",
                         "spring.sql.init.password=" + postgres.source().getPassword())
                 .run(context -> {
@@ -175,8 +184,28 @@ class SpringOnPostgresIT {
                 postgres.source(name, "test"),
                 "create schema app authorization migrator; grant usage on schema app to town;"
                         + " alter role town in database " + name + " set search_path = app");
-        host.withPropertyValues("spring.flyway.default-schema=app", "spring.liquibase.default-schema=app")
+        host.withPropertyValues(
+                        "tallystick.sql.schema=",
+                        "spring.flyway.locations=classpath:in-own-schema",
+                        "spring.liquibase.change-log=classpath:in-own-schema/liquibase.sql",
+                        "spring.flyway.default-schema=app",
+                        "spring.liquibase.default-schema=app")
                 .run(this::assertIndexedAndProjected);
+    }
+
+    @Test
+    void aUserWhoMayCreateNoSchemaIsToldWhatToAskFor() throws SQLException {
+        DataSource administrator = postgres.source(name, "test");
+        Town.sql(administrator, "alter database " + name + " owner to migrator");
+        host().run(context -> {
+            Hosts.awaitHealth(context, "create schema tallystick authorization USER");
+            Town.sql(administrator, "create schema tallystick authorization town");
+            ring(context, 5);
+
+            await().atMost(Hosts.TIMEOUT).ignoreExceptions().until(() -> Town.sql(
+                            database, "select number from tallystick.ledger_bell_rung_events")
+                    .equals(List.of("5")));
+        });
     }
 
     /** The application's own user may create nothing. */
@@ -317,7 +346,7 @@ class SpringOnPostgresIT {
     }
 
     @Entity
-    @Table(name = "ledger_bell_rung_events")
+    @Table(schema = "tallystick", name = "ledger_bell_rung_events")
     public static class Ringing {
         @Id
         byte[] rowKey;

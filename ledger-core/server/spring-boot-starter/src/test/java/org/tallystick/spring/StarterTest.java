@@ -1,5 +1,7 @@
 package org.tallystick.spring;
 
+import org.tallystick.api.Projection;
+import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -103,7 +105,7 @@ class StarterTest {
         });
         failsAt.set(0);
         host.run(context -> await().untilAsserted(() -> {
-            for (String table : List.of("notes", "ledger_bell_rung_events")) {
+            for (String table : List.of("notes", "tallystick.ledger_bell_rung_events")) {
                 assertThat(context.getBean(JdbcTemplate.class)
                                 .queryForList("select number from " + table + " order by 1", Long.class))
                         .containsExactly(1L, 2L, 3L);
@@ -118,6 +120,35 @@ class StarterTest {
                 sql.execute("delete from notes; delete from listener_positions"); // as an old backup would
             }
         });
+    }
+
+    @Test
+    @Tag("slow")
+    void theProjectionHasASchemaOfItsOwnWithTheTablesThatAreNeeded() {
+        String tables = "select lower(table_name) from information_schema.tables where lower(table_schema) = ?";
+        host().withBean(Bell.class).run(context -> {
+            JdbcTemplate sql = context.getBean(JdbcTemplate.class);
+            awaitProjection(context);
+
+            assertThat(sql.queryForList(tables, String.class, "public")).isEmpty();
+            assertThat(sql.queryForList(tables, String.class, "tallystick"))
+                    .contains("ledger_bell_rung_events")
+                    .doesNotContain("ledger_token_balances")
+                    .hasSizeLessThan(15);
+        });
+        host().withPropertyValues("tallystick.sql.schema=", "tallystick.sql.contracts=token")
+                .run(context -> {
+                    awaitProjection(context);
+
+                    assertThat(context.getBean(JdbcTemplate.class).queryForList(tables, String.class, "public"))
+                            .contains("ledger_token_balances");
+                });
+    }
+
+    private static void awaitProjection(ApplicationContext context) {
+        Projection projection =
+                context.getBean(Ledger.class).service(Projection.class).orElseThrow();
+        await().atMost(Hosts.TIMEOUT).until(() -> projection.lag().blocks() == 0);
     }
 
     @Test

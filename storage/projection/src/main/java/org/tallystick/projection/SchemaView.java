@@ -1,5 +1,6 @@
 package org.tallystick.projection;
 
+import java.util.Set;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -14,24 +15,47 @@ import javax.sql.DataSource;
 import org.tallystick.model.Hash;
 
 /**
- * A data source view that resolves unqualified names in one tenant's schema.
+ * A data source view that resolves unqualified names in one schema.
  *
  * <p>In PostgreSQL each transaction sets the search path for itself, so a pooler may move a connection between transactions.
  * Otherwise the session's setting is changed, and is restored before the connection goes back to its pool.
  */
-final class TenantSchema extends DataSourceView {
+final class SchemaView extends DataSourceView {
+    /** Access denied in PostgreSQL and H2, and an existing schema that PostgreSQL hides from this user. */
+    private static final Set<String> CANNOT_CREATE = Set.of("42501", "90040", "42P06");
+
     private final String name;
+    private final boolean isOfTenant;
     private final Map<Thread, Statement> running = new ConcurrentHashMap<>();
 
     /** The name must be a valid unquoted SQL identifier. */
-    TenantSchema(DataSource database, String name) {
+    private SchemaView(DataSource database, String name, boolean isOfTenant) {
         super(database);
         this.name = name;
+        this.isOfTenant = isOfTenant;
+    }
+
+    /** The schema of a projection that has the database to itself. It replaces a schema that was selected before. */
+    static SchemaView of(DataSource database, String name) {
+        return new SchemaView(database instanceof SchemaView view ? view.database : database, name, false);
+    }
+
+    /** The schema of one of several tenants, which share connections. */
+    static SchemaView ofTenant(DataSource database, String name) {
+        return new SchemaView(database instanceof SchemaView view ? view.database : database, name, true);
+    }
+
+    static boolean isOfTenant(DataSource source) {
+        return source instanceof SchemaView view && view.isOfTenant;
+    }
+
+    String name() {
+        return name;
     }
 
     /** Returns the same schema, accessed through another data source. */
-    TenantSchema in(DataSource other) {
-        return new TenantSchema(other, name);
+    SchemaView in(DataSource other) {
+        return new SchemaView(other, name, isOfTenant);
     }
 
     /** Creates the schema if it is missing. A user without the privilege to create schemas can use an existing one. */
@@ -41,9 +65,24 @@ final class TenantSchema extends DataSourceView {
             sql.begin();
             sql.lockCatalog();
             if (!sql.finds("select 1 from INFORMATION_SCHEMA.SCHEMATA where lower(SCHEMA_NAME) = ?", name)) {
-                sql.execute("create schema " + name);
+                createIn(sql);
             }
             sql.commit();
+        }
+    }
+
+    private void createIn(SqlSession sql) throws SQLException {
+        try {
+            sql.execute("create schema " + name);
+        } catch (SQLException e) {
+            if (isOfTenant || !CANNOT_CREATE.contains(String.valueOf(e.getSQLState()))) {
+                throw e;
+            }
+            throw new SQLException(
+                    "the user may not create or use the schema " + name + "; have an administrator run: create schema "
+                            + name + " authorization USER",
+                    SqlSession.MISMATCH,
+                    e);
         }
     }
 
@@ -83,7 +122,7 @@ final class TenantSchema extends DataSourceView {
 
     private static Connection proxyOf(Binding binding) {
         Class<?>[] types = {Connection.class};
-        return (Connection) Proxy.newProxyInstance(TenantSchema.class.getClassLoader(), types, binding);
+        return (Connection) Proxy.newProxyInstance(SchemaView.class.getClassLoader(), types, binding);
     }
 
     /** Connection proxy that selects the schema before a statement is created or executed. Not thread-safe. */
@@ -132,7 +171,7 @@ final class TenantSchema extends DataSourceView {
                     default -> call(statement, method, arguments);
                 };
             };
-            return Proxy.newProxyInstance(TenantSchema.class.getClassLoader(), new Class<?>[] {type}, handler);
+            return Proxy.newProxyInstance(SchemaView.class.getClassLoader(), new Class<?>[] {type}, handler);
         }
 
         private Object run(Statement statement, Method method, Object[] arguments) throws Throwable {
