@@ -34,6 +34,25 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- The CLI's commands run in the node's process. The application chooses its extensions and drivers itself. -->
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-cli</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.tallystick</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.postgresql</groupId>
+          <artifactId>postgresql</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>net.java.dev.jna</groupId>
+          <artifactId>jna</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
       <version>${spring-boot.version}</version>
@@ -220,7 +239,6 @@
                     <exclude>org.tallystick:tallystick-anchor</exclude>
                     <exclude>org.tallystick:tallystick-ballot</exclude>
                     <exclude>org.tallystick:tallystick-certificates</exclude>
-                    <exclude>org.tallystick:tallystick-cli</exclude>
                     <exclude>org.tallystick:tallystick-contracts</exclude>
                     <exclude>org.tallystick:tallystick-relay</exclude>
                   </excludes>

@@ -1,5 +1,5 @@
 /** The standalone node and the {@code tallystick} CLI. It has no API. */
-@SuppressWarnings("requires-automatic") // the PostgreSQL driver has no module descriptor
+@SuppressWarnings({"module", "requires-automatic"}) // the starter is built later; the PostgreSQL driver has no descriptor
 module org.tallystick.cli {
     requires info.picocli;
     requires java.logging;
@@ -9,6 +9,9 @@ module org.tallystick.cli {
     requires org.tallystick.anchor;
     requires org.tallystick.ballot;
     requires org.tallystick.node;
+
+    exports org.tallystick.cli to
+            org.tallystick.spring;
 
     opens org.tallystick.cli to
             info.picocli;

@@ -14,6 +14,7 @@ module org.tallystick.spring {
     requires static flyway.core;
     requires static micrometer.core;
     requires static org.postgresql.jdbc;
+    requires static org.tallystick.cli;
     requires static org.tallystick.testkit;
     requires static spring.boot.actuator;
     requires static spring.boot.health;

@@ -1,5 +1,7 @@
 package org.tallystick.cli;
 
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Executor;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -84,7 +86,7 @@ final class ControlSocket {
 
     private ControlSocket() {}
 
-    private static UnixDomainSocketAddress address(NodeSettings settings) {
+    static UnixDomainSocketAddress address(NodeSettings settings) {
         Path file = settings.file("control").resolve("socket");
         if (Bytes.utf8(file.toString()).size() > MAX_PATH_BYTES) {
             throw settings.wrong(Setting.DIRECTORY, "its path is too long for a socket; use a shorter one, or a link");
@@ -103,13 +105,24 @@ final class ControlSocket {
 
     /** Serves commands until the socket is closed. */
     static void serve(ServerSocketChannel server, CommandTarget node) throws InterruptedException {
+        serve(server, node, task -> commandThread(task).start());
+    }
+
+    static Thread commandThread(Runnable task) {
+        Thread thread = new Thread(task, "tallystick-command");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** @param threads runs each command at once, on a thread of its own */
+    static void serve(ServerSocketChannel server, CommandTarget node, Executor threads) throws InterruptedException {
         Semaphore freeSlots = new Semaphore(node instanceof RunningHost ? MAX_COMMANDS_PER_HOST : MAX_COMMANDS);
         while (server.isOpen()) {
             try {
                 if (!freeSlots.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS)) {
                     continue;
                 }
-                handleAsync(server.accept(), node, freeSlots);
+                handleAsync(server.accept(), node, freeSlots, threads);
             } catch (ClosedChannelException e) {
                 return;
             } catch (IOException | OutOfMemoryError e) { // out of file descriptors or memory; the node keeps running
@@ -120,7 +133,8 @@ final class ControlSocket {
         }
     }
 
-    private static void handleAsync(SocketChannel client, CommandTarget node, Semaphore freeSlots) {
+    private static void handleAsync(SocketChannel client, CommandTarget node, Semaphore freeSlots, Executor threads)
+            throws IOException {
         Runnable task = () -> {
             try {
                 handle(client, node);
@@ -128,9 +142,11 @@ final class ControlSocket {
                 freeSlots.release();
             }
         };
-        Thread thread = new Thread(task, "tallystick-command");
-        thread.setDaemon(true);
-        thread.start();
+        try {
+            threads.execute(task);
+        } catch (RejectedExecutionException e) { // the server is closing
+            client.close();
+        }
     }
 
     private static void handle(SocketChannel client, CommandTarget node) {

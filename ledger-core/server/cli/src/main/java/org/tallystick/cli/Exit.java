@@ -124,8 +124,10 @@ enum Exit {
             return reverted(OptionalInt.empty(), QueryFailedException.CODE, error.getMessage());
         } else if (error instanceof FileSystemException file) {
             return codeFor(file).because(file.getFile() + " " + problemOf(file));
-        } else if (error instanceof NoClassDefFoundError) {
-            return FAILED.because(HostEnvironment.explain(error).orElseThrow());
+        } else if (error instanceof NoClassDefFoundError missing) {
+            return OptionalCommands.remedyFor(missing)
+                    .map(USAGE::because)
+                    .orElseGet(() -> FAILED.because(HostEnvironment.explain(error).orElseThrow()));
         } else if (codeFor(error) == FAILED) {
             return FAILED.because(SafeText.line(error.toString()));
         }

@@ -200,7 +200,9 @@ final class ProposeCommand implements Remote {
         if (preview.obstacle().isPresent()) {
             throw Exit.REJECTED.because("it would revert: " + preview.obstacle().get());
         }
-        PollCommands.requireCapacityForPolls(ledger, preview, "nothing was proposed");
+        if (OptionalCommands.hasBallot()) {
+            PollCommands.requireCapacityForPolls(ledger, preview, "nothing was proposed");
+        }
         return preview;
     }
 

@@ -40,8 +40,9 @@ import picocli.CommandLine.ScopeType;
         name = "tallystick",
         description = "Runs and administers a blockchain node.",
         synopsisSubcommandLabel = "COMMAND",
-        exitCodeListHeading = "%nExit codes:%n",
-        subcommands = {
+        exitCodeListHeading = "%nExit codes:%n")
+public final class Tallystick {
+    private static final List<Class<?>> COMMANDS = List.of(
             NetworkSetupCommands.Init.class,
             NetworkSetupCommands.CreateNetwork.class,
             NetworkSetupCommands.Join.class,
@@ -84,9 +85,8 @@ import picocli.CommandLine.ScopeType;
             StoreCommands.Repair.class,
             ForkCommand.class,
             NetworkSetupCommands.ShowKeys.class,
-            Tallystick.Completion.class
-        })
-public final class Tallystick {
+            Tallystick.Completion.class);
+
     static final String FILE = SettingsFile.NAME;
     private static final String LEDGER_SETTINGS_OPTION = "--ledger-settings";
     private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(2);
@@ -253,8 +253,14 @@ public final class Tallystick {
         return code;
     }
 
+    private CommandLine withCommands() {
+        CommandLine parser = new CommandLine(this);
+        COMMANDS.forEach(command -> OptionalCommands.add(parser, command));
+        return parser;
+    }
+
     private CommandLine parser() {
-        CommandLine parser = new CommandLine(this)
+        CommandLine parser = withCommands()
                 .registerConverter(Path.class, files::resolve)
                 .registerConverter(Hash.class, Hash::fromHex)
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -483,7 +489,7 @@ public final class Tallystick {
     static final class Completion implements Local {
         @Override
         public Reply run(Tallystick program) {
-            String script = AutoComplete.bash("tallystick", new CommandLine(program));
+            String script = AutoComplete.bash("tallystick", program.withCommands());
             return Reply.ok(script).with("script", script);
         }
     }

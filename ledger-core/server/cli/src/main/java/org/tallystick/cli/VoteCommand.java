@@ -167,7 +167,9 @@ final class VoteCommand implements Remote {
 
     private void requireApprovable(RunningNode node, Preview preview) {
         ReleasePlan.requireNoProblems(preview.releases(), "no vote was sent");
-        PollCommands.requireCapacityForPolls(node.ledger(), preview, "no vote was sent");
+        if (OptionalCommands.hasBallot()) {
+            PollCommands.requireCapacityForPolls(node.ledger(), preview, "no vote was sent");
+        }
         requireSameCode(node, releasesIn(preview));
     }
 

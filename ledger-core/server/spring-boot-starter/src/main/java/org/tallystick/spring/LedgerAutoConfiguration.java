@@ -1,5 +1,6 @@
 package org.tallystick.spring;
 
+import org.springframework.beans.factory.ObjectProvider;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,7 @@ import org.tallystick.projection.SqlProjection;
 @Import({
     ContractBeans.class,
     ContractReleases.class,
+    ControlSockets.OfLedger.class,
     LedgerActivation.class,
     BeanClasses.class,
     LedgerTables.class,
@@ -118,8 +120,10 @@ public final class LedgerAutoConfiguration {
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    LedgerBuilder ledgerBuilder(NodeSettings settings, List<Contract<?>> contracts) {
-        return settings.builder(ContractBeans.unwrap(contracts));
+    LedgerBuilder ledgerBuilder(NodeSettings settings, List<Contract<?>> contracts, ObjectProvider<ControlSockets.Factory> control) {
+        LedgerBuilder builder = settings.builder(ContractBeans.unwrap(contracts));
+        control.ifAvailable(socket -> builder.service(socket.create(settings)));
+        return builder;
     }
 
     /**

@@ -15,6 +15,8 @@ final class StarterProperties {
             "propose-releases",
             "false",
             "Whether the account proposes or approves the release of contract beans that are newer than the ledger's");
+    static final Setting CLI =
+            Setting.of("cli", "true", "Whether the CLI can reach the node, through a socket in its directory");
     static final Setting SQL_SCHEMA = Setting.of(
             "sql.schema", "tallystick", "The schema of the projection's tables; the application's own if empty");
     static final Setting SQL_CONTRACTS = Setting.of(
@@ -23,7 +25,7 @@ final class StarterProperties {
             "Contracts besides the beans, such as token, whose tables are created before they have rows",
             Setting.Trait.LIST);
 
-    static final List<Setting> ALL = List.of(ENABLED, PROPOSE_RELEASES, SQL_SCHEMA, SQL_CONTRACTS);
+    static final List<Setting> ALL = List.of(ENABLED, PROPOSE_RELEASES, CLI, SQL_SCHEMA, SQL_CONTRACTS);
 
     private StarterProperties() {}
 

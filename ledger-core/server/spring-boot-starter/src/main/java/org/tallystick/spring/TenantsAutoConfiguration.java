@@ -32,6 +32,7 @@ import org.tallystick.node.SettingException;
 @Conditional(TenantsAutoConfiguration.HasTenants.class)
 @Import({
     ContractBeans.class,
+    ControlSockets.OfHost.class,
     LedgerActivation.class,
     LedgerHealth.OfHostForBoot3.class,
     LedgerHealth.OfHostForBoot4.class,
