@@ -47,6 +47,7 @@
     <module>ledger-core/server/gateway</module>
     <module>ledger-core/extensions/relay</module>
     <module>ledger-core/extensions/signers</module>
+    <module>ledger-core/extensions/jackson</module>
     <module>ledger-core/extensions/certificates</module>
     <module>ledger-core/extensions/anchor</module>
     <module>ledger-core/extensions/ballot</module>
@@ -114,6 +115,8 @@
     <h2.version>2.6.260</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
     <jackson.version>3.2.4</jackson.version>
+    <!-- The version of Spring Boot 3.5. -->
+    <jackson2.version>2.21.4</jackson2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <netty.version>4.2.18.Final</netty.version>
@@ -273,6 +276,11 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-certificates</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-jackson</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -71,6 +71,11 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-jackson</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
         <artifactId>tallystick-signers</artifactId>
         <version>${project.version}</version>
       </dependency>

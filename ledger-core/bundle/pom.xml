@@ -86,6 +86,7 @@
                 <collect from="ledger-core/extensions/attachments" as="attachments" />
                 <collect from="ledger-core/extensions/signers" as="signers" />
                 <collect from="ledger-core/extensions/anchor" as="anchor" />
+                <collect from="ledger-core/extensions/jackson" as="jackson" />
                 <collect from="ledger-core/extensions/ballot" as="ballot" />
                 <collect from="ledger-core/extensions/certificates" as="certificates" />
                 <collect from="ledger-core/server/node" as="node" />

@@ -34,6 +34,10 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-jackson</artifactId>
+    </dependency>
+    <dependency>
       <!-- The CLI's commands run in the node's process. The application chooses its extensions and drivers itself. -->
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-cli</artifactId>
@@ -141,6 +145,17 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson2.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-anchor</artifactId>
       <scope>test</scope>
@@ -191,13 +206,13 @@
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-toml</artifactId>
-      <version>2.15.2</version>
+      <version>${jackson2.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jsr310</artifactId>
-      <version>2.15.2</version>
+      <version>${jackson2.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

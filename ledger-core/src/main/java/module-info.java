@@ -49,7 +49,8 @@ module org.tallystick.core {
             org.tallystick.testkit;
     exports org.tallystick.internal.binding to
             org.tallystick.application,
-            org.tallystick.gateway;
+            org.tallystick.gateway,
+            org.tallystick.jackson;
     exports org.tallystick.internal.chain to
             org.tallystick.testkit;
     exports org.tallystick.internal.code to

@@ -3,6 +3,7 @@
 module org.tallystick.spring {
     requires transitive org.tallystick.node;
     requires org.slf4j;
+    requires org.tallystick.jackson;
     requires spring.aop;
     requires spring.beans;
     requires spring.boot;
@@ -11,6 +12,7 @@ module org.tallystick.spring {
     requires spring.core;
 
     // Optional: each is used only if the application provides it.
+    requires static com.fasterxml.jackson.databind;
     requires static flyway.core;
     requires static micrometer.core;
     requires static org.postgresql.jdbc;
@@ -21,6 +23,7 @@ module org.tallystick.spring {
     requires static spring.jdbc;
     requires static spring.test;
     requires static spring.tx;
+    requires static tools.jackson.databind;
 
     exports org.tallystick.spring;
 

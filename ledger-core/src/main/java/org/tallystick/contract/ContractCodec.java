@@ -296,6 +296,11 @@ public final class ContractCodec {
         return Collections.unmodifiableSet(types);
     }
 
+    /** Returns the classes of all records that the contract uses, including those in its tables and in fields. */
+    public Set<Class<?>> recordClasses() {
+        return classes.recordClasses();
+    }
+
     /** Returns the schema of the contract's calls, queries and events. */
     public ContractSchema schema() {
         return schema;

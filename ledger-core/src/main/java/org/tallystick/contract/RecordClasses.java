@@ -1,5 +1,7 @@
 package org.tallystick.contract;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.AnnotatedElement;
@@ -381,6 +383,10 @@ final class RecordClasses implements Binding {
             known.put(key, codec);
         }
         return codec;
+    }
+
+    Set<Class<?>> recordClasses() {
+        return classes.values().stream().filter(Class::isRecord).collect(Collectors.toUnmodifiableSet());
     }
 
     @Override

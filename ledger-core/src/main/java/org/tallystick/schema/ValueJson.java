@@ -1,5 +1,9 @@
 package org.tallystick.schema;
 
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.ContractId;
+import java.util.Set;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +45,18 @@ public final class ValueJson {
 
     /** The latest instant written as a date. */
     public static final Instant MAX_DATE = Instant.parse("9999-12-31T23:59:59.999Z");
+
+    /** The library's classes whose JSON form is a string. {@link #scalar} writes it, and {@link #parse(Class, String)} reads it. */
+    public static final Set<Class<?>> TEXT_TYPES = Set.of(
+            AccountId.class,
+            Amount.class,
+            Bytes.class,
+            ContractId.class,
+            Decimal.class,
+            Hash.class,
+            NodeId.class,
+            PublicKey.class,
+            TransactionSignature.class);
 
     private static final DateTimeFormatter MILLIS =
             new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
@@ -135,6 +151,28 @@ public final class ValueJson {
             };
         } catch (NumberFormatException | DateTimeException e) {
             throw new IllegalArgumentException("expected " + expectedFormat(basic), e);
+        }
+    }
+
+    /**
+     * Parses a value of one of the {@link #TEXT_TYPES}.
+     *
+     * @throws IllegalArgumentException if the text is not a value of this type, or the type is another one
+     */
+    public static <T> T parse(Class<T> type, String text) {
+        if (!TEXT_TYPES.contains(type)) {
+            throw new IllegalArgumentException(type.getName() + " is not one of ValueJson.TEXT_TYPES");
+        } else if (type == Bytes.class) {
+            return type.cast(Bytes.fromHex(text));
+        } else if (type == ContractId.class) {
+            return type.cast(new ContractId(text));
+        } else if (type == NodeId.class) {
+            return type.cast(new NodeId(PublicKey.parse(text)));
+        }
+        try {
+            return type.cast(parse(FieldType.Basic.of(type).orElseThrow(), text));
+        } catch (LedgerException outOfRange) {
+            throw new IllegalArgumentException(outOfRange.getMessage(), outOfRange);
         }
     }
 

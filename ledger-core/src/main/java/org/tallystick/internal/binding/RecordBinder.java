@@ -1,5 +1,8 @@
 package org.tallystick.internal.binding;
 
+import java.util.OptionalLong;
+import java.util.OptionalInt;
+import java.util.HashMap;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -30,6 +33,8 @@ public final class RecordBinder {
     private final ClassValue<RecordShape> shapes;
     private final List<CustomWriter<?>> writers;
     private final List<Class<? extends RuntimeException>> rethrown;
+    private final Map<Class<?>, Function<String, ?>> parsers;
+    private final boolean keepsUnknown;
 
     private record CustomWriter<T>(Class<T> type, Function<? super T, Object> toPlain) {
         Object write(Object value) {
@@ -44,13 +49,22 @@ public final class RecordBinder {
      *     records, and this module needs none.
      */
     public RecordBinder(Consumer<AccessibleObject> makeAccessible) {
-        this(RecordShape.newCache(makeAccessible), List.of(), List.of());
+        this(RecordShape.newCache(makeAccessible), List.of(), List.of(), Map.of(), false);
+    }
+
+    /** Returns a binder with this module's access to records. A module with contracts opens their packages to it. */
+    public static RecordBinder ofContracts() {
+        return new RecordBinder(member -> member.setAccessible(true));
     }
 
     private RecordBinder(
             ClassValue<RecordShape> shapes,
             List<CustomWriter<?>> writers,
-            List<Class<? extends RuntimeException>> rethrown) {
+            List<Class<? extends RuntimeException>> rethrown,
+            Map<Class<?>, Function<String, ?>> parsers,
+            boolean keepsUnknown) {
+        this.parsers = parsers;
+        this.keepsUnknown = keepsUnknown;
         this.shapes = shapes;
         this.writers = writers;
         this.rethrown = rethrown;
@@ -62,12 +76,28 @@ public final class RecordBinder {
      * @param toPlain returns a {@linkplain #toPlain plain value}, which is not converted again
      */
     public <T> RecordBinder writing(Class<T> type, Function<? super T, Object> toPlain) {
-        return new RecordBinder(shapes, append(writers, new CustomWriter<>(type, toPlain)), rethrown);
+        return new RecordBinder(shapes, append(writers, new CustomWriter<>(type, toPlain)), rethrown, parsers, keepsUnknown);
+    }
+
+    /**
+     * Returns a binder that also reads a type from a JSON string.
+     *
+     * @param parser throws {@link IllegalArgumentException} for an invalid text
+     */
+    public <T> RecordBinder parsing(Class<T> type, Function<String, T> parser) {
+        Map<Class<?>, Function<String, ?>> all = new HashMap<>(parsers);
+        all.put(type, parser);
+        return new RecordBinder(shapes, writers, rethrown, Map.copyOf(all), keepsUnknown);
+    }
+
+    /** Returns a binder whose {@link #toPlain} leaves a value of an unsupported type in place, for another serialiser. */
+    public RecordBinder keepingUnknown() {
+        return new RecordBinder(shapes, writers, rethrown, parsers, true);
     }
 
     /** Returns a binder that propagates this exception from a record's constructor. Others become a parse error. */
     public RecordBinder rethrowing(Class<? extends RuntimeException> type) {
-        return new RecordBinder(shapes, writers, append(rethrown, type));
+        return new RecordBinder(shapes, writers, append(rethrown, type), parsers, keepsUnknown);
     }
 
     private static <T> List<T> append(List<T> list, T item) {
@@ -85,12 +115,17 @@ public final class RecordBinder {
 
     /** Parses a client's request: enforces the declared size limits, and rejects unknown members. */
     public Object readStrict(Type type, String json) throws MalformedException {
-        return new RecordReader(shapes, rethrown, /* isStrict= */ true).read(type, json);
+        return new RecordReader(shapes, rethrown, parsers, /* isStrict= */ true).read(type, json);
+    }
+
+    /** Like {@link #readStrict}, for parsed JSON: maps, lists, strings, longs, booleans and null. */
+    public Object fromPlain(Type type, Object plain) throws MalformedException {
+        return new RecordReader(shapes, rethrown, parsers, /* isStrict= */ true).fromPlain(type, plain);
     }
 
     /** Parses JSON from an earlier or later version of a record: ignores the size limits and unknown members. */
     public Object readLenient(Type type, String json) throws MalformedException {
-        return new RecordReader(shapes, rethrown, /* isStrict= */ false).read(type, json);
+        return new RecordReader(shapes, rethrown, parsers, /* isStrict= */ false).read(type, json);
     }
 
     /** Returns whether a class is written as an object with a member for each record component. */
@@ -121,6 +156,12 @@ public final class RecordBinder {
             return entriesOf(map);
         } else if (value instanceof Record record) {
             return membersOf(record);
+        } else if (value instanceof OptionalInt number) {
+            return number.isPresent() ? toPlain(number.getAsInt()) : null;
+        } else if (value instanceof OptionalLong number) {
+            return number.isPresent() ? toPlain(number.getAsLong()) : null;
+        } else if (keepsUnknown) {
+            return value;
         }
         throw new IllegalArgumentException(
                 "JSON cannot hold a " + value.getClass().getName());

@@ -1,5 +1,11 @@
 package org.tallystick.internal.binding;
 
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Attachment;
+import java.lang.reflect.Constructor;
+import java.util.function.Function;
+import java.util.OptionalLong;
+import java.util.OptionalInt;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -29,14 +35,17 @@ import org.tallystick.schema.ValueJson;
  * The deserialiser of {@link RecordBinder}. Errors name the declared field and its constraint, and never include the input.
  *
  * @param rethrown the exceptions that propagate from a record's constructor
+ * @param parsers for further types that a JSON string can hold
  * @param isStrict true for requests: limits are enforced, and unknown members are errors
  */
 record RecordReader(
-        ClassValue<RecordShape> shapes, List<Class<? extends RuntimeException>> rethrown, boolean isStrict) {
+        ClassValue<RecordShape> shapes, List<Class<? extends RuntimeException>> rethrown,
+        Map<Class<?>, Function<String, ?>> parsers, boolean isStrict) {
     /** This many values take about 10 MB during parsing. */
     private static final int MAX_REQUEST_VALUES = 50_000;
 
     private static final int MAX_UNORDERED_KEYS = 1_000;
+    private static final String DEPOSIT = "deposit";
 
     /** A declared type, with the bindings of its type variables. */
     private record Declared(Type type, Map<Type, Declared> variables) {
@@ -63,6 +72,10 @@ record RecordReader(
             throw new MalformedException("expected JSON of at most 4 MiB, with integer numbers only"
                     + (isStrict ? ", and at most " + MAX_REQUEST_VALUES + " values" : ""));
         }
+        return fromPlain(type, plain);
+    }
+
+    Object fromPlain(Type type, Object plain) throws MalformedException {
         Declared declared = new Declared(type, Map.of());
         return value(declared, plain, declared.raw().getSimpleName());
     }
@@ -85,8 +98,16 @@ record RecordReader(
             return type == Void.class ? null : json;
         } else if (type == Optional.class) {
             return json == null ? Optional.empty() : Optional.of(value(declared.argument(0), json, path));
+        } else if (type == OptionalInt.class) {
+            return json == null ? OptionalInt.empty() : OptionalInt.of((Integer) scalar(int.class, json, path));
+        } else if (type == OptionalLong.class) {
+            return json == null ? OptionalLong.empty() : OptionalLong.of((Long) scalar(long.class, json, path));
         } else if (json == null) {
             throw new MalformedException(path + " is missing");
+        } else if (json instanceof String text && parsers.containsKey(type)) {
+            return parsed(type, text, path);
+        } else if (type == Attachment.class) {
+            return attachment(declared, object(json, path), path);
         } else if (type == List.class) {
             List<Object> items = new ArrayList<>();
             for (Object item : as(List.class, json, path, "a list")) {
@@ -147,16 +168,33 @@ record RecordReader(
                 && size > MAX_UNORDERED_KEYS
                 && !Comparable.class.isAssignableFrom(keys.resolved().raw())) {
             throw new MalformedException(path + " must have at most " + MAX_UNORDERED_KEYS + " items");
+    private Object parsed(Class<?> type, String text, String path) throws MalformedException {
+        try {
+            return parsers.get(type).apply(text);
+        } catch (IllegalArgumentException e) {
+            throw new MalformedException(path + " must be a valid " + type.getSimpleName());
+        }
+    }
+
+    /** Reads the on-chain form of an attachment, or else the personal record that is yet to be deposited. */
+    private Object attachment(Declared declared, Map<?, ?> members, String path) throws MalformedException {
+        if (members.size() != 1 || !(members.get(DEPOSIT) instanceof Map<?, ?> deposit)) {
+            return Attachment.of((Record) value(declared.argument(0), members, path));
+        }
+        try {
+            Constructor<?> constructor = Attachment.class.getDeclaredConstructor(Deposit.class);
+            constructor.setAccessible(true);
+            return constructor.newInstance(value(new Declared(Deposit.class, Map.of()), deposit, path + "." + DEPOSIT));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("an attachment cannot be constructed", e);
         }
     }
 
     private static Object scalar(Class<?> type, Object json, String path) throws MalformedException {
         Basic basic = Basic.of(type).orElse(null);
-        boolean mayBeBare =
-                basic == Basic.LONG || basic == Basic.INT || basic == Basic.AMOUNT || basic == Basic.BOOLEAN;
         boolean isBare = json instanceof Long || json instanceof Boolean;
         String expected = "a valid " + type.getSimpleName();
-        String text = mayBeBare && isBare ? json.toString() : as(String.class, json, path, expected);
+        String text = basic != null && isBare ? json.toString() : as(String.class, json, path, expected);
         try {
             if (type == Bytes.class) {
                 return Bytes.fromHex(text);
@@ -175,8 +213,10 @@ record RecordReader(
     }
 
     private static Declared option(Class<?> sealed, Map<?, ?> members, String path) throws MalformedException {
-        for (Class<?> option : sealed.getPermittedSubclasses()) {
-            if (option.isRecord() && option.getSimpleName().equals(members.get(ValueJson.TYPE))) {
+        Class<?>[] options = sealed.getPermittedSubclasses();
+        Object name = members.get(ValueJson.TYPE);
+        for (Class<?> option : options) {
+            if (option.isRecord() && (name == null ? options.length == 1 : option.getSimpleName().equals(name))) {
                 return new Declared(option, Map.of());
             }
         }
