@@ -1,5 +1,5 @@
 # Helpers for scripts that need external tools; set root first. Defines the functions tools, java_25, vault_program, anvil_program,
-# kubernetes_programs, sshd_program, belenios_program and acceptance_tools.
+# kubernetes_programs, gradle_program, sshd_program, belenios_program and acceptance_tools.
 # shellcheck shell=sh disable=SC2086,SC2154
 for bin in /usr/lib/postgresql/*/bin; do PATH=$PATH:$bin; done
 export PATH="$root/target/tools/usr/bin:$PATH"
@@ -92,6 +92,18 @@ has_kubernetes() {
     for program in kube-apiserver kube-controller-manager kubectl etcd; do
         command -v "$program" >/dev/null 2>&1 || return 1
     done
+}
+
+# Puts Gradle on the path, for the test of the packaging guide. Debian's is too old.
+gradle_program() {
+    PATH=$PATH:$root/target/tools/gradle/bin
+    command -v gradle >/dev/null 2>&1 && return 0
+    if command -v micromamba >/dev/null 2>&1; then
+        echo "Installing Gradle from conda-forge" >&2
+        micromamba create -q -y --no-deps -p "$root/target/tools/gradle" -c conda-forge gradle >/dev/null && return 0
+    fi
+    echo "Install Gradle 9, and put it on the path." >&2
+    exit 3
 }
 
 # Puts sshd on the path, for the test of a cluster on several hosts. It is only unpacked: installing it would open port 22.

@@ -1,5 +1,7 @@
 package org.tallystick.acceptance;
 
+import org.tallystick.cli.Tallystick;
+import java.io.StringWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -40,15 +41,6 @@ class HostsIT {
     private String jdk = System.getProperty("java.home");
     private Process service;
 
-    private void copyFilesOf(String document) throws IOException {
-        Matcher file = Pattern.compile("(?s)\n`([\\w/.]+)`:\n\n```\\w+\n(.*?)```")
-                .matcher(Files.readString(Path.of("../..", document)));
-        while (file.find()) {
-            Files.createDirectories(project.resolve(file.group(1)).getParent());
-            Files.writeString(project.resolve(file.group(1)), file.group(2));
-        }
-    }
-
     private String maven(String words) throws Exception {
         ProcessBuilder command = new ProcessBuilder(("mvn -B " + words).split(" ")).directory(project.toFile());
         command.environment().putAll(Map.of("JAVA_HOME", jdk, "MAVEN_OPTS", "-XX:TieredStopAtLevel=1"));
@@ -56,17 +48,19 @@ class HostsIT {
     }
 
     private void start(String... more) throws Exception {
+        start(List.of("-cp", "target/classes:" + Files.readString(project.resolve("classpath")), "example.App"), more);
+    }
+
+    private void start(List<String> application, String... more) throws Exception {
         stop();
-        ProcessBuilder command = new ProcessBuilder(
-                jdk + "/bin/java",
-                "-XX:+UseG1GC",
-                "-cp",
-                "target/classes:" + Files.readString(project.resolve("classpath")),
-                "example.App",
-                "--server.port=0",
-                "--tallystick.listen=127.0.0.1:0",
-                "--tallystick.gateway.listen=127.0.0.1:0",
-                "--management.endpoints.web.exposure.include=health,prometheus");
+        ProcessBuilder command = new ProcessBuilder(jdk + "/bin/java", "-XX:+UseG1GC");
+        command.command().addAll(application);
+        command.command()
+                .addAll(List.of(
+                        "--server.port=0",
+                        "--tallystick.listen=127.0.0.1:0",
+                        "--tallystick.gateway.listen=127.0.0.1:0",
+                        "--management.endpoints.web.exposure.include=health,prometheus"));
         command.command().addAll(List.of(more));
         service = command.directory(project.toFile())
                 .redirectErrorStream(true)
@@ -97,15 +91,18 @@ class HostsIT {
     }
 
     private String ask(String method, String path) throws Exception {
+        return send(method, path, "").body();
+    }
+
+    private HttpResponse<String> send(String method, String path, String json) throws Exception {
         URI uri = URI.create("http://127.0.0.1:" + logged("started on port (\\d+)") + "/")
                 .resolve(path);
-        return HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(uri)
-                                .method(method, HttpRequest.BodyPublishers.noBody())
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString())
-                .body();
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.ofString(json));
+        if (!json.isEmpty()) {
+            request.header("Content-Type", "application/json");
+        }
+        return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
     @ParameterizedTest
@@ -115,7 +112,7 @@ class HostsIT {
                 System.getenv("JAVA_" + java + "_HOME"),
                 () -> new File("/usr/lib/jvm")
                         .listFiles(home -> home.getName().contains("-" + java + "-"))[0].toString());
-        copyFilesOf("ledger-core/docs/run/spring.md");
+        GuideFiles.copy("ledger-core/docs/run/spring.md", project);
         Files.writeString(
                 project.resolve("pom.xml"),
                 Files.readString(project.resolve("pom.xml"))
@@ -126,7 +123,7 @@ class HostsIT {
                         .resolve("V1__index.sql"),
                 "create index tally_by_votes on tallystick.ledger_poll_tally (value_);");
         String tests = maven(
-                "test dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=classpath -Dsurefire.runOrder=alphabetical -DargLine=-XX:TieredStopAtLevel=1");
+                "package dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=classpath -Dsurefire.runOrder=alphabetical -DargLine=-XX:TieredStopAtLevel=1");
         assertThat(tests).contains("Tests run: 2, Failures: 0");
         tests.lines().filter(line -> line.endsWith("in example.PollTest")).forEach(System.out::println);
 
@@ -152,11 +149,45 @@ class HostsIT {
         assertThat(Files.readString(project.resolve("log")))
                 .containsOnlyOnce("votes=1")
                 .doesNotContain("Exception");
+        start(List.of("-jar", "target/app-1.jar"));
+        logged("Started App");
+        checkJson();
+        checkCli();
         if (boot.startsWith("4") && java.equals("17")) {
             start("--tallystick.peers=there");
             logged("Action:\\s+Change tallystick.peers: expected HOST:PORT");
             measure();
         }
+    }
+
+    private void checkJson() throws Exception {
+        assertThat(send("POST", "prices?tax=0.5", "{\"value\":300,\"items\":2}").body())
+                .contains("\"value\":\"300.5\"", "\"items\":2");
+        String cast = send("POST", "ballots", "{\"choice\":\"pool\"}").body();
+        assertThat(cast).contains("\"status\":\"SUCCEEDED\"", "\"result\":\"3\"");
+        assertThat(ask("GET", "ballots/" + cast.replaceFirst("\\{\"id\":\"(\\w+).*", "$1")))
+                .startsWith("{\"_type\":\"Final\"");
+        assertThat(List.of(
+                        send("POST", "prices?tax=0.5", "{\"value\":\"much\",\"items\":2}"),
+                        send("POST", "prices?tax=half", "{\"value\":\"1\",\"items\":2}"),
+                        send("POST", "ballots", "{\"choice\":\"" + "x".repeat(41) + "\"}"),
+                        send("POST", "ballots", "{\"choice\":\"\\u0000\"}"),
+                        send("GET", "ballots/12", "")))
+                .extracting(HttpResponse::statusCode)
+                .containsOnly(400);
+    }
+
+    private void checkCli() {
+        assertThat(cli("call poll Vote choice=pool")).startsWith("0 ").contains("4");
+        assertThat(cli("propose delay 1s")).startsWith("0 ");
+        assertThat(cli("anchors")).startsWith("2 ").contains("tallystick-anchor");
+    }
+
+    /** Returns the exit code, followed by the output. */
+    private String cli(String command) {
+        StringWriter output = new StringWriter();
+        return Tallystick.run(output, output, ("-d " + project.resolve("ledger") + " " + command).split(" ")) + " "
+                + output;
     }
 
     private static String flywayOf(String boot) {
@@ -168,6 +199,7 @@ class HostsIT {
     /** Runs the same application alternately with and without its node. */
     private void measure() throws Exception {
         Files.delete(project.resolve("target/classes/example/Votes.class"));
+        Files.delete(project.resolve("target/classes/example/Ballots.class"));
         Files.writeString(
                 project.resolve("classpath"),
                 Files.readString(project.resolve("classpath")).replace("devtools", "left-out"));
@@ -183,7 +215,7 @@ class HostsIT {
 
     @Test
     void plainJavaAndMicronautNeedNoStarter() throws Exception {
-        copyFilesOf("ledger-core/docs/run/hosts.md");
+        GuideFiles.copy("ledger-core/docs/run/hosts.md", project);
         for (String host : List.of("Plain", "LedgerFactory")) {
             assertThat(maven("-q compile exec:java -Dexec.mainClass=example." + host))
                     .contains("The node is finalizing transactions.");

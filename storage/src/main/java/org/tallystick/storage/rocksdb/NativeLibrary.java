@@ -45,6 +45,16 @@ final class NativeLibrary {
                     "cannot load RocksDB's native library from " + System.getProperty("java.io.tmpdir")
                             + ", which must be writable and allow execution: " + e.getMessage(),
                     e);
+        } catch (RuntimeException e) {
+            String name = Environment.getJniLibraryFileName("rocksdb");
+            if (RocksDB.class.getClassLoader().getResource(name) != null) {
+                throw e;
+            }
+            throw new StorageException(
+                    StorageException.Kind.IO,
+                    "the application lacks " + name + ", RocksDB's native library for this platform; build it for this"
+                            + " platform, or with the rocksdbjni jar that has no classifier",
+                    e);
         }
     }
 
