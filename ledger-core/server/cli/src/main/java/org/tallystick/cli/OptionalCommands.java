@@ -1,5 +1,7 @@
 package org.tallystick.cli;
 
+import java.util.stream.Stream;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,7 +20,8 @@ final class OptionalCommands {
     static void add(CommandLine parser, Class<?> command) {
         try {
             parser.addSubcommand(new CommandLine(command));
-        } catch (NoClassDefFoundError missing) {
+        } catch (NoClassDefFoundError | CommandLine.InitializationException e) {
+            NoClassDefFoundError missing = missingClassIn(e);
             Remote failing = node -> {
                 throw missing;
             };
@@ -26,6 +29,15 @@ final class OptionalCommands {
             substitute.parser().unmatchedArgumentsAllowed(true);
             parser.addSubcommand(command.getAnnotation(Command.class).name(), substitute);
         }
+    }
+
+    /** picocli wraps what the constructor of a command throws. */
+    private static NoClassDefFoundError missingClassIn(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .filter(NoClassDefFoundError.class::isInstance)
+                .map(NoClassDefFoundError.class::cast)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("a command is declared wrongly", failure));
     }
 
     /** Whether {@code tallystick-ballot} is on the class path. */
