@@ -1,5 +1,6 @@
 /** The standalone node and the {@code tallystick} CLI. It has no API. */
-@SuppressWarnings({"module", "requires-automatic"}) // the starter is built later; the PostgreSQL driver has no descriptor
+@SuppressWarnings({"module", "requires-automatic"
+}) // the starter is built later; the PostgreSQL driver has no descriptor
 module org.tallystick.cli {
     requires info.picocli;
     requires java.logging;

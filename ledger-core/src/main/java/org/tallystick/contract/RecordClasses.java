@@ -1,7 +1,5 @@
 package org.tallystick.contract;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.AnnotatedElement;
@@ -28,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Bytes;

@@ -1,9 +1,5 @@
 package org.tallystick.schema;
 
-import org.tallystick.model.LedgerException;
-import org.tallystick.model.NodeId;
-import org.tallystick.model.ContractId;
-import java.util.Set;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.tallystick.internal.codec.JsonText;
@@ -21,8 +18,11 @@ import org.tallystick.internal.codec.TimeFields;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 

@@ -1,12 +1,11 @@
 package org.tallystick.acceptance;
 
-import org.tallystick.cli.Tallystick;
-import java.io.StringWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.cli.Tallystick;
 
 /** Builds the projects that the documents show, in an empty directory, from the installed artifacts. */
 @Tag("on-demand")

@@ -34,8 +34,7 @@ class PackagingIT {
 
     private ProcessBuilder command(String words) {
         ProcessBuilder command = new ProcessBuilder(words.split(" ")).directory(project.toFile());
-        command.environment()
-                .putAll(Map.of("JAVA_HOME", JAVA_HOME, "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"));
+        command.environment().putAll(Map.of("JAVA_HOME", JAVA_HOME, "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"));
         return command;
     }
 
@@ -65,8 +64,7 @@ class PackagingIT {
         try (FileSystem jar = FileSystems.newFileSystem(project.resolve("target/app-1.jar"))) {
             Files.move(jar.getPath("librocksdbjni-linux64.so"), jar.getPath("librocksdbjni-other.so"));
         }
-        assertThat(Programs.attempt(java("-jar target/app-1.jar")).output())
-                .contains("lacks librocksdbjni-linux64.so");
+        assertThat(Programs.attempt(java("-jar target/app-1.jar")).output()).contains("lacks librocksdbjni-linux64.so");
     }
 
     @Test

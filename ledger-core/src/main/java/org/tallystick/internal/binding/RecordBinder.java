@@ -1,8 +1,5 @@
 package org.tallystick.internal.binding;
 
-import java.util.OptionalLong;
-import java.util.OptionalInt;
-import java.util.HashMap;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,10 +7,13 @@ import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Type;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -76,7 +76,8 @@ public final class RecordBinder {
      * @param toPlain returns a {@linkplain #toPlain plain value}, which is not converted again
      */
     public <T> RecordBinder writing(Class<T> type, Function<? super T, Object> toPlain) {
-        return new RecordBinder(shapes, append(writers, new CustomWriter<>(type, toPlain)), rethrown, parsers, keepsUnknown);
+        return new RecordBinder(
+                shapes, append(writers, new CustomWriter<>(type, toPlain)), rethrown, parsers, keepsUnknown);
     }
 
     /**

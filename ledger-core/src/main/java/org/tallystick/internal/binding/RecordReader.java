@@ -1,11 +1,6 @@
 package org.tallystick.internal.binding;
 
-import org.tallystick.contract.Deposit;
-import org.tallystick.contract.Attachment;
 import java.lang.reflect.Constructor;
-import java.util.function.Function;
-import java.util.OptionalLong;
-import java.util.OptionalInt;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -19,10 +14,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
+import org.tallystick.contract.Deposit;
 import org.tallystick.internal.binding.RecordShape.Limits;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
@@ -39,8 +39,10 @@ import org.tallystick.schema.ValueJson;
  * @param isStrict true for requests: limits are enforced, and unknown members are errors
  */
 record RecordReader(
-        ClassValue<RecordShape> shapes, List<Class<? extends RuntimeException>> rethrown,
-        Map<Class<?>, Function<String, ?>> parsers, boolean isStrict) {
+        ClassValue<RecordShape> shapes,
+        List<Class<? extends RuntimeException>> rethrown,
+        Map<Class<?>, Function<String, ?>> parsers,
+        boolean isStrict) {
     /** This many values take about 10 MB during parsing. */
     private static final int MAX_REQUEST_VALUES = 50_000;
 
@@ -168,6 +170,9 @@ record RecordReader(
                 && size > MAX_UNORDERED_KEYS
                 && !Comparable.class.isAssignableFrom(keys.resolved().raw())) {
             throw new MalformedException(path + " must have at most " + MAX_UNORDERED_KEYS + " items");
+        }
+    }
+
     private Object parsed(Class<?> type, String text, String path) throws MalformedException {
         try {
             return parsers.get(type).apply(text);
@@ -216,7 +221,10 @@ record RecordReader(
         Class<?>[] options = sealed.getPermittedSubclasses();
         Object name = members.get(ValueJson.TYPE);
         for (Class<?> option : options) {
-            if (option.isRecord() && (name == null ? options.length == 1 : option.getSimpleName().equals(name))) {
+            if (option.isRecord()
+                    && (name == null
+                            ? options.length == 1
+                            : option.getSimpleName().equals(name))) {
                 return new Declared(option, Map.of());
             }
         }

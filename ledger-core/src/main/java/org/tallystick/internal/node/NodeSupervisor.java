@@ -1,7 +1,5 @@
 package org.tallystick.internal.node;
 
-import org.tallystick.internal.runtime.DedicatedThread;
-import org.tallystick.internal.lifecycle.HostEnvironment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,10 +26,12 @@ import org.tallystick.api.StoreCorruption;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.RecoveryConsent;
+import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.repair.StoreCorruptionTracker;
+import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.NodeResumingException;
 import org.tallystick.internal.runtime.RuntimeFactory;
 import org.tallystick.internal.runtime.Tenant;

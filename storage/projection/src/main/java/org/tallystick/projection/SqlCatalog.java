@@ -79,7 +79,8 @@ final class SqlCatalog {
      *     the {@linkplain SqlTable#isDeferred deferred} ones
      */
     static Map<String, SqlTable> prepare(
-            SqlSession sql, List<ContractSchema> history, Collection<SchemaDecoder> schemas, EagerTables eager) throws SQLException {
+            SqlSession sql, List<ContractSchema> history, Collection<SchemaDecoder> schemas, EagerTables eager)
+            throws SQLException {
         sql.begin();
         sql.requireUnicode();
         sql.lockCatalog();

@@ -1,6 +1,5 @@
 package org.tallystick.projection;
 
-import java.util.Optional;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
@@ -101,7 +101,8 @@ public final class SqlProjection implements Projection {
      * {@code ledger_}.
      */
     public static SqlProjection into(DataSource source) {
-        return new SqlProjection(source, CrashTracker.NONE, DEFAULT_PREFIX, EagerTables.ALL, List.of(), new SharedLimits());
+        return new SqlProjection(
+                source, CrashTracker.NONE, DEFAULT_PREFIX, EagerTables.ALL, List.of(), new SharedLimits());
     }
 
     /**
@@ -152,7 +153,8 @@ public final class SqlProjection implements Projection {
      */
     public SqlProjection schema(String name) {
         if (!name.matches("[a-z][a-z0-9_]{0,62}")) {
-            throw new IllegalArgumentException("a schema's name is a-z, then at most 62 of a-z, 0-9 and _, not " + name);
+            throw new IllegalArgumentException(
+                    "a schema's name is a-z, then at most 62 of a-z, 0-9 and _, not " + name);
         }
         return new SqlProjection(SchemaView.of(source, name), crashes, prefix, eager, derived, sharedLimits);
     }
@@ -196,7 +198,12 @@ public final class SqlProjection implements Projection {
             throw new IllegalArgumentException("a tenant's name has 1 to 47 of a-z, 0-9 and -, not " + name);
         }
         return new SqlProjection(
-                SchemaView.ofTenant(source, prefix + name.replace('-', '_')), crashes, prefix, eager, derived, sharedLimits);
+                SchemaView.ofTenant(source, prefix + name.replace('-', '_')),
+                crashes,
+                prefix,
+                eager,
+                derived,
+                sharedLimits);
     }
 
     /**
@@ -207,7 +214,9 @@ public final class SqlProjection implements Projection {
      * @throws LedgerException when the database fails
      */
     public void dropSchema(Hash chainId) {
-        if (!(source instanceof SchemaView schema) || !isTenant() || (projectionWorker != null && !projectionWorker.isClosed())) {
+        if (!(source instanceof SchemaView schema)
+                || !isTenant()
+                || (projectionWorker != null && !projectionWorker.isClosed())) {
             throw new IllegalStateException("only the schema of a tenant that does not run can be dropped");
         }
         try {

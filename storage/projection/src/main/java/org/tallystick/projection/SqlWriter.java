@@ -1,6 +1,5 @@
 package org.tallystick.projection;
 
-import java.util.TreeMap;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,7 +78,13 @@ final class SqlWriter {
      */
     record Step(Mark mark, boolean moved, Map<String, Long> rejected) {}
 
-    SqlWriter(Ledger ledger, SqlSession sql, SqlPosition position, long crashes, EagerTables eager, BooleanSupplier cancelled) {
+    SqlWriter(
+            Ledger ledger,
+            SqlSession sql,
+            SqlPosition position,
+            long crashes,
+            EagerTables eager,
+            BooleanSupplier cancelled) {
         this.eager = eager;
         this.ledger = ledger;
         this.sql = sql;

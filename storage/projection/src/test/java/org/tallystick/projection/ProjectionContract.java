@@ -1,7 +1,5 @@
 package org.tallystick.projection;
 
-import java.util.Set;
-import java.sql.Connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +7,7 @@ import static org.tallystick.fixtures.Town.call;
 import static org.tallystick.fixtures.Town.grant;
 
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -130,7 +130,8 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
     }
 
     private List<String> tablesIn(String schema) throws SQLException {
-        return sql("select lower(TABLE_NAME) from INFORMATION_SCHEMA.TABLES where lower(TABLE_SCHEMA) = '" + schema + "'");
+        return sql(
+                "select lower(TABLE_NAME) from INFORMATION_SCHEMA.TABLES where lower(TABLE_SCHEMA) = '" + schema + "'");
     }
 
     @Test
@@ -142,13 +143,16 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
                         .anyMatch(table -> table.startsWith("ledger_accounts_"))
                         .noneMatch(table -> table.startsWith("ledger_grants_"));
                 assertThat(tablesIn("public")).noneMatch(table -> table.startsWith("ledger_"));
-                assertThat(lists.list(given("value.end", false, Optional.empty())).rows())
+                assertThat(lists.list(given("value.end", false, Optional.empty()))
+                                .rows())
                         .isEmpty();
                 assertThatThrownBy(() -> lists.list(given("nothing", false, Optional.empty())))
                         .hasMessageContaining("there is no field");
 
                 call(ledger, grant(1, 100, "first"));
-                assertThat(inStep(ledger).list(given(null, false, Optional.empty())).rows())
+                assertThat(inStep(ledger)
+                                .list(given(null, false, Optional.empty()))
+                                .rows())
                         .hasSize(1);
                 assertThat(sql("select note from sparse.ledger_grants_given_events"))
                         .containsExactly("first");

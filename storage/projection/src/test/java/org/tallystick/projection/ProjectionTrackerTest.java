@@ -91,7 +91,8 @@ class ProjectionTrackerTest {
     }
 
     private ProjectionTracker trackerOf(Ledger node, Reference... references) {
-        return new ProjectionTracker(node, sql, 0, List.of(references), EagerTables.ALL, () -> false, () -> nanoTime, millis -> {});
+        return new ProjectionTracker(
+                node, sql, 0, List.of(references), EagerTables.ALL, () -> false, () -> nanoTime, millis -> {});
     }
 
     /** A node on the same chain, whose head and health the test sets. */
@@ -131,7 +132,9 @@ class ProjectionTrackerTest {
     }
 
     private Status stepAfterACrash(Ledger node) throws SQLException {
-        return new ProjectionTracker(node, sql, 1, List.of(), EagerTables.ALL, () -> false, () -> nanoTime, millis -> {}).step();
+        return new ProjectionTracker(
+                        node, sql, 1, List.of(), EagerTables.ALL, () -> false, () -> nanoTime, millis -> {})
+                .step();
     }
 
     private List<Long> heightsOfEvents() throws SQLException {

@@ -56,7 +56,13 @@ class ProjectionWorkerTest {
         follower = new ProjectionWorker(
                 ledger,
                 new ProjectionWorker.Target(
-                        InMemoryH2.of(test), CrashTracker.NONE, "ledger_", List.of(), EagerTables.ALL, List.of(creation), scheduler));
+                        InMemoryH2.of(test),
+                        CrashTracker.NONE,
+                        "ledger_",
+                        List.of(),
+                        EagerTables.ALL,
+                        List.of(creation),
+                        scheduler));
         follower.wake();
     }
 

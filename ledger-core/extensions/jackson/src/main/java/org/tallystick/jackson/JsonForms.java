@@ -19,6 +19,8 @@ import org.tallystick.internal.binding.RecordBinder;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.NodeId;
+import org.tallystick.proof.KeyValueProof;
+import org.tallystick.proof.LogEntryProof;
 import org.tallystick.proof.Proof;
 import org.tallystick.schema.ValueJson;
 
@@ -38,7 +40,9 @@ final class JsonForms {
             .parsing(ContractId.class, text -> ValueJson.parse(ContractId.class, text))
             .parsing(NodeId.class, text -> ValueJson.parse(NodeId.class, text))
             .parsing(Proof.class, JsonForms::parseProof)
-            .writing(Proof.class, proof -> proof.toBytes().toHex());
+            .writing(Proof.class, proof -> proof.toBytes().toHex())
+            .writing(KeyValueProof.class, proof -> proof.toBytes().toHex())
+            .writing(LogEntryProof.class, proof -> proof.toBytes().toHex());
 
     private final RecordBinder ofApi = ofContracts
             .writing(ContractId.class, ValueJson::scalar)
@@ -93,7 +97,7 @@ final class JsonForms {
     }
 
     boolean reads(Class<?> type) {
-        return type != CallResult.class && types.contains(type);
+        return !LedgerTypes.WRITE_ONLY.contains(type) && types.contains(type);
     }
 
     /** Returns a plain value. A record of the API can contain other objects, such as a {@code double}, which are left in place. */
@@ -114,7 +118,9 @@ final class JsonForms {
         Object value = ofApi.fromPlain(type, plain);
         ContractCodec codec = codecs.get(value.getClass());
         try {
-            if (codec != null && value instanceof Call<?> call && codec.attachments(call).isEmpty()) {
+            if (codec != null
+                    && value instanceof Call<?> call
+                    && codec.attachments(call).isEmpty()) {
                 codec.encode(call);
             } else if (codec != null && value instanceof Query<?> query) {
                 codec.encode(query);

@@ -14,6 +14,8 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.Statement;
+import org.tallystick.proof.KeyValueProof;
+import org.tallystick.proof.LogEntryProof;
 import org.tallystick.schema.ValueJson;
 
 /**
@@ -22,6 +24,9 @@ import org.tallystick.schema.ValueJson;
  * @param declared the records of the contracts that the application has named
  */
 record LedgerTypes(Set<Class<?>> declared) {
+    /** Types that cannot be constructed from their JSON form alone. */
+    static final Set<Class<?>> WRITE_ONLY = Set.of(CallResult.class, KeyValueProof.class, LogEntryProof.class);
+
     private static final List<Class<?>> KINDS =
             List.of(Call.class, Query.class, Event.class, Reason.class, Statement.class);
     private static final Pattern API_PACKAGES = Pattern.compile("org\\.tallystick\\.(api|model|proof)(\\..*)?");
@@ -29,7 +34,7 @@ record LedgerTypes(Set<Class<?>> declared) {
     private static final Pattern JACKSON_PACKAGES = Pattern.compile("(com\\.fasterxml|tools)\\.jackson\\..*");
 
     boolean contains(Class<?> type) {
-        if (ValueJson.TEXT_TYPES.contains(type) || type == CallResult.class || type == Attachment.class) {
+        if (ValueJson.TEXT_TYPES.contains(type) || WRITE_ONLY.contains(type) || type == Attachment.class) {
             return true;
         } else if (type.isRecord()) {
             return (isOfApi(type) || isOfContract(type)) && !isMappedByApplication(type);
@@ -67,7 +72,10 @@ record LedgerTypes(Set<Class<?>> declared) {
 
     /** Includes an application's bundle of Jackson annotations. */
     private static boolean isOfJackson(Annotation annotation) {
-        return Stream.concat(Stream.of(annotation), Stream.of(annotation.annotationType().getAnnotations()))
-                .anyMatch(own -> JACKSON_PACKAGES.matcher(own.annotationType().getName()).matches());
+        return Stream.concat(
+                        Stream.of(annotation),
+                        Stream.of(annotation.annotationType().getAnnotations()))
+                .anyMatch(own ->
+                        JACKSON_PACKAGES.matcher(own.annotationType().getName()).matches());
     }
 }

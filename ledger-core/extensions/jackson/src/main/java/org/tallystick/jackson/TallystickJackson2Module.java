@@ -9,15 +9,15 @@ import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.Deserializers;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.ser.Serializers;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -78,7 +78,8 @@ public final class TallystickJackson2Module extends com.fasterxml.jackson.databi
         });
         context.addDeserializers(new Deserializers.Base() {
             @Override
-            public JsonDeserializer<?> findBeanDeserializer(JavaType type, DeserializationConfig config, BeanDescription bean) {
+            public JsonDeserializer<?> findBeanDeserializer(
+                    JavaType type, DeserializationConfig config, BeanDescription bean) {
                 return hasDeserializerFor(config, type.getRawClass()) ? new PlainDeserializer(forms, type) : null;
             }
 
@@ -111,7 +112,8 @@ public final class TallystickJackson2Module extends com.fasterxml.jackson.databi
 
         /** With default typing, the class name is written beside the value, whatever its shape. */
         @Override
-        public void serializeWithType(Object value, JsonGenerator out, SerializerProvider context, TypeSerializer types) throws IOException {
+        public void serializeWithType(Object value, JsonGenerator out, SerializerProvider context, TypeSerializer types)
+                throws IOException {
             WritableTypeId id = types.writeTypePrefix(out, types.typeId(value, JsonToken.VALUE_STRING));
             serialize(value, out, context);
             types.writeTypeSuffix(out, id);

@@ -1,25 +1,6 @@
 package org.tallystick.jackson;
 
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.Version;
-import tools.jackson.core.type.WritableTypeId;
-import tools.jackson.databind.BeanDescription;
-import tools.jackson.databind.DeserializationConfig;
-import tools.jackson.databind.DeserializationContext;
-import tools.jackson.databind.JavaType;
-import tools.jackson.databind.KeyDeserializer;
-import tools.jackson.databind.SerializationConfig;
-import tools.jackson.databind.deser.Deserializers;
-import tools.jackson.databind.exc.MismatchedInputException;
-import tools.jackson.databind.jsontype.TypeSerializer;
-import tools.jackson.databind.ser.Serializers;
-import tools.jackson.databind.ValueSerializer;
-import tools.jackson.databind.ValueDeserializer;
-import tools.jackson.databind.SerializationContext;
 import com.fasterxml.jackson.annotation.JsonFormat;
-import tools.jackson.databind.JacksonModule;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,6 +9,25 @@ import java.util.Map;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Contract;
 import org.tallystick.schema.ValueJson;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.Version;
+import tools.jackson.core.type.WritableTypeId;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.KeyDeserializer;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.deser.Deserializers;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.ser.Serializers;
 
 /**
  * A module for Jackson 3 that reads and writes the ledger's types in the JSON forms of the HTTP gateway. Thread-safe.
@@ -72,14 +72,16 @@ public final class TallystickJackson3Module extends JacksonModule {
     public void setupModule(SetupContext context) {
         context.addSerializers(new Serializers.Base() {
             @Override
-            public ValueSerializer<?> findSerializer(SerializationConfig config, JavaType type, BeanDescription.Supplier bean, JsonFormat.Value format) {
+            public ValueSerializer<?> findSerializer(
+                    SerializationConfig config, JavaType type, BeanDescription.Supplier bean, JsonFormat.Value format) {
                 Class<?> raw = type.getRawClass();
                 return forms.writes(raw) && config.findMixInClassFor(raw) == null ? new PlainSerializer(forms) : null;
             }
         });
         context.addDeserializers(new Deserializers.Base() {
             @Override
-            public ValueDeserializer<?> findBeanDeserializer(JavaType type, DeserializationConfig config, BeanDescription.Supplier bean) {
+            public ValueDeserializer<?> findBeanDeserializer(
+                    JavaType type, DeserializationConfig config, BeanDescription.Supplier bean) {
                 return hasDeserializerFor(config, type.getRawClass()) ? new PlainDeserializer(forms, type) : null;
             }
 
@@ -90,7 +92,8 @@ public final class TallystickJackson3Module extends JacksonModule {
         });
         context.addKeySerializers(new Serializers.Base() {
             @Override
-            public ValueSerializer<?> findSerializer(SerializationConfig config, JavaType type, BeanDescription.Supplier bean, JsonFormat.Value format) {
+            public ValueSerializer<?> findSerializer(
+                    SerializationConfig config, JavaType type, BeanDescription.Supplier bean, JsonFormat.Value format) {
                 return ValueJson.TEXT_TYPES.contains(type.getRawClass()) ? new TextKeySerializer() : null;
             }
         });
@@ -112,7 +115,8 @@ public final class TallystickJackson3Module extends JacksonModule {
 
         /** With default typing, the class name is written beside the value, whatever its shape. */
         @Override
-        public void serializeWithType(Object value, JsonGenerator out, SerializationContext context, TypeSerializer types) {
+        public void serializeWithType(
+                Object value, JsonGenerator out, SerializationContext context, TypeSerializer types) {
             WritableTypeId id = types.writeTypePrefix(out, context, types.typeId(value, JsonToken.VALUE_STRING));
             serialize(value, out, context);
             types.writeTypeSuffix(out, context, id);

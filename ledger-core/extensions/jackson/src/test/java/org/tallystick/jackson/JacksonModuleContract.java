@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +45,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
+import org.tallystick.proof.LogEntryProof;
 import org.tallystick.proof.Proof;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.ValueJson;
@@ -65,6 +68,10 @@ abstract class JacksonModuleContract {
             SIGNATURE,
             new Shop.Times(Instant.EPOCH, LocalDate.of(2026, 1, 31), YearMonth.of(2026, 1), Duration.ofMillis(-500)),
             new Shop.Cash(Amount.of(300)),
+            new UUID(1, 2),
+            Set.of("fresh"),
+            Map.of(7L, Decimal.parse("0.25")),
+            Map.of(new Shop.Cash(Amount.of(2)), 3),
             Optional.empty(),
             List.of(Optional.of(1L), Optional.empty()));
 
@@ -166,8 +173,8 @@ abstract class JacksonModuleContract {
 
     @Test
     void otherTypesAndAnnotatedRecordsAreLeftToJackson() throws Exception {
-        for (Object value : List.of(
-                Long.MAX_VALUE, new byte[] {1}, Map.of(1L, 1.5), new Square(2), new Noted(1, "secret"))) {
+        for (Object value :
+                List.of(Long.MAX_VALUE, new byte[] {1}, Map.of(1L, 1.5), new Square(2), new Noted(1, "secret"))) {
             assertThat(mapper.write(value)).isEqualTo(withoutModule().write(value));
         }
     }
@@ -228,8 +235,10 @@ abstract class JacksonModuleContract {
     void theModuleIsFoundAsAServiceAndSupportsDefaultTyping() throws Exception {
         Mapper typing = discoveringAndTyping();
 
-        for (Object value : List.of(Decimal.parse("1.5"), SELL, new Outcome.Reverted(
-                new ContractId("shop"), "SoldOut", Bytes.EMPTY, OptionalInt.of(1)))) {
+        for (Object value : List.of(
+                Decimal.parse("1.5"),
+                SELL,
+                new Outcome.Reverted(new ContractId("shop"), "SoldOut", Bytes.EMPTY, OptionalInt.of(1)))) {
             assertThat(typing.read(typing.write(new Untyped(value)), Untyped.class))
                     .isEqualTo(new Untyped(value));
         }
@@ -256,6 +265,7 @@ abstract class JacksonModuleContract {
             for (Object value : List.of(receipt, proof, result.submitted(), ledger.head(), ledger.config())) {
                 assertThat(mapper.read(mapper.write(value), value.getClass())).isEqualTo(value);
             }
+            assertThat(mapper.write(LogEntryProof.of("orders", 0, proof))).isEqualTo(mapper.write(proof));
             assertThat(mapper.write(ledger.health())).startsWith("{\"_type\":");
             assertThat(mapper.write(ledger.operations().metrics())).isNotEmpty();
             assertThat(mapper.write(ledger.chain().block(1).join().orElseThrow()))

@@ -5,7 +5,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
@@ -41,6 +44,10 @@ final class Shop extends RecordContract {
             TransactionSignature signature,
             Times times,
             Payment payment,
+            UUID reference,
+            Set<String> tags,
+            Map<Long, Decimal> prices,
+            Map<Cash, Integer> coins,
             Optional<Decimal> discount,
             @MaxItems(3) List<Optional<Long>> parts)
             implements Call<Long> {}

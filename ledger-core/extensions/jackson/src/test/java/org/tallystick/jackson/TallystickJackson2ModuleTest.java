@@ -22,7 +22,9 @@ class TallystickJackson2ModuleTest extends JacksonModuleContract {
 
     @Override
     Mapper withModule(Contract<?>... contracts) {
-        return new Adapter(JsonMapper.builder().addModule(new TallystickJackson2Module(contracts)).build());
+        return new Adapter(JsonMapper.builder()
+                .addModule(new TallystickJackson2Module(contracts))
+                .build());
     }
 
     @Override
@@ -35,7 +37,9 @@ class TallystickJackson2ModuleTest extends JacksonModuleContract {
         return new Adapter(JsonMapper.builder()
                 .findAndAddModules()
                 .activateDefaultTyping(
-                        BasicPolymorphicTypeValidator.builder().allowIfSubType("org.tallystick.").build(),
+                        BasicPolymorphicTypeValidator.builder()
+                                .allowIfSubType("org.tallystick.")
+                                .build(),
                         ObjectMapper.DefaultTyping.JAVA_LANG_OBJECT,
                         JsonTypeInfo.As.PROPERTY)
                 .build());

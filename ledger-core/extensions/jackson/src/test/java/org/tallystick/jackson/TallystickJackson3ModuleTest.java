@@ -1,11 +1,11 @@
 package org.tallystick.jackson;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.tallystick.contract.Contract;
 import tools.jackson.databind.DefaultTyping;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
-import org.tallystick.contract.Contract;
 
 class TallystickJackson3ModuleTest extends JacksonModuleContract {
     private record Adapter(JsonMapper mapper) implements Mapper {
@@ -22,7 +22,9 @@ class TallystickJackson3ModuleTest extends JacksonModuleContract {
 
     @Override
     Mapper withModule(Contract<?>... contracts) {
-        return new Adapter(JsonMapper.builder().addModule(new TallystickJackson3Module(contracts)).build());
+        return new Adapter(JsonMapper.builder()
+                .addModule(new TallystickJackson3Module(contracts))
+                .build());
     }
 
     @Override
@@ -35,7 +37,9 @@ class TallystickJackson3ModuleTest extends JacksonModuleContract {
         return new Adapter(JsonMapper.builder()
                 .findAndAddModules()
                 .activateDefaultTyping(
-                        BasicPolymorphicTypeValidator.builder().allowIfSubType("org.tallystick.").build(),
+                        BasicPolymorphicTypeValidator.builder()
+                                .allowIfSubType("org.tallystick.")
+                                .build(),
                         DefaultTyping.JAVA_LANG_OBJECT,
                         JsonTypeInfo.As.PROPERTY)
                 .build());

@@ -127,7 +127,8 @@ enum Exit {
         } else if (error instanceof NoClassDefFoundError missing) {
             return OptionalCommands.remedyFor(missing)
                     .map(USAGE::because)
-                    .orElseGet(() -> FAILED.because(HostEnvironment.explain(error).orElseThrow()));
+                    .orElseGet(
+                            () -> FAILED.because(HostEnvironment.explain(error).orElseThrow()));
         } else if (codeFor(error) == FAILED) {
             return FAILED.because(SafeText.line(error.toString()));
         }

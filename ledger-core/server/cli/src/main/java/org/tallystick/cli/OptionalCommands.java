@@ -1,10 +1,10 @@
 package org.tallystick.cli;
 
-import java.util.stream.Stream;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.tallystick.cli.Tallystick.Remote;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -1,12 +1,11 @@
 package org.tallystick.spring;
 
-import org.tallystick.api.LedgerClosedException;
-import org.springframework.boot.availability.ReadinessState;
-import org.springframework.boot.availability.AvailabilityChangeEvent;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
@@ -14,6 +13,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.Ordered;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 

@@ -1,6 +1,5 @@
 package org.tallystick.spring;
 
-import org.springframework.beans.factory.ObjectProvider;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -120,7 +120,8 @@ public final class LedgerAutoConfiguration {
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    LedgerBuilder ledgerBuilder(NodeSettings settings, List<Contract<?>> contracts, ObjectProvider<ControlSockets.Factory> control) {
+    LedgerBuilder ledgerBuilder(
+            NodeSettings settings, List<Contract<?>> contracts, ObjectProvider<ControlSockets.Factory> control) {
         LedgerBuilder builder = settings.builder(ContractBeans.unwrap(contracts));
         control.ifAvailable(socket -> builder.service(socket.create(settings)));
         return builder;

@@ -1,14 +1,14 @@
 package org.tallystick.spring;
 
-import java.util.stream.Stream;
-import org.springframework.core.env.Environment;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.core.env.Environment;
 import org.tallystick.contract.Contract;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
@@ -43,7 +43,8 @@ final class LedgerTables {
     /** Returns the application's own projection bean, or else a projection into its database; not yet started. */
     Optional<SqlProjection> projection() {
         return withAllTables()
-                .map(projection -> own.getIfAvailable() == null ? projection.emptyTablesOnlyFor(queried()) : projection);
+                .map(projection ->
+                        own.getIfAvailable() == null ? projection.emptyTablesOnlyFor(queried()) : projection);
     }
 
     private Optional<SqlProjection> withAllTables() {

@@ -1,6 +1,5 @@
 package org.tallystick.spring;
 
-import org.tallystick.projection.SqlProjection;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.ProxyFactory;
+import org.tallystick.projection.SqlProjection;
 
 /**
  * The database and schema in which migrations or scripts run.

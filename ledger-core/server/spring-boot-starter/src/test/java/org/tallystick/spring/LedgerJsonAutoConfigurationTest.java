@@ -20,8 +20,8 @@ import org.tallystick.schema.ValueJson;
 
 /** {@code HostsIT} sends real requests to both versions of Spring Boot. */
 class LedgerJsonAutoConfigurationTest {
-    private final ApplicationContextRunner host = new ApplicationContextRunner()
-            .withConfiguration(AutoConfigurations.of(LedgerJsonAutoConfiguration.class));
+    private final ApplicationContextRunner host =
+            new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(LedgerJsonAutoConfiguration.class));
 
     @Test
     void eachVersionOfJacksonThatIsPresentGetsItsModule() {

@@ -1,6 +1,5 @@
 package org.tallystick.spring;
 
-import org.tallystick.api.Ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.tallystick.spring.Hosts.awaitNotes;
@@ -44,6 +43,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.tallystick.api.Ledger;
 import org.tallystick.fixtures.Postgres;
 import org.tallystick.fixtures.Town;
 import org.tallystick.model.Hash;
@@ -202,9 +202,10 @@ class SpringOnPostgresIT {
             Town.sql(administrator, "create schema tallystick authorization town");
             ring(context, 5);
 
-            await().atMost(Hosts.TIMEOUT).ignoreExceptions().until(() -> Town.sql(
-                            database, "select number from tallystick.ledger_bell_rung_events")
-                    .equals(List.of("5")));
+            await().atMost(Hosts.TIMEOUT)
+                    .ignoreExceptions()
+                    .until(() -> Town.sql(database, "select number from tallystick.ledger_bell_rung_events")
+                            .equals(List.of("5")));
         });
     }
 
