@@ -13,8 +13,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 
 /**
- * Finds out whether code can observe what Java leaves unspecified and a node defines: the iteration order of a hash map or set,
- * or a hash code. The same classes can then give another result outside a node.
+ * Finds out whether code can observe what Java leaves unspecified and a node defines: the iteration order of a hash map or set, a
+ * hash code, or how much of a stream is evaluated. The same classes can then give another result outside a node.
  */
 public final class UnspecifiedResults {
     private static final String UNORDERED = Type.getInternalName(UnorderedCollections.class);
@@ -44,6 +44,7 @@ public final class UnspecifiedResults {
 
     private final class Calls extends MethodVisitor {
         private final boolean isInHashCode;
+        private String previous = "";
 
         Calls(boolean isInHashCode) {
             super(Opcodes.ASM9);
@@ -55,7 +56,10 @@ public final class UnspecifiedResults {
             String substitute = members.substitute(owner, name, descriptor).orElse("");
             boolean isHashCode = substitute.equals(HASH_CODES)
                     || (name.equals("hashCode") && members.mayExposeIdentity(owner, name, descriptor));
-            isFound |= substitute.startsWith(UNORDERED) || (isHashCode && !isInHashCode);
+            boolean mayEvaluateOtherElements = owner.startsWith("java/util/stream/")
+                    && (name.startsWith("flatMap") || (name.equals("count") && !previous.equals("filter")));
+            isFound |= substitute.startsWith(UNORDERED) || (isHashCode && !isInHashCode) || mayEvaluateOtherElements;
+            previous = name;
         }
 
         @Override

@@ -212,34 +212,37 @@ public final class Replacements {
         return MeteredIterator.of(items, items.iterator());
     }
 
-    /** Replaces {@link Set#containsAll}. */
-    public static boolean containsAll(Set<?> set, Collection<?> items) {
-        chargeSearches(set, items);
-        return set.containsAll(items);
+    /** Replaces {@link Collection#containsAll}. */
+    public static boolean containsAll(Collection<?> receiver, Collection<?> items) {
+        chargeSearches(receiver, items);
+        return receiver.containsAll(items);
     }
 
-    /** Replaces {@link Set#retainAll}. */
-    public static boolean retainAll(Set<?> set, Collection<?> items) {
+    /** Replaces {@link Collection#retainAll}. */
+    public static boolean retainAll(Collection<?> receiver, Collection<?> items) {
         if (isHashed(items)) {
-            chargeSearches(items, set);
+            chargeSearches(items, receiver);
         } else {
-            chargeAllPairs(set, items);
+            chargeAllPairs(receiver, items);
         }
-        return set.retainAll(items);
+        return receiver.retainAll(items);
     }
 
-    /** Replaces {@link Set#removeAll}. The JDK searches the larger collection, even if that is a list. */
-    public static boolean removeAll(Set<?> set, Collection<?> items) {
-        if (!isHashed(set) || !(isHashed(items) || items instanceof List<?>)) {
-            chargeAllPairs(set, items);
-            return set.removeAll(items);
+    /** Replaces {@link Collection#removeAll}. The JDK's sets search the larger operand, even if that is a list. */
+    public static boolean removeAll(Collection<?> receiver, Collection<?> items) {
+        if (isHashed(receiver) && (isHashed(items) || items instanceof List<?>)) {
+            chargeSearches(receiver, items);
+            boolean isChanged = false;
+            for (Object item : items.toArray()) { // it may be a view of the receiver
+                isChanged |= receiver.remove(item);
+            }
+            return isChanged;
+        } else if (isHashed(items) && !(receiver instanceof Set<?>)) {
+            chargeSearches(items, receiver);
+        } else {
+            chargeAllPairs(receiver, items);
         }
-        chargeSearches(set, items);
-        boolean isChanged = false;
-        for (Object item : items.toArray()) { // it may be a view of the set
-            isChanged |= set.remove(item);
-        }
-        return isChanged;
+        return receiver.removeAll(items);
     }
 
     /** Charges for searching a collection for each element of another. A hash set charges for its own comparisons. */

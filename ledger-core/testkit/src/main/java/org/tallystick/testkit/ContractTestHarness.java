@@ -66,7 +66,8 @@ import org.tallystick.schema.decoder.SchemaDecoder;
  *
  * <p>A call that terminates under the limiter is executed again with the test's own instances, and must give the same result.
  * This lets coverage tools see the author's classes. Under a debugger the second execution is skipped, so a breakpoint is hit
- * once. Its result is ignored if a contract uses hash codes or hash-ordered collections, whose order plain Java leaves open.
+ * once. Its result is ignored if a contract uses something that plain Java leaves unspecified, such as the order of a
+ * {@code HashMap}.
  */
 public final class ContractTestHarness {
     /** The chain id used when no genesis is given. */

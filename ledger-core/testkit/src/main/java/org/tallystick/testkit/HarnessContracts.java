@@ -62,7 +62,7 @@ final class HarnessContracts {
      * @param running what a node would execute
      * @param twin the same from the test's own classes, if the test has that very code; else {@code running}
      * @param code empty for a contract that is built in
-     * @param isTwinExact false if plain Java may give the twin another iteration order or hash code than a node does
+     * @param isTwinExact false if plain Java may give the twin other results, for example another iteration order
      */
     private record Version(Contract<?> running, Contract<?> twin, Optional<ContractCode> code, boolean isTwinExact) {
         static Version direct(Contract<?> contract) {

@@ -40,7 +40,7 @@ import org.tallystick.model.Bytes;
  */
 public final class JdkConformance {
     /** The digest of {@link #trace} on the verified versions. */
-    static final String DIGEST = "b329d69e3d2ad5c5";
+    static final String DIGEST = "a6e4c6f3120833b9";
 
     private static final List<Integer> VERIFIED_VERSIONS = List.of(17, 21, 25);
     private static final Optional<String> PROBLEM = problemOf(Runtime.version().feature(), JdkConformance::trace);
