@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.tallystick.model.Bytes;
@@ -14,7 +15,8 @@ import org.tallystick.model.ContractCode;
 
 /**
  * Computes the transitive closure of a contract's class files: its class, its superclasses, their record groups, the classes
- * nested in those, and their dependencies. The result depends only on the class files, not on their location.
+ * nested in those, and their dependencies. The result depends only on the class files, not on their location. Those of
+ * a later Java release are {@linkplain ClassDowngrader downgraded}.
  *
  * <p>A class that only encloses a needed one, as another contract encloses its query, is replaced by an empty stub. The JVM
  * needs it to tell the simple name of a nested class, and to let nestmates use each other's private members.
@@ -22,30 +24,51 @@ import org.tallystick.model.ContractCode;
 final class ClassClosure {
     private final String mainClass;
     private final ClassSource source;
+    private final Predicate<String> isExcluded;
     private final SortedMap<String, Bytes> classFiles = new TreeMap<>();
     private final SortedMap<String, ClassReferences> references = new TreeMap<>();
     private long bytes;
 
-    private ClassClosure(String mainClass, ClassSource source) {
+    private ClassClosure(String mainClass, ClassSource source, Predicate<String> isExcluded) {
         this.mainClass = mainClass;
         this.source = source;
+        this.isExcluded = isExcluded;
     }
 
     /** Returns the class files by binary name, or throws {@link InvalidCodeException}. */
     static SortedMap<String, Bytes> of(String mainClass, ClassSource source) {
+        return of(mainClass, source, name -> false);
+    }
+
+    /** Like {@link #of(String, ClassSource)}, but omits some classes, and those that only they need. */
+    static SortedMap<String, Bytes> of(String mainClass, ClassSource source, Predicate<String> isExcluded) {
         if (ClassNames.isProvided(mainClass)) {
             throw new InvalidCodeException(
                     mainClass, "its package belongs to the JDK or to Tallystick; move it to a package of your own");
         }
-        ClassClosure closure = new ClassClosure(mainClass, source);
-        closure.addUsedClasses();
-        closure.addStubs();
-        return closure.classFiles;
+        ClassClosure closure = new ClassClosure(mainClass, source, isExcluded);
+        closure.addContractType(mainClass, mainClass, new HashSet<>());
+        return closure.complete();
+    }
+
+    /** Returns the class files that a contract gains by using a class. */
+    static SortedMap<String, Bytes> ofDependency(String name, ClassSource source) {
+        ClassClosure closure = new ClassClosure(name, source, other -> false);
+        closure.add(name, name);
+        return closure.complete();
+    }
+
+    private SortedMap<String, Bytes> complete() {
+        addUsedClasses();
+        addStubs();
+        return classFiles;
+    }
+
+    private boolean isOmitted(String name) {
+        return ClassNames.isProvided(name) || isExcluded.test(name);
     }
 
     private void addUsedClasses() {
-        Set<String> contractTypes = new HashSet<>();
-        addContractType(mainClass, mainClass, contractTypes);
         Deque<String> unread = new ArrayDeque<>(classFiles.keySet());
         while (!unread.isEmpty()) {
             String referrer = unread.remove();
@@ -59,7 +82,7 @@ final class ClassClosure {
 
     /** Events and reasons are found by reflection, so a contract's nested classes are needed even if unreferenced. */
     private void addContractType(String name, String referrer, Set<String> seen) {
-        if (ClassNames.isProvided(name) || !seen.add(name)) {
+        if (isOmitted(name) || !seen.add(name)) {
             return;
         }
         add(name, referrer);
@@ -70,7 +93,7 @@ final class ClassClosure {
     }
 
     private boolean add(String name, String referrer) {
-        if (ClassNames.isProvided(name) || classFiles.containsKey(name)) {
+        if (isOmitted(name) || classFiles.containsKey(name)) {
             return false;
         }
         Bytes classFile = read(name, referrer);
@@ -87,6 +110,7 @@ final class ClassClosure {
             throw limitExceeded(ContractCode.MAX_CLASSES + " classes", name, referrer);
         }
         Bytes classFile = source.find(name)
+                .map(found -> ClassDowngrader.toJava17(name, found))
                 .orElseThrow(() -> new InvalidCodeException(
                         mainClass,
                         "the class file of " + name + (name.equals(referrer) ? "" : ", which " + referrer + " needs,")

@@ -54,7 +54,7 @@ final class ClassReferences extends ClassVisitor {
         try {
             new ClassReader(classFile.toArray()).accept(references, ClassReader.SKIP_DEBUG);
         } catch (RuntimeException | StackOverflowError e) { // ASM does not validate its input
-            throw new InvalidCodeException(name, "its class file is malformed; compile it with --release 17");
+            throw new InvalidCodeException(name, "its class file is malformed; compile it again with javac");
         }
         if (!ClassNames.internal(name).equals(references.self)) {
             throw new InvalidCodeException(name, "its class file holds the class " + references.self);

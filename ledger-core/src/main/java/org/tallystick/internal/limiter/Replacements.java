@@ -2,6 +2,7 @@ package org.tallystick.internal.limiter;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
@@ -178,6 +179,11 @@ public final class Replacements {
         return list instanceof ArrayList<T> || list instanceof LinkedList<T> || list instanceof SubList<T>
                 ? new SubList<>(list, from, to)
                 : list.subList(from, to);
+    }
+
+    /** For {@link Collections#unmodifiableList}, which must not wrap a {@link ReversedList}. */
+    public static <T> List<T> unmodifiableList(List<T> list) {
+        return list instanceof ReversedList<T> ? list : Collections.unmodifiableList(list);
     }
 
     /** Replaces {@link List#addAll(Collection)}, whose cost is independent of the target list's size. */

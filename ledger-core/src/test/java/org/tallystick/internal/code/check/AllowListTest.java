@@ -41,7 +41,9 @@ class AllowListTest {
             Listed listed = entry.getValue();
             assertThat(declaredMembers(type))
                     .as(type.getName())
-                    .containsAll(listed.members().keySet());
+                    .containsAll(listed.members().keySet().stream()
+                            .filter(member -> JdkBehaviour.isInJava17(listed.members().get(member)))
+                            .toList());
             if (listed.parent() != null) {
                 assertThat(AllowList.types()).containsKey(listed.parent());
                 assertThat(load(listed.parent())).isAssignableFrom(type);

@@ -75,7 +75,7 @@ final class JdkBehaviour {
             for (Method method : type.getDeclaredMethods()) {
                 String key = AllowList.key(method.getName(), Type.getMethodDescriptor(method));
                 Member member = entry.getValue().members().get(key);
-                if (member != null && member.condition() == Condition.ALWAYS) {
+                if (member != null && member.condition() == Condition.ALWAYS && isInJava17(member)) {
                     byMethod.put(key, resultsOf(method));
                 }
             }
@@ -83,6 +83,12 @@ final class JdkBehaviour {
             results.put(type.getSimpleName(), byMethod.toString());
         }
         return results;
+    }
+
+    static boolean isInJava17(Member member) {
+        return member.substitute()
+                .filter(holder -> holder.endsWith("/Java21Methods"))
+                .isEmpty();
     }
 
     private static String resultsOf(Method method) throws IllegalAccessException {
