@@ -58,6 +58,7 @@ module org.tallystick.core {
             org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.node,
+            org.tallystick.processor,
             org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.codec to

@@ -214,6 +214,15 @@ public final class ContractCodec {
         return (ValueCodec<Object>) ValueCodec.of(type, classes, what);
     }
 
+    /**
+     * Checks that contracts can encode a record.
+     *
+     * @throws IllegalArgumentException if they cannot, with a line for each field that has an unsupported type
+     */
+    public static void requireEncodable(Class<? extends Record> type) {
+        new RecordClasses().record(type, false);
+    }
+
     /** Codec for contract settings, which a node reads before it instantiates the contract. Immutable. */
     public static final class SettingsCodec {
         /** Bounded because voters' nodes decode the settings of unapproved code. */

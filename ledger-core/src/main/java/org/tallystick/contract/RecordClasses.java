@@ -231,12 +231,7 @@ final class RecordClasses implements Binding {
                     use.path() + " is @Personal and must not be stored on-chain; write Attachment<"
                             + type.getSimpleName() + "> in the call, and keep its commitment");
         }
-        List<RecordType.Field> fields = new ArrayList<>();
-        for (RecordComponent component : ReleasedFields.of(type)) {
-            FieldType field =
-                    of(new DeclaredType(component.getAnnotatedType(), variables), use.in(component.getName()));
-            fields.add(field(component, field));
-        }
+        List<RecordType.Field> fields = fieldsOf(type, variables, use);
         String full = nameWithArguments(type, variables, use);
         register(full, type);
         collectLabels(type.getSimpleName(), type);
@@ -248,6 +243,27 @@ final class RecordClasses implements Binding {
         }
         records.put(full, made);
         return made;
+    }
+
+    /** An outermost record reports all its invalid fields at once, one on each line of the message. */
+    private List<RecordType.Field> fieldsOf(Class<?> type, Map<TypeVariable<?>, DeclaredType> variables, Use use) {
+        List<RecordType.Field> fields = new ArrayList<>();
+        StringJoiner problems = new StringJoiner("\n");
+        for (RecordComponent component : ReleasedFields.of(type)) {
+            try {
+                DeclaredType declared = new DeclaredType(component.getAnnotatedType(), variables);
+                fields.add(field(component, of(declared, use.in(component.getName()))));
+            } catch (IllegalArgumentException e) {
+                if (use.depth() > 0) {
+                    throw e;
+                }
+                problems.add(e.getMessage());
+            }
+        }
+        if (problems.length() > 0) {
+            throw new IllegalArgumentException(problems.toString());
+        }
+        return fields;
     }
 
     private RecordType.Field field(RecordComponent component, FieldType type) {

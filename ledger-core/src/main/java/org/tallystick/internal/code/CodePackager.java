@@ -14,8 +14,8 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 
 /**
- * Packages a contract's classes as on-chain code. Class files are not modified, so the same classes and settings give the same
- * hash from a class path or a jar. The result is test-loaded once, as a node would load it. Thread-safe.
+ * Packages a contract's classes as on-chain code. The same classes and settings give the same hash from a class path or a
+ * jar. The result is test-loaded once, as a node would load it. Thread-safe.
  */
 public final class CodePackager {
     private static final int MAX_CACHED_SETTINGS = 16;
@@ -69,11 +69,36 @@ public final class CodePackager {
 
     private static ContractCode pack(Contract<?> contract) {
         Class<?> type = contract.getClass();
-        ContractCode draft = draft(type.getName(), ClassSource.of(type.getClassLoader()));
-        ContractConstructors.of(type, draft.classes().get(type.getName())).requireSettingsKept(contract);
-        ContractCode code = LoadedCode.describe(contract, draft);
-        LoadedCode.load(code);
-        return code;
+        ClassSource source = ClassSource.of(type.getClassLoader());
+        try {
+            ContractCode draft = draft(type.getName(), source);
+            ContractConstructors.of(type, draft.classes().get(type.getName())).requireSettingsKept(contract);
+            ContractCode code = LoadedCode.describe(contract, draft);
+            LoadedCode.load(code);
+            return code;
+        } catch (InvalidCodeException e) {
+            throw new CodeDiagnosis(type.getName(), source).ofOwnCode(e, LoadedCode.encodedSettings(contract));
+        }
+    }
+
+    /**
+     * Returns all findings in a contract that has just been compiled; empty if nodes would accept it. Findings that have a source
+     * location start with {@code File.java:line: }. Runs its no-arg constructor, if it has one, under the execution limiter.
+     *
+     * @param mainClass the binary name of the contract class
+     */
+    public static List<String> findings(String mainClass, ClassSource source) {
+        CodeDiagnosis diagnosis = new CodeDiagnosis(mainClass, source);
+        try {
+            ContractCode draft = draft(mainClass, source);
+            if (LoadedCode.constructorsOf(draft).plain().isEmpty()) {
+                return diagnosis.findingsWithoutSettings();
+            }
+            LoadedCode.load(LoadedCode.complete(draft, Optional.empty()));
+            return List.of();
+        } catch (InvalidCodeException e) {
+            return diagnosis.ofOwnCode(e, Bytes.EMPTY).problems();
+        }
     }
 
     /**
@@ -115,13 +140,22 @@ public final class CodePackager {
      * @throws InvalidCodeException if the contract is not in the jar, or nodes would reject it
      */
     public static ContractCode ofJar(ContractJar jar, String name, Optional<String> settings) {
-        ContractCode code = LoadedCode.complete(draft(jar.contract(name), jar::find), settings);
-        LoadedCode.load(code);
-        return code;
+        String mainClass = jar.contract(name);
+        try {
+            ContractCode code = LoadedCode.complete(draft(mainClass, jar::find), settings);
+            LoadedCode.load(code);
+            return code;
+        } catch (InvalidCodeException e) {
+            throw new CodeDiagnosis(mainClass, jar::find).ofUntrustedCode(e);
+        }
     }
 
     private static ContractCode draft(String mainClass, ClassSource source) {
-        SortedMap<String, Bytes> classes = ClassClosure.of(mainClass, source);
+        return draft(mainClass, ClassClosure.of(mainClass, source));
+    }
+
+    /** Wraps classes whose id, version, schema and settings are not known yet. */
+    static ContractCode draft(String mainClass, SortedMap<String, Bytes> classes) {
         try {
             return new ContractCode(UNKNOWN, 1, Bytes.EMPTY, mainClass, Bytes.EMPTY, classes);
         } catch (IllegalArgumentException e) {

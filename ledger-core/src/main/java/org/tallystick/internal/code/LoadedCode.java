@@ -95,7 +95,8 @@ public final class LoadedCode {
         }
     }
 
-    private static ContractConstructors constructorsOf(ContractCode code) {
+    /** Checks and links the classes, without running any. */
+    static ContractConstructors constructorsOf(ContractCode code) {
         CodeLoader loader = checkedLoader(code);
         try {
             loader.linkAll();
@@ -110,7 +111,7 @@ public final class LoadedCode {
         return new CodeLoader(code);
     }
 
-    private static ContractConstructors constructorsIn(CodeLoader loader) throws ClassNotFoundException {
+    static ContractConstructors constructorsIn(CodeLoader loader) throws ClassNotFoundException {
         ContractCode code = loader.code();
         return ContractConstructors.of(
                 loader.loadClass(code.mainClass()), code.classes().get(code.mainClass()));

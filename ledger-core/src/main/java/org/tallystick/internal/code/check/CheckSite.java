@@ -52,7 +52,7 @@ final class CheckSite {
         reject("floating point", Advice.insteadOf("java/lang/Double"));
     }
 
-    /** Rejects bytecode that {@code javac --release 17} never generates. */
+    /** Rejects bytecode that javac never generates. */
     void rejectBytecode(String what) {
         reject(what, CodeCheck.COMPILE_WITH_JAVAC);
     }
@@ -100,6 +100,7 @@ final class CheckSite {
     private String adviceFor(String owner, String name) {
         if (!members.isKnown(owner) && !CodeCheck.isReserved(owner.replace('/', '.'))) {
             return Advice.exactly(owner.substring(0, Math.max(0, owner.lastIndexOf('/'))))
+                    .or(() -> problems.adviceForOmitted(owner))
                     .orElse("put this class into the contract's jar; a node has no other classes to offer");
         }
         String outside = members.has(owner, AllowList.Trait.CATCHABLE) ? "java/lang/Throwable" : owner;

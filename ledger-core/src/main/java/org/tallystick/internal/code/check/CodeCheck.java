@@ -3,6 +3,7 @@ package org.tallystick.internal.code.check;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.objectweb.asm.Opcodes;
 import org.tallystick.internal.code.check.Problems.SourceLocation;
@@ -18,7 +19,7 @@ import org.tallystick.model.ContractCode;
  */
 public final class CodeCheck {
     static final String COMPILE_WITH_JAVAC =
-            "compile the source with javac --release 17, and let no tool change the classes";
+            "compile the source with javac, and let no tool change the classes";
 
     private static final int MAGIC = 0xCAFEBABE;
     private static final int HEADER_BYTES = 8;
@@ -50,12 +51,22 @@ public final class CodeCheck {
      * class file is reported as a violation, not thrown.
      */
     public static List<String> problems(ContractCode code) {
-        Problems problems = new Problems();
+        return problems(code.mainClass(), code.classes(), Map.of());
+    }
+
+    /**
+     * Like {@link #problems(ContractCode)}, for classes that need not be complete.
+     *
+     * @param files class files by binary name
+     * @param adviceByOmittedClass what to report at each use of a class that is not among the files, by binary name
+     */
+    public static List<String> problems(
+            String mainClass, Map<String, Bytes> files, Map<String, String> adviceByOmittedClass) {
+        Problems problems = new Problems(adviceByOmittedClass);
         List<OwnClass> classes = new ArrayList<>();
-        code.classes()
-                .forEach((name, file) -> declarations(name, file, problems).ifPresent(classes::add));
+        files.forEach((name, file) -> declarations(name, file, problems).ifPresent(classes::add));
         if (problems.isEmpty()) { // otherwise every use of an unreadable class would be reported too
-            checkClasses(code, classes, problems);
+            checkClasses(mainClass, files, classes, problems);
         }
         return problems.messages();
     }
@@ -103,14 +114,14 @@ public final class CodeCheck {
                 : Optional.of("class file version " + major + "." + minor + ", where 52.0 to 61.0 are possible");
     }
 
-    private static void checkClasses(ContractCode code, List<OwnClass> classes, Problems problems) {
+    private static void checkClasses(String mainClass, Map<String, Bytes> files, List<OwnClass> classes, Problems problems) {
         MemberResolver members = new MemberResolver(classes);
         Purity purity = new Purity();
-        List<String> contract = members.ancestors(code.mainClass().replace('.', '/'));
+        List<String> contract = members.ancestors(mainClass.replace('.', '/'));
         for (OwnClass type : classes) {
             String name = type.name().replace('/', '.');
             try {
-                BoundedReader reader = new BoundedReader(code.classes().get(name));
+                BoundedReader reader = new BoundedReader(files.get(name));
                 ClassCheck.run(new CheckSite(type, members, purity, problems), reader, contract.contains(type.name()));
             } catch (RuntimeException | AssertionError e) { // ASM throws both
                 rejectAsMalformed(name, problems);

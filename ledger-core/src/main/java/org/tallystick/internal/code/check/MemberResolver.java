@@ -73,6 +73,11 @@ public final class MemberResolver {
         return listed == null ? type : listed.substitute().orElse(type);
     }
 
+    /** Whether a field or method belongs neither to the contract nor to the allow list. */
+    public boolean isForbidden(String owner, String name, String descriptor) {
+        return resolve(owner, AllowList.key(name, descriptor)) instanceof Target.Forbidden;
+    }
+
     /** Returns the type that declares a member in the allow list. The member must be listed. */
     public String declarer(String owner, String name, String descriptor) {
         return ((Target.Allowed) resolve(owner, AllowList.key(name, descriptor))).declarer();

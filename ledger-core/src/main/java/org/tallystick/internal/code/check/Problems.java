@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.tallystick.model.SafeText;
@@ -19,7 +21,12 @@ final class Problems {
                     .thenComparingInt(problem -> problem.place().line())
                     .thenComparing(Problem::text));
     private final Set<Problem> adviceGiven = new HashSet<>();
+    private final Map<String, String> adviceByOmittedClass;
     private boolean hasMore;
+
+    Problems(Map<String, String> adviceByOmittedClass) {
+        this.adviceByOmittedClass = adviceByOmittedClass;
+    }
 
     /**
      * A source location.
@@ -42,6 +49,11 @@ final class Problems {
         } else if (adviceGiven.add(new Problem(place, advice))) {
             found.add(new Problem(place, SafeText.line(what, MAX_NAME) + ": " + advice));
         }
+    }
+
+    /** Returns the advice for a class that the packager has omitted, by internal name. */
+    Optional<String> adviceForOmitted(String type) {
+        return Optional.ofNullable(adviceByOmittedClass.get(type.replace('/', '.')));
     }
 
     boolean isEmpty() {
