@@ -48,6 +48,7 @@
     <module>ledger-core/extensions/relay</module>
     <module>ledger-core/extensions/signers</module>
     <module>ledger-core/extensions/jackson</module>
+    <module>ledger-core/processor</module>
     <module>ledger-core/extensions/certificates</module>
     <module>ledger-core/extensions/anchor</module>
     <module>ledger-core/extensions/ballot</module>
@@ -290,6 +291,11 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-processor</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
         <artifactId>tallystick-attachments</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -388,6 +394,11 @@
         <groupId>org.iban4j</groupId>
         <artifactId>iban4j</artifactId>
         <version>${iban4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.projectlombok</groupId>
+        <artifactId>lombok</artifactId>
+        <version>1.18.42</version>
       </dependency>
       <dependency>
         <groupId>net.java.dev.jna</groupId>

@@ -35,6 +35,7 @@
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick</artifactId>
+      <artifactId>tallystick-processor</artifactId>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
@@ -81,6 +82,7 @@
                 <collect from="ledger-core/bom" as="bom" />
                 <collect from="ledger-core/testkit" as="testkit" />
                 <collect from="ledger-core/support" as="support" />
+                <collect from="ledger-core/processor" as="processor" />
                 <collect from="ledger-core/extensions/contracts" as="contracts" />
                 <collect from="ledger-core/extensions/relay" as="relay" />
                 <collect from="ledger-core/extensions/attachments" as="attachments" />

@@ -1,0 +1,5 @@
+package org.tallystick.processor;
+
+import org.tallystick.testkit.architecture.ArchitectureContract;
+
+class ProcessorArchitectureTest extends ArchitectureContract {}
