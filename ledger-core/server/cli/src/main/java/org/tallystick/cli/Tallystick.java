@@ -43,6 +43,7 @@ import picocli.CommandLine.ScopeType;
         exitCodeListHeading = "%nExit codes:%n")
 public final class Tallystick {
     private static final List<Class<?>> COMMANDS = List.of(
+            NewProjectCommand.class,
             NetworkSetupCommands.Init.class,
             NetworkSetupCommands.CreateNetwork.class,
             NetworkSetupCommands.Join.class,
