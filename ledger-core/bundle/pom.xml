@@ -35,6 +35,9 @@
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-processor</artifactId>
     </dependency>
     <dependency>

@@ -220,7 +220,7 @@ public final class ContractCodec {
      * @throws IllegalArgumentException if they cannot, with a line for each field that has an unsupported type
      */
     public static void requireEncodable(Class<? extends Record> type) {
-        new RecordClasses().record(type, false);
+        new RecordClasses().record(type);
     }
 
     /** Codec for contract settings, which a node reads before it instantiates the contract. Immutable. */
