@@ -34,6 +34,22 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- This and the next are for DeveloperJourneyIT, which needs their jars to be built first. -->
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-processor</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client-api</artifactId>
       <version>7.9.0</version>

@@ -174,7 +174,7 @@ class DeveloperJourneyIT {
     private void addAFieldAndRelease() throws Exception {
         String assets = "src/main/java/example/Assets.java";
         edit(assets, "Asset(AccountId owner, long value) {}", """
-                Asset(AccountId owner, long value, java.util.Optional<AccountId> appraiser) {
+                Asset(AccountId owner, long value, @Added java.util.Optional<AccountId> appraiser) {
                         Asset(AccountId owner, long value) {
                             this(owner, value, java.util.Optional.empty());
                         }

@@ -104,7 +104,9 @@ class ContractProcessorTest {
 
         assertThat(compile())
                 .satisfiesExactly(
-                        error -> assertThat(error).startsWith("Shop.java:2: Buy.item").contains("Buy.sizes"),
+                        error -> assertThat(error)
+                                .startsWith("Shop.java:2: Buy.item")
+                                .contains("Buy.sizes"),
                         error -> assertThat(error).startsWith("Shop.java:3: Sell.note"),
                         error -> assertThat(error).startsWith("Shop.java:4: Stock.task"));
     }
@@ -205,7 +207,8 @@ class ContractProcessorTest {
     private List<String> compile() throws Exception {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
-        String classPath = Stream.of(Contract.class, Experimental.class, Strings.class, Logger.class, lombok.Value.class)
+        String classPath = Stream.of(
+                        Contract.class, Experimental.class, Strings.class, Logger.class, lombok.Value.class)
                 .map(ContractProcessorTest::locationOf)
                 .collect(Collectors.joining(File.pathSeparator));
         Path classes = Files.createDirectories(directory.resolve("classes"));
@@ -217,7 +220,8 @@ class ContractProcessorTest {
                     diagnostics,
                     List.of("-cp", classPath, "-d", classes.toString()),
                     null,
-                    files.getJavaFileObjectsFromPaths(sources.stream().distinct().toList()));
+                    files.getJavaFileObjectsFromPaths(
+                            sources.stream().distinct().toList()));
             task.setProcessors(processors);
             succeeded = task.call();
         }
@@ -232,7 +236,10 @@ class ContractProcessorTest {
 
     private static String locationOf(Class<?> type) {
         try {
-            return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
+            return Path.of(type.getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
                     .toString();
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);

@@ -94,12 +94,18 @@ final class NewProjectCommand implements Local {
                 .replaceAll("^-|-$", "");
         name = name.isEmpty() ? "app" : name;
         return Map.of(
-                "name", name,
-                "package", packageName,
-                "java", Integer.toString(javaRelease),
-                "tallystick", resource("version").strip(),
-                "build", gradle ? "gradle build" : "mvn package",
-                "jar", (gradle ? "build/libs/" : "target/") + name + ".jar");
+                "name",
+                name,
+                "package",
+                packageName,
+                "java",
+                Integer.toString(javaRelease),
+                "tallystick",
+                resource("version").strip(),
+                "build",
+                gradle ? "gradle build" : "mvn package",
+                "jar",
+                (gradle ? "build/libs/" : "target/") + name + ".jar");
     }
 
     private Map<String, String> templatesByPath() {

@@ -18,8 +18,7 @@ import org.tallystick.model.ContractCode;
  * size. It relies on the JVM's bytecode verifier at load time. Thread-safe.
  */
 public final class CodeCheck {
-    static final String COMPILE_WITH_JAVAC =
-            "compile the source with javac, and let no tool change the classes";
+    static final String COMPILE_WITH_JAVAC = "compile the source with javac, and let no tool change the classes";
 
     private static final int MAGIC = 0xCAFEBABE;
     private static final int HEADER_BYTES = 8;
@@ -114,7 +113,8 @@ public final class CodeCheck {
                 : Optional.of("class file version " + major + "." + minor + ", where 52.0 to 61.0 are possible");
     }
 
-    private static void checkClasses(String mainClass, Map<String, Bytes> files, List<OwnClass> classes, Problems problems) {
+    private static void checkClasses(
+            String mainClass, Map<String, Bytes> files, List<OwnClass> classes, Problems problems) {
         MemberResolver members = new MemberResolver(classes);
         Purity purity = new Purity();
         List<String> contract = members.ancestors(mainClass.replace('.', '/'));

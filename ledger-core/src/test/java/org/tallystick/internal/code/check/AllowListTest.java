@@ -42,7 +42,8 @@ class AllowListTest {
             assertThat(declaredMembers(type))
                     .as(type.getName())
                     .containsAll(listed.members().keySet().stream()
-                            .filter(member -> JdkBehaviour.isInJava17(listed.members().get(member)))
+                            .filter(member ->
+                                    JdkBehaviour.isInJava17(listed.members().get(member)))
                             .toList());
             if (listed.parent() != null) {
                 assertThat(AllowList.types()).containsKey(listed.parent());

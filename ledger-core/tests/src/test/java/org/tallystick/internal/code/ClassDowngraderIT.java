@@ -77,7 +77,10 @@ class ClassDowngraderIT {
     private static String classPath() throws Exception {
         List<String> entries = new ArrayList<>();
         for (Class<?> type : List.of(Contract.class, Experimental.class)) {
-            entries.add(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
+            entries.add(Path.of(type.getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
                     .toString());
         }
         return String.join(File.pathSeparator, entries);
