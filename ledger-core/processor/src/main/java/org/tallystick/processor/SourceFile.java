@@ -2,6 +2,7 @@ package org.tallystick.processor;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
@@ -31,7 +32,7 @@ final class SourceFile {
                 if (tree != null) {
                     index(tree);
                 }
-                return super.scan(tree, unused);
+                return super.scan(tree, null);
             }
         }.scan(unit.getTypeDecls(), null);
     }
@@ -49,7 +50,7 @@ final class SourceFile {
             treeByLine.putIfAbsent(line, tree);
         } else if (end != Diagnostic.NOPOS) {
             long lastLine = unit.getLineMap().getLineNumber(Math.max(start, end - 1));
-            boolean endsWithItsName = tree.getKind() == Tree.Kind.MEMBER_SELECT; // a link in a chain of calls
+            boolean endsWithItsName = tree instanceof MemberSelectTree; // a link in a chain of calls
             if (lastLine == line || endsWithItsName) {
                 treeByLine.putIfAbsent(lastLine, tree);
             }

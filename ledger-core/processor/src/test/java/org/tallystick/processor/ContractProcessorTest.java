@@ -136,9 +136,12 @@ class ContractProcessorTest {
     @Test
     @Tag("slow")
     void codeThatLombokGeneratesIsOneFindingAtItsAnnotation() throws Exception {
-        processors.add(0, (Processor) Class.forName("lombok.launch.AnnotationProcessorHider$AnnotationProcessor")
-                .getConstructor()
-                .newInstance());
+        processors.add(
+                0,
+                Class.forName("lombok.launch.AnnotationProcessorHider$AnnotationProcessor")
+                        .asSubclass(Processor.class)
+                        .getConstructor()
+                        .newInstance());
         write("Shop", """
                 public class Shop extends RecordContract {
                     public record Buy(long amount) implements Call<Long> {}
