@@ -49,6 +49,7 @@ module org.tallystick.core {
             org.tallystick.testkit;
     exports org.tallystick.internal.binding to
             org.tallystick.application,
+            org.tallystick.client,
             org.tallystick.gateway,
             org.tallystick.jackson;
     exports org.tallystick.internal.chain to
@@ -68,6 +69,7 @@ module org.tallystick.core {
             org.tallystick.ballot,
             org.tallystick.certificates,
             org.tallystick.cli,
+            org.tallystick.client,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.projection,
@@ -86,6 +88,7 @@ module org.tallystick.core {
             org.tallystick.ballot,
             org.tallystick.certificates,
             org.tallystick.cli,
+            org.tallystick.client,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.p2p,
@@ -115,17 +118,24 @@ module org.tallystick.core {
     exports org.tallystick.internal.merkle to
             org.tallystick.anchor,
             org.tallystick.attachments,
+            org.tallystick.client,
             org.tallystick.testkit;
     exports org.tallystick.internal.node to
             org.tallystick.testkit;
     exports org.tallystick.internal.policy to
             org.tallystick.testkit;
+    exports org.tallystick.internal.query to
+            org.tallystick.client;
+    exports org.tallystick.internal.remote to
+            org.tallystick.client,
+            org.tallystick.gateway;
     exports org.tallystick.internal.runtime to
             org.tallystick,
             org.tallystick.anchor,
             org.tallystick.application,
             org.tallystick.attachments,
             org.tallystick.ballot,
+            org.tallystick.client,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.p2p,

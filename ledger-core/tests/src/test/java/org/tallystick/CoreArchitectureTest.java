@@ -106,6 +106,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "engine,    state execution lifecycle chain peers mempool sync block",
         "repair,    execution lifecycle chain sync",
         "query,     state execution lifecycle chain mempool code fees",
+        "remote,    execution query",
         "tenant,    execution chain peers mempool sync engine code",
     })
     void partOfTheNodeDependsOnlyOnThoseBelowIt(String name, String below) {

@@ -237,6 +237,11 @@ public final class BuiltInContracts {
         return ReleaseRules.isBuiltIn(id.name()) ? SCHEMAS.computeIfAbsent(id, BuiltInContracts::print) : Bytes.EMPTY;
     }
 
+    /** Returns the names of all built-in contracts. */
+    public static List<String> names() {
+        return ALL.stream().map(contract -> contract.id().name()).toList();
+    }
+
     /** Returns the named contract, for its schema only: it is not bound to an engine. */
     public static Optional<RecordContract> named(String name) {
         return LISTABLE.stream()

@@ -32,9 +32,11 @@ import org.tallystick.contract.Call;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.FeePolicy;
+import org.tallystick.internal.query.NodeSigningBackend;
 import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.query.SigningAccountClient;
+import org.tallystick.internal.query.SigningBackend;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -56,6 +58,7 @@ final class LedgerNode implements Ledger {
     private static final int MAX_CALLS_IN_FLIGHT_PER_KEEPER = 256;
 
     private final NodeSupervisor supervisor;
+    private final SigningBackend signing;
     private final AccountLanes lanes;
     private final NodeState state;
     private final NodeChain chain;
@@ -68,7 +71,8 @@ final class LedgerNode implements Ledger {
         this.chain = new NodeChain(supervisor);
         this.governance = new NodeGovernance(this, supervisor);
         this.operations = new NodeOperations(this, supervisor);
-        this.lanes = new AccountLanes(this, () -> parts().clock(), supervisor.retryDelays());
+        this.signing = new NodeSigningBackend(this, () -> parts().clock());
+        this.lanes = new AccountLanes(signing, supervisor.retryDelays());
     }
 
     @Override
@@ -253,7 +257,7 @@ final class LedgerNode implements Ledger {
     @Override
     public AccountClient account(AccountId account, List<Signer> signers) {
         return new SigningAccountClient(
-                this,
+                signing,
                 lanes,
                 supervisor.retryDelays(),
                 account,

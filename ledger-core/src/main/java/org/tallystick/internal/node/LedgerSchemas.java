@@ -1,14 +1,11 @@
 package org.tallystick.internal.node;
 
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.registry.Versions;
@@ -17,14 +14,13 @@ import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.BuiltInContracts;
-import org.tallystick.internal.schema.SchemaEvolution;
+import org.tallystick.internal.query.CheckedSchemas;
 import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
-import org.tallystick.model.LedgerException;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
@@ -41,45 +37,17 @@ final class LedgerSchemas {
 
     private volatile SchemaSet last = schemaSet(List.of(), Map.of());
 
-    /**
-     * The schemas for one set of active versions.
-     *
-     * @param conflicts the results of comparing the host's codecs with these schemas
-     */
-    private record SchemaSet(
-            List<InForce> activeVersions,
-            SortedMap<String, SchemaDecoder> decoders,
-            Map<ContractCodec, List<String>> conflicts) {}
+    /** The schemas for one set of active versions. */
+    private record SchemaSet(List<InForce> activeVersions, CheckedSchemas schemas) {}
 
     LedgerSchemas(Genesis genesis) {
         this.genesis = genesis;
         this.first = Versions.of(genesis);
     }
 
-    /** See {@link org.tallystick.api.LedgerState#schemas}. */
-    SortedMap<String, SchemaDecoder> decoders(FinalChain chain) {
-        return schemaSet(chain).decoders();
-    }
-
-    /** Returns the incompatibilities between the host's records of a contract and the ledger's encoding; empty if there are none. */
-    List<String> conflicts(FinalChain chain, ContractCodec own) {
-        SchemaSet reading = schemaSet(chain);
-        SchemaDecoder ofLedger = reading.decoders().get(own.id().name());
-        if (ofLedger == null) {
-            return List.of();
-        }
-        return reading.conflicts()
-                .computeIfAbsent(own, unused -> SchemaEvolution.conflicts(ofLedger.schema(), own.schema()));
-    }
-
-    /** Throws {@link LedgerException} if a codec has {@link #conflicts}. */
-    ContractCodec requireCompatible(FinalChain chain, ContractCodec own) {
-        List<String> conflicts = conflicts(chain, own);
-        if (!conflicts.isEmpty()) {
-            throw new LedgerException("this application's records of " + own.id() + " differ from the ledger's: "
-                    + String.join("; ", conflicts) + ". Build it with the classes of a released version");
-        }
-        return own;
+    /** Returns the schemas after the chain's head. */
+    CheckedSchemas of(FinalChain chain) {
+        return schemaSet(chain).schemas();
     }
 
     private SchemaSet schemaSet(FinalChain chain) {
@@ -90,7 +58,7 @@ final class LedgerSchemas {
     private SchemaSet schemaSet(List<InForce> activeVersions, Map<String, SchemaDecoder> ofThose) {
         SortedMap<String, SchemaDecoder> all = new TreeMap<>(ofThose);
         all.put(BatchContract.ID.name(), batch);
-        return new SchemaSet(activeVersions, Collections.unmodifiableSortedMap(all), new ConcurrentHashMap<>());
+        return new SchemaSet(activeVersions, new CheckedSchemas(all));
     }
 
     private List<InForce> activeVersionsAfter(BlockState block) {
@@ -104,7 +72,7 @@ final class LedgerSchemas {
             Map<String, SchemaDecoder> decoders = new HashMap<>();
             for (InForce version : activeVersions) {
                 Optional<SchemaDecoder> decoder = last.activeVersions().contains(version)
-                        ? Optional.ofNullable(last.decoders().get(version.name()))
+                        ? Optional.ofNullable(last.schemas().decoders().get(version.name()))
                         : schema(version, chain).map(SchemaDecoder::new);
                 decoder.ifPresent(found -> decoders.put(version.name(), found));
             }

@@ -48,7 +48,7 @@ final class NodeState implements LedgerState {
 
     @Override
     public SortedMap<String, SchemaDecoder> schemas() {
-        return schemas.decoders(supervisor.node().chain());
+        return schemas.of(supervisor.node().chain()).decoders();
     }
 
     @Override
@@ -98,8 +98,7 @@ final class NodeState implements LedgerState {
 
     @Override
     public ContractCodec codec(Class<?> type) {
-        return schemas.requireCompatible(
-                supervisor.node().chain(), supervisor.code().clientCodecs().codec(type));
+        return schemas.of(supervisor.node().chain()).requireCompatible(supervisor.code().clientCodecs().codec(type));
     }
 
     @Override
@@ -108,7 +107,7 @@ final class NodeState implements LedgerState {
                 .code()
                 .clientCodecs()
                 .codec(contract)
-                .filter(own -> schemas.conflicts(supervisor.node().chain(), own).isEmpty());
+                .filter(own -> schemas.of(supervisor.node().chain()).conflicts(own).isEmpty());
     }
 
     @Override

@@ -8,13 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Transaction;
@@ -48,27 +45,25 @@ public final class AccountLanes {
 
     private record Account(Map<Integer, Slot> lanes, Deque<Slot> waiting) {}
 
-    private final Ledger ledger;
-    private final Supplier<LedgerClock> clock;
+    private final SigningBackend backend;
     private final RetryDelays retryDelays;
     private final Map<AccountId, Account> accounts = new HashMap<>(); // guarded by this; rounds run until it is empty
+    private int firstLane; // guarded by this; see avoid
 
-    /** {@code clock} supplies the current node's clock. */
-    public AccountLanes(Ledger ledger, Supplier<LedgerClock> clock, RetryDelays retryDelays) {
-        this.ledger = ledger;
-        this.clock = clock;
+    public AccountLanes(SigningBackend backend, RetryDelays retryDelays) {
+        this.backend = backend;
         this.retryDelays = retryDelays;
     }
 
     long now() {
-        return clock.get().now();
+        return backend.now();
     }
 
     /** Returns the expiry of a call made now. The maximum leaves a margin for clock skew. */
     long validUntil(Duration validFor) {
-        Duration longest = Duration.ofMillis(ledger.config().parameters().maxTransactionLifetimeMs() / 8 * 7);
+        Duration longest = Duration.ofMillis(backend.parameters().maxTransactionLifetimeMs() / 8 * 7);
         Duration chosen = validFor.compareTo(longest) < 0 ? validFor : longest;
-        return Math.min(clock.get().networkTime() + chosen.toMillis(), now() + longest.toMillis());
+        return Math.min(backend.networkTime() + chosen.toMillis(), now() + longest.toMillis());
     }
 
     /**
@@ -111,13 +106,13 @@ public final class AccountLanes {
 
     /** Assigns free lanes, lowest first, to the calls that have waited longest. */
     private void assign(AccountId id) {
-        int maxLanes = ledger.config().parameters().maxLanes();
+        int maxLanes = backend.parameters().maxLanes();
         List<Slot> started = new ArrayList<>();
         synchronized (this) {
             Account account = accounts.get(id);
-            for (int lane = 0;
-                    account != null && lane < maxLanes && !account.waiting().isEmpty();
-                    lane++) {
+            int limit = Math.min(maxLanes, backend.maxLanesInUse());
+            for (int i = 0; account != null && i < limit && !account.waiting().isEmpty(); i++) {
+                int lane = (firstLane + i) % maxLanes;
                 if (!account.lanes().containsKey(lane)) {
                     Slot slot = account.waiting().remove();
                     slot.lane = lane;
@@ -129,10 +124,28 @@ public final class AccountLanes {
         started.forEach(this::read);
     }
 
-    /** Reads a lane's next sequence number. A failed read is retried in the next round. */
+    /**
+     * Reports that another process uses a lane. If the ledger has more lanes than this instance uses at a time, later calls move
+     * to another random range of them, so that the processes stop competing.
+     */
+    public synchronized void avoid(int lane) {
+        int maxLanes = backend.parameters().maxLanes();
+        int width = backend.maxLanesInUse();
+        int ranges = maxLanes / width;
+        if (ranges > 1 && Math.floorMod(lane - firstLane, maxLanes) < width) {
+            int step = 1 + retryDelays.runtime().random().nextInt(ranges - 1);
+            firstLane = (firstLane / width + step) % ranges * width;
+        }
+    }
+
+    /** Reads a lane's next sequence number. A failed read is retried in the next round, unless the backend has retried it. */
     private void read(Slot slot) {
-        ledger.state().nextSequence(slot.account, slot.lane).thenAccept(next -> {
-            if (!slot.taken.isDone()) {
+        backend.nextSequence(slot.account, slot.lane).whenComplete((next, failure) -> {
+            if (failure != null) {
+                if (!backend.needsReadRetries() && slot.taken.completeExceptionally(failure)) {
+                    release(slot);
+                }
+            } else if (!slot.taken.isDone()) {
                 slot.sequence = next;
                 slot.taken.complete(slot);
             } else if (next > slot.sequence) {

@@ -13,12 +13,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
-import org.tallystick.api.Health;
-import org.tallystick.api.Ledger;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
@@ -40,7 +37,7 @@ import org.tallystick.model.Transaction;
  * @param fees empty on a ledger without an economy
  */
 public record SigningAccountClient(
-        Ledger ledger,
+        SigningBackend backend,
         AccountLanes lanes,
         RetryDelays retryDelays,
         AccountId id,
@@ -60,8 +57,8 @@ public record SigningAccountClient(
 
     /** Creates a client for a ledger without an economy. */
     public SigningAccountClient(
-            Ledger ledger, AccountLanes lanes, RetryDelays retryDelays, AccountId id, List<Signer> signers) {
-        this(ledger, lanes, retryDelays, id, signers, Optional.empty());
+            SigningBackend backend, AccountLanes lanes, RetryDelays retryDelays, AccountId id, List<Signer> signers) {
+        this(backend, lanes, retryDelays, id, signers, Optional.empty());
     }
 
     @Override
@@ -80,7 +77,7 @@ public record SigningAccountClient(
     }
 
     private AccountClient paying(UnaryOperator<FeePolicy> change) {
-        return new SigningAccountClient(ledger, lanes, retryDelays, id, signers, fees.map(change));
+        return new SigningAccountClient(backend, lanes, retryDelays, id, signers, fees.map(change));
     }
 
     @Override
@@ -90,9 +87,9 @@ public record SigningAccountClient(
 
     @Override
     public <R> CompletableFuture<CallResult<R>> call(Call<R> call, Duration validFor) {
-        ContractCodec codec = ledger.state().codec(call.getClass());
+        ContractCodec codec = backend.codecs().codec(call.getClass());
         return afterDeposits(List.of(call), () -> call(codec.id(), codec.encode(call), validFor))
-                .thenApply(result -> new CallResult<>(result, call, ledger.state()));
+                .thenApply(result -> new CallResult<>(result, call, backend.codecs()));
     }
 
     @Override
@@ -106,9 +103,9 @@ public record SigningAccountClient(
         List<Call<?>> all = List.copyOf(calls);
         Supplier<CompletableFuture<SubmitResult>> send = () -> call(
                 BatchContract.ID,
-                BatchContract.Batch.of(all, ledger.state()::codec).encode(),
+                BatchContract.Batch.of(all, backend.codecs()::codec).encode(),
                 validFor);
-        return afterDeposits(all, send).thenApply(result -> CallResult.ofAll(result, all, ledger.state()));
+        return afterDeposits(all, send).thenApply(result -> CallResult.ofAll(result, all, backend.codecs()));
     }
 
     @Override
@@ -134,7 +131,7 @@ public record SigningAccountClient(
 
     private CompletableFuture<List<SignedTransaction>> signInOneLane(List<Call<?>> calls) {
         if (calls.size() == 1) {
-            ContractCodec codec = ledger.state().codec(calls.get(0).getClass());
+            ContractCodec codec = backend.codecs().codec(calls.get(0).getClass());
             return signTransaction(codec.id(), codec.encode(calls.get(0)), VALID_FOR)
                     .thenApply(List::of);
         }
@@ -144,7 +141,7 @@ public record SigningAccountClient(
                 long first = slot.sequence;
                 List<SignedTransaction> signed = new ArrayList<>();
                 for (Call<?> call : calls) {
-                    ContractCodec codec = ledger.state().codec(call.getClass());
+                    ContractCodec codec = backend.codecs().codec(call.getClass());
                     signed.add(signAt(
                             slot.lane,
                             first + signed.size(),
@@ -172,7 +169,7 @@ public record SigningAccountClient(
             soFar = soFar.thenCompose(allSucceeded -> !allSucceeded
                     ? CompletableFuture.completedFuture(false)
                     : submitted.thenApply(result -> {
-                        results.add(new CallResult<>(result, call, ledger.state()));
+                        results.add(new CallResult<>(result, call, backend.codecs()));
                         return result instanceof SubmitResult.Final done
                                 && done.receipt().succeeded();
                     }));
@@ -184,13 +181,13 @@ public record SigningAccountClient(
     private <T> CompletableFuture<T> afterDeposits(List<Call<?>> calls, Supplier<CompletableFuture<T>> send) {
         Set<Attachment<?>> attached = new LinkedHashSet<>(); // several calls may share an attachment
         for (Call<?> call : calls) {
-            ledger.state().codec(call.getClass()).attachments(call).forEach(entry -> attached.add(entry.getKey()));
+            backend.codecs().codec(call.getClass()).attachments(call).forEach(entry -> attached.add(entry.getKey()));
         }
         if (attached.isEmpty()) {
             return send.get();
         }
         return CompletableFuture.allOf(attached.stream()
-                        .map(attachment -> ledger.attachments().deposit(id, attachment))
+                        .map(attachment -> backend.deposit(id, attachment))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenCompose(deposited -> send.get());
     }
@@ -218,8 +215,7 @@ public record SigningAccountClient(
     private CompletableFuture<SignedTransaction> sign(ContractId contract, Bytes call, long validUntil) {
         return fees.isEmpty()
                 ? sign(contract, call, validUntil, Optional.empty())
-                : ledger.state()
-                        .quote(id, contract, call)
+                : backend.quote(id, contract, call)
                         .thenCompose(quote -> sign(contract, call, validUntil, quote));
     }
 
@@ -237,8 +233,8 @@ public record SigningAccountClient(
 
     private SignedTransaction signAt(
             int lane, long sequence, ContractId contract, Bytes call, long validUntil, Optional<Fee.Quote> quote) {
-        long maxLimit = lanes.randomLimitNear(ledger.config().parameters().maxResourceLimit());
-        Transaction.Builder body = Transaction.builder(ledger.chainId(), id)
+        long maxLimit = lanes.randomLimitNear(backend.parameters().maxResourceLimit());
+        Transaction.Builder body = Transaction.builder(backend.chainId(), id)
                 .laneAndSequence(lane, sequence)
                 .validUntil(Instant.ofEpochMilli(validUntil))
                 .call(contract, call)
@@ -267,12 +263,9 @@ public record SigningAccountClient(
      */
     private CompletableFuture<Boolean> needsResigning(Transaction body, SubmitResult result) {
         if (result instanceof SubmitResult.Dropped dropped) {
-            return ledger.state()
-                    .nextSequence(id, body.lane())
-                    .thenCombine(
-                            ledger.chain().status(dropped.transactionId()),
-                            (next, status) -> next > body.sequence() && status instanceof TransactionStatus.Dropped)
-                    .exceptionally(fault -> false);
+            return backend.isSuperseded(body, dropped);
+        } else if (!backend.trustsRejections()) {
+            return CompletableFuture.completedFuture(false);
         }
         if (result instanceof SubmitResult.Rejected rejected
                 && rejected.rejection().reason() == Rejection.Reason.FEE_TOO_LOW) {
@@ -282,13 +275,13 @@ public record SigningAccountClient(
                 && switch (rejected.rejection().reason()) {
                     case SEQUENCE_USED, SEQUENCE_TAKEN -> true;
                     case RESOURCE_LIMIT ->
-                        body.resourceLimit() > ledger.config().parameters().maxResourceLimit();
+                        body.resourceLimit() > backend.parameters().maxResourceLimit();
                     default -> false;
                 });
     }
 
     private CompletableFuture<SubmitResult> submitUntilKnown(SignedTransaction transaction) {
-        return ledger.submit(transaction).thenCompose(result -> {
+        return backend.submit(transaction).thenCompose(result -> {
             boolean again = result instanceof SubmitResult.Rejected rejected
                     && rejected.rejection().isTransient()
                     && rejected.rejection().reason() != Rejection.Reason.SEQUENCE_TAKEN
@@ -305,6 +298,6 @@ public record SigningAccountClient(
 
     /** A failed node never recovers, so the caller should fail over immediately. */
     private boolean hasFailed(Rejection rejection) {
-        return rejection.reason() == Rejection.Reason.NOT_RUNNING && ledger.health() instanceof Health.Failed;
+        return rejection.reason() == Rejection.Reason.NOT_RUNNING && backend.hasFailed();
     }
 }

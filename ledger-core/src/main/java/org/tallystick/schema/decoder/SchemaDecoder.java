@@ -75,6 +75,13 @@ public final class SchemaDecoder {
         return (RecordValue) decode(calls, "call", call);
     }
 
+    /** Decodes an encoded query. */
+    public RecordValue query(Bytes query) throws MalformedException {
+        FieldType queries = new FieldType.Variant(
+                schema.queries().stream().map(Operation::type).toList());
+        return (RecordValue) decode(queries, "query of " + schema.contract(), query);
+    }
+
     /** Decodes the result of a call or query. */
     public Object answer(RecordValue call, Bytes answer) throws MalformedException {
         for (Operation operation : Stream.concat(schema.calls().stream(), schema.queries().stream())

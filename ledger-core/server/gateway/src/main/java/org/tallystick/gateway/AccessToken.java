@@ -9,11 +9,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.internal.origin.TokenMessage;
-import org.tallystick.gateway.internal.origin.WebOrigins;
+import org.tallystick.internal.remote.TokenMessage;
+import org.tallystick.internal.remote.WebOrigins;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
@@ -49,7 +48,7 @@ public record AccessToken(AccountId account, Instant until, List<TransactionSign
      */
     public static URI fetchAudience(URI gateway) {
         URI address = WebOrigins.normalize(gateway);
-        if (!WebOrigins.isLoopback(address.getHost()) && !address.getHost().endsWith(".localhost")) {
+        if (!WebOrigins.isLocal(address.getHost())) {
             return gateway;
         }
         try {
@@ -95,12 +94,7 @@ public record AccessToken(AccountId account, Instant until, List<TransactionSign
      * separated by dots.
      */
     public String token() {
-        StringJoiner token = new StringJoiner(".");
-        token.add(account.toString()).add(Long.toString(until.toEpochMilli()));
-        for (TransactionSignature signed : signatures) {
-            token.add(signed.key().encoded().toHex()).add(signed.signature().toHex());
-        }
-        return token.toString();
+        return TokenMessage.token(account, until, signatures);
     }
 
     /** Omits the signatures. */

@@ -112,9 +112,10 @@ class AccountClientTest {
     @Test
     void lanesOfTransactionsSubmittedToAnotherNodeComeBackWhenTheyAreFinal() {
         RetryDelays pauses = new RetryDelays(runtime, new CallbackDispatcher(runtime.serial("test")));
+        SigningBackend backend = new NodeSigningBackend(ledger, () -> new LedgerClock(runtime, () -> 0));
         AccountClient elsewhere = new SigningAccountClient(
-                ledger,
-                new AccountLanes(ledger, () -> new LedgerClock(runtime, () -> 0), pauses),
+                backend,
+                new AccountLanes(backend, pauses),
                 pauses,
                 aliceId,
                 List.of(alice)); // is never notified of submissions

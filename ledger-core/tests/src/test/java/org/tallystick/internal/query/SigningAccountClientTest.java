@@ -72,9 +72,10 @@ class SigningAccountClientTest {
                 default -> throw new AssertionError(method);
             });
 
-    private final AccountLanes lanes = new AccountLanes(ledger, () -> new LedgerClock(runtime, () -> 0), pauses);
+    private final SigningBackend backend = new NodeSigningBackend(ledger, () -> new LedgerClock(runtime, () -> 0));
+    private final AccountLanes lanes = new AccountLanes(backend, pauses);
     private final AccountClient client =
-            new SigningAccountClient(ledger, lanes, pauses, AccountCodec.idOf(alice.publicKey()), List.of(alice));
+            new SigningAccountClient(backend, lanes, pauses, AccountCodec.idOf(alice.publicKey()), List.of(alice));
 
     private CompletableFuture<SubmitResult> submit(Transaction body) {
         submitted.add(body);

@@ -70,6 +70,15 @@ public record AccessScope(String path) {
         return HISTORY.child(parameters.get("contract")).child(parameters.get("name"));
     }
 
+    /**
+     * The scope that covers all state in a namespace: a contract's, or the ledger's own if the name is empty.
+     *
+     * @throws IllegalArgumentException if it is not a valid name
+     */
+    public static AccessScope ofNamespace(String name) {
+        return name.isEmpty() ? ALL : CONTRACTS.child(name);
+    }
+
     private AccessScope child(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("a name must have 1 to 64 letters, digits, dots and hyphens");

@@ -135,6 +135,26 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
                 && permissions.decide(token.account(), scope).payer().isPresent();
     }
 
+    /** Whether an authorized request may also read another scope. Reads on the calling thread. */
+    public boolean mayRead(AuthorizedRequest request, AccessScope scope) {
+        return publicScopes.stream().anyMatch(open -> open.covers(scope))
+                || request.reader()
+                        .filter(reader -> permissions.decide(reader, scope).mayRead())
+                        .isPresent();
+    }
+
+    /** Throws an {@link HttpProblem} unless the request {@link #mayRead} the scope. */
+    public void requireRead(AuthorizedRequest request, AccessScope scope) {
+        if (!mayRead(request, scope)) {
+            throw request.reader().map(reader -> missingRole(reader, scope)).orElseGet(ReaderAuthorizer::missingToken);
+        }
+    }
+
+    /** Whether a transaction is signed with its sender's current keys. Verifies and reads on the calling thread. */
+    public boolean isSignedBySender(EncodedTransaction signed) {
+        return verifier.isSignedBySender(signed);
+    }
+
     /** Evicts the sessions of expired tokens. */
     public void evictExpiredSessions() {
         sessions.evictExpired(ledger.now());

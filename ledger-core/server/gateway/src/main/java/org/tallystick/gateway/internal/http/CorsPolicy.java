@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.gateway.AccessToken;
-import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.gateway.internal.routes.RouteGroup;
+import org.tallystick.internal.remote.WebOrigins;
 
 /** The CORS and content security policies: which origins may call the gateway, and which its pages may call. Immutable. */
 final class CorsPolicy {

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.remote.WebOrigins;
 
 /**
  * The addresses under which clients reach a gateway.

@@ -21,6 +21,7 @@ import org.tallystick.gateway.internal.routes.ChainRoutes;
 import org.tallystick.gateway.internal.routes.ContractRoutes;
 import org.tallystick.gateway.internal.routes.DepositRoute;
 import org.tallystick.gateway.internal.routes.DraftRoutes;
+import org.tallystick.gateway.internal.routes.EncodedRoutes;
 import org.tallystick.gateway.internal.routes.EventFeed;
 import org.tallystick.gateway.internal.routes.HistoryRoute;
 import org.tallystick.gateway.internal.routes.ListRoutes;
@@ -105,6 +106,7 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
         routes.addAll(new ChainRoutes(ledger).routes());
         routes.addAll(new ProofRoutes(ledger).routes());
         routes.addAll(contractRoutes.routes());
+        routes.addAll(new EncodedRoutes(ledger, authorizer, contractRoutes).routes());
         routes.addAll(new ReleaseRoutes(ledger).routes());
         routes.add(new PackageRoute(ledger).route());
         routes.addAll(new ListRoutes(ledger).routes());

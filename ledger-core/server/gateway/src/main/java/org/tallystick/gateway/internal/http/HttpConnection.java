@@ -22,7 +22,6 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.gateway.internal.http.Dispatcher.AdmittedRequest;
-import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.response.Download;
@@ -36,6 +35,7 @@ import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
+import org.tallystick.internal.remote.WebOrigins;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 

@@ -8,9 +8,9 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics.Series;
 import org.tallystick.crypto.SignatureProvider;
-import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
+import org.tallystick.internal.remote.WebOrigins;
 import org.tallystick.spi.transport.TransportException;
 
 /** A dedicated port that serves one ledger's gateway at its root. Thread-safe. */

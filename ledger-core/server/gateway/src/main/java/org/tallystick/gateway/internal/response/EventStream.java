@@ -20,11 +20,15 @@ public record EventStream(StreamKind kind, Optional<String> contract, Optional<S
         /** The events of contracts. */
         EVENTS,
         /** Changes of the contracts' tables. */
-        ROWS;
+        ROWS,
+        /** The encoded receipts that have an event. */
+        RECEIPTS,
+        /** Each event in an encoded receipt of its own, which discloses nothing else about the transaction. */
+        ENCODED_EVENTS;
 
         /** Returns the name used in paths and messages. */
         public String label() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }
     }
 

@@ -76,6 +76,11 @@ public final class ContractRoutes {
                         .respondJson(PreviewDocument.class, this::preview));
     }
 
+    /** Returns the timeout that all routes on the query worker share. */
+    QueryDeadline deadline() {
+        return deadline;
+    }
+
     private SchemaList schemaList() throws MalformedException {
         Collection<SchemaDecoder> active = ledger.state().schemas().values();
         Map<SchemaDecoder, Object> asJson = new HashMap<>(schemaJsonCache);

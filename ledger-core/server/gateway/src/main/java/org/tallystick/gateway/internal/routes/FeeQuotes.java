@@ -58,7 +58,7 @@ final class FeeQuotes {
                 Bytes.fromHex(requested.get("call").text())));
     }
 
-    private Optional<Fee.Quote> quote(AccountId reader, AccountId sender, ContractId contract, Bytes call) {
+    Optional<Fee.Quote> quote(AccountId reader, AccountId sender, ContractId contract, Bytes call) {
         return ledger.genesis().economy().isEmpty()
                 ? Optional.empty()
                 : ledger.state().quoteAs(reader, sender, contract, call).join();

@@ -2,10 +2,12 @@ package org.tallystick.gateway.internal.routes;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
@@ -16,8 +18,11 @@ import org.tallystick.gateway.internal.response.EventStream.StreamKind;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.BlockMessages.StreamMessage;
 import org.tallystick.gateway.internal.shares.CacheShares;
+import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
+import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
 /**
@@ -134,14 +139,51 @@ final class MessageCache {
 
     private BlockMessages fromBlock(StreamKind kind, long height) {
         FinalBlock block = ledger.chain().block(height).join().orElseThrow(() -> pruned(ledger, kind, height));
-        List<Optional<StreamMessage>> messages = kind == StreamKind.BLOCKS
-                ? List.of(Optional.of(StreamMessage.of(documents.blockLine(block))))
-                : eventsOf(block);
+        List<Optional<StreamMessage>> messages = switch (kind) {
+            case BLOCKS -> List.of(Optional.of(StreamMessage.of(documents.blockLine(block))));
+            case RECEIPTS, ENCODED_EVENTS -> receiptsOf(block, kind == StreamKind.RECEIPTS);
+            default -> eventsOf(block);
+        };
         long bytesRead = block.block().transactions().stream()
                 .mapToLong(transaction ->
                         TRANSACTION_OVERHEAD_BYTES + transaction.body().call().size())
                 .sum();
         return new BlockMessages(block.block().header().parent(), block.hash(), messages, bytesRead);
+    }
+
+    /** Index 0 has no message, so that a client can resume at the start of a block whose own hash it knows. */
+    private static List<Optional<StreamMessage>> receiptsOf(FinalBlock block, boolean areWhole) {
+        List<Optional<StreamMessage>> messages = new ArrayList<>(List.of(Optional.empty()));
+        int eventsBefore = 0;
+        for (Receipt receipt : block.receipts()) {
+            List<ContractEvent> events = receipt.events();
+            String whole = areWhole && !events.isEmpty() ? receiptData(eventsBefore, receipt) : "";
+            Set<List<String>> announced = new HashSet<>(); // a whole receipt is sent once for each type of event
+            for (ContractEvent event : events) {
+                String contract = event.contract().name();
+                if (!areWhole || announced.add(List.of(contract, event.name()))) {
+                    String data = areWhole ? whole : receiptData(eventsBefore, withOnly(event, receipt));
+                    messages.add(Optional.of(new StreamMessage(contract, event.name(), data)));
+                }
+                eventsBefore++;
+            }
+        }
+        return messages;
+    }
+
+    private static String receiptData(int firstEvent, Receipt receipt) {
+        return firstEvent + " " + ReceiptCodec.encode(receipt).toHex();
+    }
+
+    private static Receipt withOnly(ContractEvent event, Receipt receipt) {
+        return new Receipt(
+                receipt.transactionId(),
+                receipt.height(),
+                receipt.index(),
+                new Outcome.Succeeded(Bytes.EMPTY),
+                0,
+                List.of(event),
+                Bytes.wrap(new byte[Receipt.SALT_SIZE]));
     }
 
     private List<Optional<StreamMessage>> eventsOf(FinalBlock block) {

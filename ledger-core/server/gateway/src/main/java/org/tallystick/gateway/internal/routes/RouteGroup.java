@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.tallystick.api.Ledger;
-import org.tallystick.gateway.internal.origin.WebOrigins;
 import org.tallystick.gateway.spi.RouteProvider;
+import org.tallystick.internal.remote.WebOrigins;
 
 /**
  * The validated declarations of a {@link RouteProvider}.

@@ -12,9 +12,12 @@ import org.tallystick.gateway.internal.response.EventStream;
 import org.tallystick.gateway.internal.response.EventStream.StreamKind;
 import org.tallystick.gateway.internal.response.GatewayReply;
 import org.tallystick.gateway.internal.response.GatewayResponse;
+import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordType;
 
@@ -56,7 +59,37 @@ public final class StreamRoutes {
                         .query("from", "contract", "name", "wait")
                         .access(RouteAccess.CONTRACT)
                         .on(RouteWorker.BLOCKS)
-                        .respondAsync(format, request -> open(StreamKind.ROWS, request)));
+                        .respondAsync(format, request -> open(StreamKind.ROWS, request)),
+                encoded("receipts", RouteAccess.ALL)
+                        .id("streamEncodedReceipts")
+                        .summary("For the Java client: each receipt with an event of a type")
+                        .respondAsync(format, request -> openEncoded(StreamKind.RECEIPTS, request)),
+                encoded("events", RouteAccess.CONTRACT)
+                        .id("streamEncodedEvents")
+                        .summary("For the Java client: each event of a type")
+                        .respondAsync(format, request -> openEncoded(StreamKind.ENCODED_EVENTS, request)));
+    }
+
+    private static Route.RouteBuilder encoded(String kind, RouteAccess access) {
+        return Route.get(EncodedRoutes.PREFIX + kind + "/{contract}/{name}")
+                .query("from", "chain")
+                .describeParameter("chain", "The chain id that the client expects")
+                .access(access)
+                .on(RouteWorker.BLOCKS);
+    }
+
+    /** Accepts unknown names, as an embedded subscription does: the application may have the classes of a coming release. */
+    private CompletableFuture<EventStream> openEncoded(StreamKind kind, AuthorizedRequest request) {
+        RequestParameters parameters = request.parameters();
+        if (parameters.find("chain").map(Hash::fromHex).filter(id -> !id.equals(ledger.chainId())).isPresent()) {
+            throw new HttpProblem(
+                    HttpStatus.MISDIRECTED_REQUEST, "WRONG_CHAIN", "this gateway serves the ledger " + ledger.chainId());
+        }
+        ChainPosition from = startOf(request.head());
+        from.requireOn(ledger);
+        requireRetained(kind, from.height());
+        return CompletableFuture.completedFuture(
+                new EventStream(kind, parameters.find("contract"), parameters.find("name"), from));
     }
 
     /**

@@ -23,10 +23,12 @@ import org.tallystick.gateway.internal.response.Documents.TransactionDocument;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
@@ -72,7 +74,7 @@ public final class SubmitRoute {
     }
 
     public List<Route> routes() {
-        return List.of(submitRoute(), checkRoute());
+        return List.of(submitRoute(), checkRoute(), encodedRoute());
     }
 
     private Route checkRoute() {
@@ -94,7 +96,20 @@ public final class SubmitRoute {
                 .access(RouteAccess.CLIENT)
                 .mayBeUrgentUpTo(MAX_URGENT_BYTES)
                 .on(RouteWorker.INLINE)
-                .respondAsync(ResponseFormat.json(TransactionDocument.class), this::submit);
+                .respondAsync(ResponseFormat.json(TransactionDocument.class), request -> submit(readSubmission(request), request, false));
+    }
+
+    private Route encodedRoute() {
+        return Route.post(EncodedRoutes.PREFIX + "transactions")
+                .id("submitEncoded")
+                .summary("For the Java client: submits an encoded transaction and waits until it is final")
+                .accepts(byte[].class)
+                .access(RouteAccess.CLIENT)
+                .mayBeUrgentUpTo(MAX_URGENT_BYTES)
+                .on(RouteWorker.INLINE)
+                .respondAsync(
+                        ResponseFormat.BINARY,
+                        request -> submit(EncodedTransaction.decode(request.takeBytes()), request, true));
     }
 
     /** Returns the response for a transaction whose outcome is unknown, and which may still be finalised. */
@@ -113,16 +128,15 @@ public final class SubmitRoute {
         return new CheckedTransaction(signed.id());
     }
 
-    private CompletableFuture<GatewayResponse> submit(AuthorizedRequest request) throws MalformedException {
-        EncodedTransaction signed = readSubmission(request);
+    private CompletableFuture<GatewayResponse> submit(EncodedTransaction signed, AuthorizedRequest request, boolean isEncoded) {
         if (request.progress().hadBudget()) {
-            return relay(signed, request);
+            return relay(signed, request, isEncoded);
         }
         return authorizer.isUrgent(signed, request).thenCompose(isUrgent -> {
             if (!isUrgent) {
                 throw budgets.exhausted();
             }
-            return relay(signed, request);
+            return relay(signed, request, isEncoded);
         });
     }
 
@@ -157,7 +171,7 @@ public final class SubmitRoute {
         signatures.forEach((key, signature) -> encoded.publicKey(key).raw(signature));
     }
 
-    private CompletableFuture<GatewayResponse> relay(EncodedTransaction signed, AuthorizedRequest request) {
+    private CompletableFuture<GatewayResponse> relay(EncodedTransaction signed, AuthorizedRequest request, boolean isEncoded) {
         Hash id = signed.id();
         Hash leaf = signed.leaf();
         RequestProgress progress = request.progress();
@@ -174,13 +188,19 @@ public final class SubmitRoute {
         progress.setTransaction(id);
         // The node retains this callback until the transaction completes, so it captures only hashes.
         return ledger.relay(signed.transaction(), request.payer().nameAtNode())
-                .thenApply(result -> toResponse(id, leaf, result));
+                .thenApply(result -> toResponse(id, leaf, result, isEncoded));
     }
 
-    private GatewayResponse toResponse(Hash id, Hash leaf, SubmitResult result) {
+    private GatewayResponse toResponse(Hash id, Hash leaf, SubmitResult result, boolean isEncoded) {
         Waiter waiter = waitersByLeaf.get(leaf);
         if (waiter == null) {
             throw HttpProblem.clientDisconnected();
+        } else if (result instanceof SubmitResult.Final done) {
+            boolean isFirst = waiter.equals(firstWaitersById.get(id));
+            waiter.progress().setMadeFinal(isFirst && done.receipt().height() > waiter.headHeight());
+        }
+        if (isEncoded) {
+            return GatewayResponse.ok(MediaTypes.BINARY, EncodedRoutes.body(ledger, out -> WireCodec.write(result, out)));
         } else if (result instanceof SubmitResult.Rejected rejected) {
             throw problemOf(rejected.rejection());
         } else if (result instanceof SubmitResult.Dropped dropped) {
@@ -189,8 +209,6 @@ public final class SubmitRoute {
             return indeterminate(id, unknown.reason());
         }
         Receipt receipt = result.receiptOrThrow();
-        boolean isFirst = waiter.equals(firstWaitersById.get(id));
-        waiter.progress().setMadeFinal(isFirst && receipt.height() > waiter.headHeight());
         return GatewayResponse.json(HttpStatus.OK, documents.transaction(waiter.body(), receipt, Optional.empty()));
     }
 

@@ -1,4 +1,4 @@
-package org.tallystick.gateway.internal.origin;
+package org.tallystick.internal.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

@@ -1,4 +1,4 @@
-package org.tallystick.gateway.internal.origin;
+package org.tallystick.internal.remote;
 
 import java.net.URI;
 import java.util.Locale;
@@ -77,6 +77,11 @@ public final class WebOrigins {
     /** Whether a host name is a loopback name, regardless of DNS. */
     public static boolean isLoopback(String host) {
         return LOOPBACK.matcher(host).matches();
+    }
+
+    /** Whether a gateway at this host can have an instance id. */
+    public static boolean isLocal(String host) {
+        return isLoopback(host) || host.endsWith(".localhost");
     }
 
     /** The default port for a URI's scheme. */

@@ -1,0 +1,280 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofRequest.Subject;
+import org.tallystick.api.ProofResult;
+import org.tallystick.api.QueryResult;
+import org.tallystick.api.TransactionStatus;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.gateway.internal.access.AccessScope;
+import org.tallystick.gateway.internal.access.ReaderAuthorizer;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.response.GatewayResponse;
+import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.MediaTypes;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
+import org.tallystick.proof.Claim;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.decoder.SchemaDecoder;
+
+/**
+ * The binary routes of the remote Java client, with the bodies of {@link WireCodec}. {@link SubmitRoute} and
+ * {@link StreamRoutes} have the rest. They need the same scopes as their JSON counterparts, except that a sender may see its
+ * own transactions.
+ */
+public final class EncodedRoutes {
+    static final String PREFIX = "/v1/encoded/";
+
+    /** The code with which the node reverts a query that reaches its limit. */
+    private static final String OUT_OF_RESOURCES = "out-of-resources";
+
+    private final Ledger ledger;
+    private final ReaderAuthorizer authorizer;
+    /** Used only on the query worker. */
+    private final QueryDeadline deadline;
+
+    public EncodedRoutes(Ledger ledger, ReaderAuthorizer authorizer, ContractRoutes contractRoutes) {
+        this.ledger = ledger;
+        this.authorizer = authorizer;
+        this.deadline = contractRoutes.deadline();
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                get("ledger", "getEncodedLedger", "the genesis, the parameters and the schemas")
+                        .respondBytes(request -> description()),
+                get("head", "getEncodedHead", "the latest block, and the first one retained")
+                        .respondBytes(request -> body(ledger, out -> out.u64(ledger.chain().firstRetained()))),
+                get("lanes/{account}/{lane}", "getEncodedLane", "the next sequence number of a lane")
+                        .on(RouteWorker.INLINE)
+                        .respondAsync(ResponseFormat.BINARY, this::lane),
+                get("transactions/{id}", "getEncodedStatus", "the status of a transaction")
+                        .respondBytes(this::status),
+                post("quotes", "quoteEncoded", "estimates the fee of a call")
+                        .on(RouteWorker.QUERIES)
+                        .respondBytes(this::quote),
+                post("queries/{contract}/{name}", "queryEncoded", "queries a smart contract")
+                        .access(RouteAccess.CONTRACT)
+                        .on(RouteWorker.QUERIES)
+                        .respondBytes(this::query),
+                post("proofs", "proveEncoded", "proves anything but the result of a query")
+                        .respondBytes(this::prove),
+                post("query-proofs", "proveEncodedQuery", "proves the result of a query")
+                        .on(RouteWorker.QUERIES)
+                        .respondBytes(this::proveQuery),
+                post("sequence-proofs", "proveEncodedSequence", "proves which transaction has used a sequence number")
+                        .respondBytes(this::proveSequence));
+    }
+
+    private static Route.RouteBuilder get(String path, String id, String summary) {
+        return describe(Route.get(PREFIX + path), id, summary);
+    }
+
+    private static Route.RouteBuilder post(String path, String id, String summary) {
+        return describe(Route.post(PREFIX + path), id, summary).accepts(byte[].class);
+    }
+
+    private static Route.RouteBuilder describe(Route.RouteBuilder route, String id, String summary) {
+        return route.id(id)
+                .summary("For the Java client: " + summary)
+                .access(RouteAccess.CLIENT)
+                .on(RouteWorker.BLOCKS);
+    }
+
+    /** Returns a response body: the envelope, and the content. */
+    static Bytes body(Ledger ledger, Consumer<CanonicalWriter> content) {
+        return body(ledger, revisionOf(ledger), content);
+    }
+
+    private static Bytes body(Ledger ledger, long revision, Consumer<CanonicalWriter> content) {
+        WireCodec.Envelope envelope = new WireCodec.Envelope(ledger.chainId(), ledger.head(), revision);
+        return WireCodec.encode(out -> content.accept(out.part(start -> WireCodec.write(envelope, start))));
+    }
+
+    /** Epochs and versions only grow, so their sum changes whenever one of them does. */
+    private static long revisionOf(Ledger ledger) {
+        long revision = ledger.config().epoch();
+        for (SchemaDecoder decoder : ledger.state().schemas().values()) {
+            revision += decoder.schema().version();
+        }
+        return revision;
+    }
+
+    private Bytes description() {
+        long revision = revisionOf(ledger); // first, so that a concurrent change makes the client ask again
+        List<ContractSchema> schemas = ledger.state().schemas().values().stream()
+                .map(SchemaDecoder::schema)
+                .toList();
+        WireCodec.LedgerDescription description =
+                new WireCodec.LedgerDescription(ledger.genesis(), ledger.config(), schemas);
+        return body(ledger, revision, out -> WireCodec.write(description, out));
+    }
+
+    private CompletableFuture<GatewayResponse> lane(AuthorizedRequest request) {
+        AccountId account = AccountId.fromHex(request.parameters().get("account"));
+        long lane = request.parameters().number("lane", 0, Transaction.MAX_LANE).orElseThrow();
+        long height = ledger.head().height();
+        return ledger.state().nextSequence(account, (int) lane).thenApply(sequence -> {
+            WireCodec.LanePosition position = new WireCodec.LanePosition(height, sequence);
+            return GatewayResponse.ok(MediaTypes.BINARY, body(ledger, out -> WireCodec.write(position, out)));
+        });
+    }
+
+    /** An id can be computed from a guess, so the transactions that a client may not see look like absent ones. */
+    private Bytes status(AuthorizedRequest request) {
+        Hash id = Hash.fromHex(request.parameters().get("id"));
+        TransactionStatus status = authorizer.mayRead(request, AccessScope.ALL) || isSentByReader(id, request)
+                ? ledger.chain().status(id).join()
+                : new TransactionStatus.Unknown();
+        return body(ledger, out -> WireCodec.write(status, out));
+    }
+
+    private boolean isSentByReader(Hash id, AuthorizedRequest request) {
+        return request.reader().isPresent()
+                && ledger.chain()
+                        .transaction(id)
+                        .join()
+                        .map(signed -> signed.body().sender())
+                        .equals(request.reader());
+    }
+
+    private Bytes quote(AuthorizedRequest request) throws MalformedException {
+        WireCodec.QuotedCall call = CanonicalReader.whole(request.takeBytes(), "call", WireCodec::readQuotedCall);
+        Optional<Fee.Quote> quote = new FeeQuotes(ledger)
+                .quote(request.readerForContracts(), call.sender(), call.contract(), call.call());
+        return body(ledger, out -> WireCodec.writeQuote(quote, out));
+    }
+
+    private Bytes query(AuthorizedRequest request) throws InterruptedException, ExecutionException {
+        QueryResult result = runQuery(request);
+        if (result instanceof QueryResult.Reverted reverted && reverted.code().equals(OUT_OF_RESOURCES)) {
+            throw HttpProblem.reverted(reverted.code(), reverted.message(), Optional.empty()); // has a penalty
+        }
+        return body(ledger, out -> WireCodec.write(result, out));
+    }
+
+    /** The path has selected the scope, so the body must be the query that the path names. */
+    private QueryResult runQuery(AuthorizedRequest request) throws InterruptedException, ExecutionException {
+        ContractId contract = new ContractId(request.parameters().get("contract"));
+        Bytes query = request.takeBytes();
+        SchemaDecoder decoder = ledger.state().schemas().get(contract.name());
+        if (decoder == null) {
+            return new QueryResult.Reverted("unknown-contract", "the ledger lists no contract " + contract + " with a schema");
+        }
+        try {
+            if (!decoder.query(query).type().name().equals(request.parameters().get("name"))) {
+                throw HttpProblem.malformed("the body is not the query that the path names");
+            }
+        } catch (MalformedException e) {
+            return new QueryResult.Reverted("malformed-query", e.getMessage());
+        }
+        return deadline.await(
+                "query " + AccessScope.ofContract(request.parameters()).path(),
+                () -> ledger.state().queryAs(request.readerForContracts(), contract, query));
+    }
+
+    private Bytes prove(AuthorizedRequest request) throws MalformedException {
+        ProofRequest wanted = CanonicalReader.whole(request.takeBytes(), "request", WireCodec::readProofRequest);
+        authorizer.requireRead(request, scopeOf(wanted.subject(), request));
+        return proofBody(ledger.prove(wanted).join());
+    }
+
+    private AccessScope scopeOf(Subject subject, AuthorizedRequest request) {
+        if (subject instanceof Subject.AnswerTo) {
+            throw HttpProblem.malformed("send the proof request for a query to " + PREFIX + "query-proofs");
+        } else if (subject instanceof Subject.ValueOf value) {
+            return AccessScope.ofNamespace(value.space());
+        }
+        boolean isForAnyClient = subject instanceof Subject.Epochs
+                || subject instanceof Subject.HistoryOf
+                || subject instanceof Subject.SchemasAt
+                || (subject instanceof Subject.TransactionWith sent && isSentByReader(sent.id(), request))
+                || (subject instanceof Subject.ReceiptOf receipt && isSentByReader(receipt.id(), request));
+        return isForAnyClient ? AccessScope.CLIENT : AccessScope.ALL;
+    }
+
+    /** The proof discloses all that the query has read, so the client needs the scope of each namespace in it. */
+    private Bytes proveQuery(AuthorizedRequest request)
+            throws MalformedException, InterruptedException, ExecutionException {
+        ProofRequest wanted = CanonicalReader.whole(request.takeBytes(), "request", WireCodec::readProofRequest);
+        if (!(wanted.subject() instanceof Subject.AnswerTo answer)) {
+            throw HttpProblem.malformed("send other proof requests to " + PREFIX + "proofs");
+        }
+        String contract = answer.contract().name();
+        authorizer.requireRead(request, AccessScope.ofNamespace(contract));
+        if (!ledger.state().schemas().containsKey(contract) && ledger.state().versions(answer.contract()).join().isEmpty()) {
+            return proofBody(new ProofResult.Unknown("the ledger lists no contract " + contract));
+        }
+        ProofResult result = deadline.await("proof of a query of " + contract, () -> ledger.prove(wanted));
+        if (result instanceof ProofResult.Created created) {
+            created.proof().claims().stream()
+                    .flatMap(claim -> claim instanceof Claim.Held held ? Stream.of(held.space()) : Stream.empty())
+                    .distinct()
+                    .forEach(space -> authorizer.requireRead(request, AccessScope.ofNamespace(space)));
+        }
+        return proofBody(result);
+    }
+
+    /**
+     * A client may sign a call again only once it has this proof. The request's valid signatures show that it may see the
+     * transaction that competed with its own.
+     */
+    private Bytes proveSequence(AuthorizedRequest request) throws MalformedException {
+        WireCodec.SequenceSearch search =
+                CanonicalReader.whole(request.takeBytes(), "request", WireCodec::readSequenceSearch);
+        Transaction own = search.transaction().body();
+        if (!authorizer.isSignedBySender(EncodedTransaction.of(search.transaction()))) {
+            throw HttpProblem.malformed("the transaction is not signed with the current keys of its sender");
+        }
+        if (ledger.state().nextSequence(own.sender(), own.lane()).join() <= own.sequence()) {
+            return proofBody(new ProofResult.NotFinalYet("no final transaction has used the sequence number"));
+        }
+        Hash ownId = TransactionCodec.id(own);
+        Optional<Hash> user = ledger.chain().status(ownId).join() instanceof TransactionStatus.Final
+                ? Optional.of(ownId)
+                : findRival(search);
+        return proofBody(user.map(id -> new ProofRequest(
+                        new Subject.TransactionWith(id), search.proof().sinceEpoch(), search.proof().links()))
+                .map(wanted -> ledger.prove(wanted).join())
+                .orElseGet(() -> new ProofResult.Unknown("the sequence number was not used in the blocks searched")));
+    }
+
+    private Optional<Hash> findRival(WireCodec.SequenceSearch search) {
+        long fromHeight = search.fromHeight();
+        long blocks = Math.min(WireCodec.BLOCKS_PER_SEARCH, ledger.head().height() - fromHeight + 1);
+        for (long i = 0; i < blocks; i++) {
+            Optional<Hash> found = ledger.chain().block(fromHeight + i).join().flatMap(block -> block.block().transactions().stream()
+                    .map(SignedTransaction::body)
+                    .filter(search::hasSameSequence)
+                    .findFirst()
+                    .map(TransactionCodec::id));
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Bytes proofBody(ProofResult result) {
+        return body(ledger, out -> WireCodec.write(result, out));
+    }
+}

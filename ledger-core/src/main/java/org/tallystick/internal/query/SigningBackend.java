@@ -1,0 +1,56 @@
+package org.tallystick.internal.query;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.ContractCodecs;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.contract.Attachment;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
+
+/** What {@link SigningAccountClient} and {@link AccountLanes} need from a ledger, embedded or remote. Thread-safe. */
+public interface SigningBackend {
+    Hash chainId();
+
+    /** Returns the parameters for the next block, as far as they are known. */
+    Parameters parameters();
+
+    ContractCodecs codecs();
+
+    /** Returns the time in Unix milliseconds before which transactions count as expired. */
+    long now();
+
+    /** Returns the time in Unix milliseconds from which the validity of a new transaction is measured. */
+    long networkTime();
+
+    /** Returns how many lanes one account may use at a time, if the ledger has that many. */
+    int maxLanesInUse();
+
+    /** Reads a lane's next sequence number. A stale number delays a call, but never executes it twice. */
+    CompletableFuture<Long> nextSequence(AccountId account, int lane);
+
+    /** Whether a failed {@link #nextSequence} is repeated until the call expires. Otherwise the call fails with it. */
+    boolean needsReadRetries();
+
+    CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call);
+
+    CompletableFuture<Void> deposit(AccountId sender, Attachment<?> attachment);
+
+    /** Submits a transaction, and passes its outcome through {@link AccountLanes#watch}. */
+    CompletableFuture<SubmitResult> submit(SignedTransaction transaction);
+
+    /** Whether it is certain that another transaction has used the sequence number of one that {@link #submit} has dropped. */
+    CompletableFuture<Boolean> isSuperseded(Transaction body, SubmitResult.Dropped dropped);
+
+    /** Whether a rejection from {@link #submit} means that no node has the transaction. Only then may it be signed again. */
+    boolean trustsRejections();
+
+    /** Whether no later submission can succeed. */
+    boolean hasFailed();
+}
