@@ -46,6 +46,7 @@
     <module>storage/projection</module>
     <module>ledger-core/server/gateway</module>
     <module>ledger-core/extensions/relay</module>
+    <module>ledger-core/client</module>
     <module>ledger-core/extensions/signers</module>
     <module>ledger-core/extensions/jackson</module>
     <module>ledger-core/processor</module>
@@ -302,6 +303,11 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-relay</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -22,6 +22,10 @@
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-application</artifactId>
     </dependency>
     <dependency>
@@ -88,6 +92,7 @@
                 <collect from="ledger-core/processor" as="processor" />
                 <collect from="ledger-core/extensions/contracts" as="contracts" />
                 <collect from="ledger-core/extensions/relay" as="relay" />
+                <collect from="ledger-core/client" as="client" />
                 <collect from="ledger-core/extensions/attachments" as="attachments" />
                 <collect from="ledger-core/extensions/signers" as="signers" />
                 <collect from="ledger-core/extensions/anchor" as="anchor" />

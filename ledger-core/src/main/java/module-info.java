@@ -88,7 +88,6 @@ module org.tallystick.core {
             org.tallystick.ballot,
             org.tallystick.certificates,
             org.tallystick.cli,
-            org.tallystick.client,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.p2p,

@@ -40,6 +40,7 @@ class DocumentsTest {
             "start/several-calls.md",
             "start/history.md",
             "start/sql.md",
+            "start/remote-client.md",
             "start/writing-a-contract.md",
             "start/test-with-several-nodes.md",
             "start/between-ledgers.md",

@@ -180,7 +180,8 @@ class ModulePathIT {
 
     @Test
     void anOfflineVerifierNeedsNeitherTheNodeNorNetty() {
-        List<String> extensions = List.of("org.tallystick.anchor", "org.tallystick.ballot", "org.tallystick.relay");
+        List<String> extensions = List.of(
+                "org.tallystick.anchor", "org.tallystick.ballot", "org.tallystick.client", "org.tallystick.relay");
 
         Configuration resolved = Configuration.empty()
                 .resolve(ModuleFinder.ofSystem(), ModuleFinder.of(libraries().toArray(Path[]::new)), extensions);
@@ -198,7 +199,7 @@ class ModulePathIT {
                 .filter(module -> module.name().contains("tallystick"))
                 .toList();
 
-        assertThat(modules).hasSize(18).noneMatch(ModuleDescriptor::isAutomatic);
+        assertThat(modules).hasSize(19).noneMatch(ModuleDescriptor::isAutomatic);
         assertThat(modules.stream().flatMap(module -> module.exports().stream()))
                 .filteredOn(export -> export.source().contains(".internal"))
                 .isNotEmpty()

@@ -98,7 +98,8 @@ final class NodeState implements LedgerState {
 
     @Override
     public ContractCodec codec(Class<?> type) {
-        return schemas.of(supervisor.node().chain()).requireCompatible(supervisor.code().clientCodecs().codec(type));
+        return schemas.of(supervisor.node().chain())
+                .requireCompatible(supervisor.code().clientCodecs().codec(type));
     }
 
     @Override
@@ -107,7 +108,8 @@ final class NodeState implements LedgerState {
                 .code()
                 .clientCodecs()
                 .codec(contract)
-                .filter(own -> schemas.of(supervisor.node().chain()).conflicts(own).isEmpty());
+                .filter(own ->
+                        schemas.of(supervisor.node().chain()).conflicts(own).isEmpty());
     }
 
     @Override
@@ -137,7 +139,9 @@ final class NodeState implements LedgerState {
     <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
         return supervisor.read(node -> node.queries()
                 .history(
-                        () -> StateKey.of(query.contract(), query.resolve(schemas.decoders(node.chain()))),
+                        () -> StateKey.of(
+                                query.contract(),
+                                query.resolve(schemas.of(node.chain()).decoders())),
                         query.after(),
                         query.limit())
                 .thenApply(query::decode));

@@ -15,6 +15,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Transaction;
+import org.tallystick.support.Throwables;
 
 /**
  * Nonce manager: allocates lanes and sequence numbers for all accounts that one ledger instance signs for. A lane carries one
@@ -27,6 +28,8 @@ import org.tallystick.model.Transaction;
 public final class AccountLanes {
     private static final int MAX_WAITING = 10_000; // per account
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final String TOO_MANY = "too many calls of this account are waiting for a lane";
+    private static final String EXPIRED_WAITING = TOO_MANY + ", or the ledger did not respond in time";
 
     /** The lane and sequence number allocated to a transaction. */
     static final class Slot {
@@ -36,6 +39,7 @@ public final class AccountLanes {
         volatile int lane;
         volatile long sequence;
         private volatile boolean submitted; // if set, its outcome will be reported here
+        private volatile SubmitException expiry; // why its lane could not be read; null if no read has failed so
 
         private Slot(AccountId account, long validUntil) {
             this.account = account;
@@ -88,7 +92,7 @@ public final class AccountLanes {
             Deque<Slot> waiting = accounts.computeIfAbsent(id, none -> new Account(new HashMap<>(), new ArrayDeque<>()))
                     .waiting();
             if (waiting.size() >= MAX_WAITING) {
-                return CompletableFuture.failedFuture(rejected(Rejection.Reason.SENDER_LIMIT));
+                return CompletableFuture.failedFuture(rejected(Rejection.Reason.SENDER_LIMIT, TOO_MANY));
             }
             waiting.add(slot);
         }
@@ -99,9 +103,8 @@ public final class AccountLanes {
         return slot.taken;
     }
 
-    private static SubmitException rejected(Rejection.Reason reason) {
-        return new SubmitException(new SubmitResult.Rejected(
-                new Rejection(reason, "too many calls of this account are waiting for a lane")));
+    private static SubmitException rejected(Rejection.Reason reason, String message) {
+        return new SubmitException(new SubmitResult.Rejected(new Rejection(reason, message)));
     }
 
     /** Assigns free lanes, lowest first, to the calls that have waited longest. */
@@ -138,11 +141,14 @@ public final class AccountLanes {
         }
     }
 
-    /** Reads a lane's next sequence number. A failed read is retried in the next round, unless the backend has retried it. */
+    /** Reads a lane's next sequence number. A failed read is retried in the next round, unless the failure is permanent. */
     private void read(Slot slot) {
         backend.nextSequence(slot.account, slot.lane).whenComplete((next, failure) -> {
             if (failure != null) {
-                if (!backend.needsReadRetries() && slot.taken.completeExceptionally(failure)) {
+                Throwable cause = Throwables.unwrap(failure);
+                if (cause instanceof SubmitException unavailable) {
+                    slot.expiry = unavailable;
+                } else if (backend.isPermanent(cause) && slot.taken.completeExceptionally(cause)) {
                     release(slot);
                 }
             } else if (!slot.taken.isDone()) {
@@ -213,7 +219,10 @@ public final class AccountLanes {
         }
         unheard.forEach(this::read);
         busy.forEach(this::assign);
-        RuntimeException reason = closed ? new LedgerClosedException() : rejected(Rejection.Reason.EXPIRED);
-        ended.forEach(slot -> slot.taken.completeExceptionally(reason)); // no-op if it already acquired its lane
+        RuntimeException reason =
+                closed ? new LedgerClosedException() : rejected(Rejection.Reason.EXPIRED, EXPIRED_WAITING);
+        for (Slot slot : ended) { // no-op if it already acquired its lane
+            slot.taken.completeExceptionally(closed || slot.expiry == null ? reason : slot.expiry);
+        }
     }
 }

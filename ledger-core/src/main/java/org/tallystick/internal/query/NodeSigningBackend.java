@@ -61,8 +61,8 @@ public record NodeSigningBackend(Ledger ledger, Supplier<LedgerClock> clock) imp
     }
 
     @Override
-    public boolean needsReadRetries() {
-        return true;
+    public boolean isPermanent(Throwable failure) {
+        return false;
     }
 
     @Override

@@ -215,8 +215,7 @@ public record SigningAccountClient(
     private CompletableFuture<SignedTransaction> sign(ContractId contract, Bytes call, long validUntil) {
         return fees.isEmpty()
                 ? sign(contract, call, validUntil, Optional.empty())
-                : backend.quote(id, contract, call)
-                        .thenCompose(quote -> sign(contract, call, validUntil, quote));
+                : backend.quote(id, contract, call).thenCompose(quote -> sign(contract, call, validUntil, quote));
     }
 
     private CompletableFuture<SignedTransaction> sign(

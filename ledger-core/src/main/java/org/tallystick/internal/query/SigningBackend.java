@@ -35,8 +35,11 @@ public interface SigningBackend {
     /** Reads a lane's next sequence number. A stale number delays a call, but never executes it twice. */
     CompletableFuture<Long> nextSequence(AccountId account, int lane);
 
-    /** Whether a failed {@link #nextSequence} is repeated until the call expires. Otherwise the call fails with it. */
-    boolean needsReadRetries();
+    /**
+     * Whether a failure of {@link #nextSequence} ends the call. Otherwise the read is repeated until the call expires, and a
+     * {@link org.tallystick.api.SubmitException} is then its result.
+     */
+    boolean isPermanent(Throwable failure);
 
     CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call);
 

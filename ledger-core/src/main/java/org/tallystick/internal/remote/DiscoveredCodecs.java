@@ -38,8 +38,7 @@ public final class DiscoveredCodecs implements ContractCodecs {
     private void add(RecordContract contract) {
         ContractCodec codec = contract.codec();
         codec.types().forEach(type -> byRecord.put(type, codec));
-        newest.merge(
-                codec.id(), codec, (old, added) -> old.schema().version() > contract.version() ? old : added);
+        newest.merge(codec.id(), codec, (old, added) -> old.schema().version() > contract.version() ? old : added);
     }
 
     @Override
@@ -61,7 +60,9 @@ public final class DiscoveredCodecs implements ContractCodecs {
     }
 
     private static Optional<RecordContract> builtIn(String name) {
-        return name.equals(BatchContract.ID.name()) ? Optional.of(BuiltInContracts.batch()) : BuiltInContracts.named(name);
+        return name.equals(BatchContract.ID.name())
+                ? Optional.of(BuiltInContracts.batch())
+                : BuiltInContracts.named(name);
     }
 
     private synchronized ContractCodec discover(Class<?> type) {

@@ -6,6 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.HistoryMismatchException;
+import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.KeyChange;
+import org.tallystick.api.KeyHistory;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofRequest.Subject;
 import org.tallystick.api.ProofResult;
@@ -81,7 +85,18 @@ public final class WireCodec {
         /** Whether another transaction has the same sender, lane and sequence number, so that at most one is ever final. */
         public boolean hasSameSequence(Transaction other) {
             Transaction own = transaction.body();
-            return other.sender().equals(own.sender()) && other.lane() == own.lane() && other.sequence() == own.sequence();
+            return other.sender().equals(own.sender())
+                    && other.lane() == own.lane()
+                    && other.sequence() == own.sequence();
+        }
+    }
+
+    /** A page of a key's history, or else the reason why the request is invalid or its cursor's block is lost. */
+    public record HistoryAnswer(Optional<KeyHistory<Bytes>> page, boolean isLost, String message) {
+        /** Returns the page, or throws what a node would. */
+        public KeyHistory<Bytes> pageOrThrow() {
+            return page.orElseThrow(
+                    () -> isLost ? new HistoryMismatchException(message) : new IllegalArgumentException(message));
         }
     }
 
@@ -126,7 +141,8 @@ public final class WireCodec {
                 ConfigCodec.read(in),
                 in.list(
                         in.u32("number of schemas", MAX_SCHEMAS),
-                        reader -> ContractSchema.parse(readBytes(reader, "schema").toUtf8())));
+                        reader ->
+                                ContractSchema.parse(readBytes(reader, "schema").toUtf8())));
     }
 
     public static void write(LanePosition lane, CanonicalWriter out) {
@@ -280,7 +296,8 @@ public final class WireCodec {
             case 1 -> new Subject.BlockAt(in.u64("height"));
             case 2 -> new Subject.TransactionWith(in.hash("transaction"));
             case 3 -> new Subject.ReceiptOf(in.hash("transaction"));
-            case 4 -> new Subject.ValueOf(in.bytes32("namespace", MAX_NAME).toUtf8(), in.bytes32("key", Claim.Held.MAX_KEY));
+            case 4 ->
+                new Subject.ValueOf(in.bytes32("namespace", MAX_NAME).toUtf8(), in.bytes32("key", Claim.Held.MAX_KEY));
             case 5 -> new Subject.AnswerTo(readContract(in), readBytes(in, "query"));
             case 6 -> new Subject.SchemasAt(in.u64("height"), in.list(in.u8("contracts"), WireCodec::readContract));
             case 7 -> new Subject.HistoryOf(in.u64("height"));
@@ -312,12 +329,79 @@ public final class WireCodec {
     }
 
     public static void write(SequenceSearch search, CanonicalWriter out) {
-        write(search.proof(), out.bytes32(TransactionCodec.encode(search.transaction())).u64(search.fromHeight()));
+        write(
+                search.proof(),
+                out.bytes32(TransactionCodec.encode(search.transaction())).u64(search.fromHeight()));
     }
 
     public static SequenceSearch readSequenceSearch(CanonicalReader in) throws MalformedException {
         return new SequenceSearch(
                 TransactionCodec.decode(readBytes(in, "transaction")), in.u64("height"), readProofRequest(in));
+    }
+
+    /** Writes all but the contract and the table, which are in the path. */
+    public static void write(HistoryQuery<?> query, CanonicalWriter out) {
+        out.bytes32(query.key()).u16(query.limit());
+        writeOptional(query.after(), cursor -> writeMessage(cursor, out), out);
+    }
+
+    public static HistoryQuery<Bytes> readHistoryQuery(CanonicalReader in, ContractId contract, String table)
+            throws MalformedException {
+        HistoryQuery<Bytes> first =
+                HistoryQuery.encoded(contract, table, readBytes(in, "key")).limit(in.u16("limit"));
+        return readOptional(in, WireCodec::readMessage).map(first::after).orElse(first);
+    }
+
+    public static void write(HistoryAnswer answer, CanonicalWriter out) {
+        if (answer.page().isEmpty()) {
+            writeMessage(answer.message(), out.u8(answer.isLost() ? 2 : 3));
+            return;
+        }
+        KeyHistory<Bytes> page = answer.page().get();
+        out.u8(1).u16(page.changes().size());
+        for (KeyChange<Bytes> change : page.changes()) {
+            writeOptional(change.value(), out::bytes32, out);
+            out.text(change.origin().name());
+            writeOptional(change.transaction(), out::hash, out);
+            writeOptional(change.sender(), sender -> out.hash(sender.hash()), out);
+            out.u64(change.height()).i64(change.time().toEpochMilli());
+        }
+        writeOptional(page.next(), cursor -> writeMessage(cursor, out), out);
+        out.u64(page.recordedFrom());
+    }
+
+    public static HistoryAnswer readHistoryAnswer(CanonicalReader in) throws MalformedException {
+        int tag = in.u8("history");
+        if (tag == 2 || tag == 3) {
+            return new HistoryAnswer(Optional.empty(), tag == 2, readLine(in));
+        } else if (tag != 1) {
+            throw unknown("history");
+        }
+        KeyHistory<Bytes> page = new KeyHistory<>(
+                in.list(in.u16("changes"), WireCodec::readChange),
+                readOptional(in, WireCodec::readLine),
+                in.u64("first height"));
+        return new HistoryAnswer(Optional.of(page), false, "");
+    }
+
+    private static KeyChange<Bytes> readChange(CanonicalReader in) throws MalformedException {
+        return new KeyChange<>(
+                readOptional(in, value -> readBytes(value, "value")),
+                KeyChange.Origin.valueOf(in.text("origin", MAX_NAME)),
+                readOptional(in, id -> id.hash("transaction")),
+                readOptional(in, sender -> new AccountId(sender.hash("sender"))),
+                in.u64("height"),
+                Instant.ofEpochMilli(in.i64("time")));
+    }
+
+    private static <T> void writeOptional(Optional<T> value, Consumer<T> writer, CanonicalWriter out) {
+        out.u8(value.isPresent() ? 1 : 0);
+        value.ifPresent(writer);
+    }
+
+    private static <T> Optional<T> readOptional(CanonicalReader in, CanonicalReader.Part<T> part)
+            throws MalformedException {
+        return in.u8("presence") == 0 ? Optional.empty() : Optional.of(in.part("optional value", part));
     }
 
     private static ContractId readContract(CanonicalReader in) throws MalformedException {

@@ -106,7 +106,7 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
         routes.addAll(new ChainRoutes(ledger).routes());
         routes.addAll(new ProofRoutes(ledger).routes());
         routes.addAll(contractRoutes.routes());
-        routes.addAll(new EncodedRoutes(ledger, authorizer, contractRoutes).routes());
+        routes.addAll(new EncodedRoutes(ledger, budgets, authorizer, contractRoutes).routes());
         routes.addAll(new ReleaseRoutes(ledger).routes());
         routes.add(new PackageRoute(ledger).route());
         routes.addAll(new ListRoutes(ledger).routes());

@@ -19,10 +19,7 @@ final class RequestCharges {
     /** The charge for a transaction that was not finalised, since the node verified its signatures for nothing. */
     private static final double WASTED_TRANSACTION_MILLIS = 5;
 
-    /** The penalty for a query that ran out of resource units or timed out. */
-    private static final double QUERY_PENALTY_MILLIS = 1_500;
-
-    /** The code with which the node reverts such a query. */
+    /** The code with which the node reverts a query that reaches its limit. */
     private static final String OUT_OF_RESOURCES = "out-of-resources";
 
     private static final double BYTES_PER_MILLI = 64_000;
@@ -61,7 +58,7 @@ final class RequestCharges {
     /** Charges the penalty if a query ran out of resources or timed out. On a busy node an endless query times out first. */
     void chargeFailedQuery(GatewayPayer payer, HttpProblem problem) {
         if (problem.reason().equals(OUT_OF_RESOURCES) || problem.status() == HttpStatus.GATEWAY_TIMEOUT) {
-            budgets.charge(payer, QUERY_PENALTY_MILLIS);
+            budgets.charge(payer, WorkBudgets.QUERY_PENALTY_MILLIS);
         }
     }
 }

@@ -3,9 +3,12 @@ package org.tallystick.gateway.internal.routes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.tallystick.api.HistoryMismatchException;
+import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofRequest.Subject;
@@ -23,7 +26,9 @@ import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
+import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -35,6 +40,7 @@ import org.tallystick.model.Transaction;
 import org.tallystick.proof.Claim;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.support.Throwables;
 
 /**
  * The binary routes of the remote Java client, with the bodies of {@link WireCodec}. {@link SubmitRoute} and
@@ -48,11 +54,14 @@ public final class EncodedRoutes {
     private static final String OUT_OF_RESOURCES = "out-of-resources";
 
     private final Ledger ledger;
+    private final WorkBudgets budgets;
     private final ReaderAuthorizer authorizer;
     /** Used only on the query worker. */
     private final QueryDeadline deadline;
 
-    public EncodedRoutes(Ledger ledger, ReaderAuthorizer authorizer, ContractRoutes contractRoutes) {
+    public EncodedRoutes(
+            Ledger ledger, WorkBudgets budgets, ReaderAuthorizer authorizer, ContractRoutes contractRoutes) {
+        this.budgets = budgets;
         this.ledger = ledger;
         this.authorizer = authorizer;
         this.deadline = contractRoutes.deadline();
@@ -63,7 +72,8 @@ public final class EncodedRoutes {
                 get("ledger", "getEncodedLedger", "the genesis, the parameters and the schemas")
                         .respondBytes(request -> description()),
                 get("head", "getEncodedHead", "the latest block, and the first one retained")
-                        .respondBytes(request -> body(ledger, out -> out.u64(ledger.chain().firstRetained()))),
+                        .respondBytes(request ->
+                                body(ledger, out -> out.u64(ledger.chain().firstRetained()))),
                 get("lanes/{account}/{lane}", "getEncodedLane", "the next sequence number of a lane")
                         .on(RouteWorker.INLINE)
                         .respondAsync(ResponseFormat.BINARY, this::lane),
@@ -76,6 +86,9 @@ public final class EncodedRoutes {
                         .access(RouteAccess.CONTRACT)
                         .on(RouteWorker.QUERIES)
                         .respondBytes(this::query),
+                post("history/{contract}/{name}", "getEncodedHistory", "the changes of one key of a table")
+                        .access(RouteAccess.HISTORY)
+                        .respondBytes(this::history),
                 post("proofs", "proveEncoded", "proves anything but the result of a query")
                         .respondBytes(this::prove),
                 post("query-proofs", "proveEncodedQuery", "proves the result of a query")
@@ -159,15 +172,15 @@ public final class EncodedRoutes {
 
     private Bytes quote(AuthorizedRequest request) throws MalformedException {
         WireCodec.QuotedCall call = CanonicalReader.whole(request.takeBytes(), "call", WireCodec::readQuotedCall);
-        Optional<Fee.Quote> quote = new FeeQuotes(ledger)
-                .quote(request.readerForContracts(), call.sender(), call.contract(), call.call());
+        Optional<Fee.Quote> quote =
+                new FeeQuotes(ledger).quote(request.readerForContracts(), call.sender(), call.contract(), call.call());
         return body(ledger, out -> WireCodec.writeQuote(quote, out));
     }
 
     private Bytes query(AuthorizedRequest request) throws InterruptedException, ExecutionException {
         QueryResult result = runQuery(request);
         if (result instanceof QueryResult.Reverted reverted && reverted.code().equals(OUT_OF_RESOURCES)) {
-            throw HttpProblem.reverted(reverted.code(), reverted.message(), Optional.empty()); // has a penalty
+            budgets.charge(request.payer(), WorkBudgets.QUERY_PENALTY_MILLIS);
         }
         return body(ledger, out -> WireCodec.write(result, out));
     }
@@ -178,7 +191,7 @@ public final class EncodedRoutes {
         Bytes query = request.takeBytes();
         SchemaDecoder decoder = ledger.state().schemas().get(contract.name());
         if (decoder == null) {
-            return new QueryResult.Reverted("unknown-contract", "the ledger lists no contract " + contract + " with a schema");
+            return new QueryResult.Reverted("unknown-contract", ReleaseRules.describeMissing(contract.name()));
         }
         try {
             if (!decoder.query(query).type().name().equals(request.parameters().get("name"))) {
@@ -190,6 +203,25 @@ public final class EncodedRoutes {
         return deadline.await(
                 "query " + AccessScope.ofContract(request.parameters()).path(),
                 () -> ledger.state().queryAs(request.readerForContracts(), contract, query));
+    }
+
+    private Bytes history(AuthorizedRequest request) throws MalformedException {
+        ContractId contract = new ContractId(request.parameters().get("contract"));
+        String table = request.parameters().get("name");
+        HistoryQuery<Bytes> query = CanonicalReader.whole(
+                request.takeBytes(), "request", in -> WireCodec.readHistoryQuery(in, contract, table));
+        WireCodec.HistoryAnswer answer = ledger.history(query)
+                .thenApply(page -> new WireCodec.HistoryAnswer(Optional.of(page), false, ""))
+                .exceptionally(thrown -> {
+                    Throwable cause = Throwables.unwrap(thrown);
+                    boolean isLost = cause instanceof HistoryMismatchException;
+                    if (!isLost && !(cause instanceof IllegalArgumentException)) {
+                        throw new CompletionException(cause);
+                    }
+                    return new WireCodec.HistoryAnswer(Optional.empty(), isLost, cause.getMessage());
+                })
+                .join();
+        return body(ledger, out -> WireCodec.write(answer, out));
     }
 
     private Bytes prove(AuthorizedRequest request) throws MalformedException {
@@ -221,8 +253,9 @@ public final class EncodedRoutes {
         }
         String contract = answer.contract().name();
         authorizer.requireRead(request, AccessScope.ofNamespace(contract));
-        if (!ledger.state().schemas().containsKey(contract) && ledger.state().versions(answer.contract()).join().isEmpty()) {
-            return proofBody(new ProofResult.Unknown("the ledger lists no contract " + contract));
+        if (!ledger.state().schemas().containsKey(contract)
+                && ledger.state().versions(answer.contract()).join().isEmpty()) {
+            return proofBody(new ProofResult.Unknown(ReleaseRules.describeMissing(contract)));
         }
         ProofResult result = deadline.await("proof of a query of " + contract, () -> ledger.prove(wanted));
         if (result instanceof ProofResult.Created created) {
@@ -253,7 +286,9 @@ public final class EncodedRoutes {
                 ? Optional.of(ownId)
                 : findRival(search);
         return proofBody(user.map(id -> new ProofRequest(
-                        new Subject.TransactionWith(id), search.proof().sinceEpoch(), search.proof().links()))
+                        new Subject.TransactionWith(id),
+                        search.proof().sinceEpoch(),
+                        search.proof().links()))
                 .map(wanted -> ledger.prove(wanted).join())
                 .orElseGet(() -> new ProofResult.Unknown("the sequence number was not used in the blocks searched")));
     }
@@ -262,11 +297,14 @@ public final class EncodedRoutes {
         long fromHeight = search.fromHeight();
         long blocks = Math.min(WireCodec.BLOCKS_PER_SEARCH, ledger.head().height() - fromHeight + 1);
         for (long i = 0; i < blocks; i++) {
-            Optional<Hash> found = ledger.chain().block(fromHeight + i).join().flatMap(block -> block.block().transactions().stream()
-                    .map(SignedTransaction::body)
-                    .filter(search::hasSameSequence)
-                    .findFirst()
-                    .map(TransactionCodec::id));
+            Optional<Hash> found = ledger.chain()
+                    .block(fromHeight + i)
+                    .join()
+                    .flatMap(block -> block.block().transactions().stream()
+                            .map(SignedTransaction::body)
+                            .filter(search::hasSameSequence)
+                            .findFirst()
+                            .map(TransactionCodec::id));
             if (found.isPresent()) {
                 return found;
             }

@@ -81,9 +81,15 @@ public final class StreamRoutes {
     /** Accepts unknown names, as an embedded subscription does: the application may have the classes of a coming release. */
     private CompletableFuture<EventStream> openEncoded(StreamKind kind, AuthorizedRequest request) {
         RequestParameters parameters = request.parameters();
-        if (parameters.find("chain").map(Hash::fromHex).filter(id -> !id.equals(ledger.chainId())).isPresent()) {
+        if (parameters
+                .find("chain")
+                .map(Hash::fromHex)
+                .filter(id -> !id.equals(ledger.chainId()))
+                .isPresent()) {
             throw new HttpProblem(
-                    HttpStatus.MISDIRECTED_REQUEST, "WRONG_CHAIN", "this gateway serves the ledger " + ledger.chainId());
+                    HttpStatus.MISDIRECTED_REQUEST,
+                    "WRONG_CHAIN",
+                    "this gateway serves the ledger " + ledger.chainId());
         }
         ChainPosition from = startOf(request.head());
         from.requireOn(ledger);

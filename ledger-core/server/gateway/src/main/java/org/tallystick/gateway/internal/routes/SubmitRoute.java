@@ -96,7 +96,9 @@ public final class SubmitRoute {
                 .access(RouteAccess.CLIENT)
                 .mayBeUrgentUpTo(MAX_URGENT_BYTES)
                 .on(RouteWorker.INLINE)
-                .respondAsync(ResponseFormat.json(TransactionDocument.class), request -> submit(readSubmission(request), request, false));
+                .respondAsync(
+                        ResponseFormat.json(TransactionDocument.class),
+                        request -> submit(readSubmission(request), request, false));
     }
 
     private Route encodedRoute() {
@@ -128,7 +130,8 @@ public final class SubmitRoute {
         return new CheckedTransaction(signed.id());
     }
 
-    private CompletableFuture<GatewayResponse> submit(EncodedTransaction signed, AuthorizedRequest request, boolean isEncoded) {
+    private CompletableFuture<GatewayResponse> submit(
+            EncodedTransaction signed, AuthorizedRequest request, boolean isEncoded) {
         if (request.progress().hadBudget()) {
             return relay(signed, request, isEncoded);
         }
@@ -171,7 +174,8 @@ public final class SubmitRoute {
         signatures.forEach((key, signature) -> encoded.publicKey(key).raw(signature));
     }
 
-    private CompletableFuture<GatewayResponse> relay(EncodedTransaction signed, AuthorizedRequest request, boolean isEncoded) {
+    private CompletableFuture<GatewayResponse> relay(
+            EncodedTransaction signed, AuthorizedRequest request, boolean isEncoded) {
         Hash id = signed.id();
         Hash leaf = signed.leaf();
         RequestProgress progress = request.progress();
@@ -200,7 +204,8 @@ public final class SubmitRoute {
             waiter.progress().setMadeFinal(isFirst && done.receipt().height() > waiter.headHeight());
         }
         if (isEncoded) {
-            return GatewayResponse.ok(MediaTypes.BINARY, EncodedRoutes.body(ledger, out -> WireCodec.write(result, out)));
+            return GatewayResponse.ok(
+                    MediaTypes.BINARY, EncodedRoutes.body(ledger, out -> WireCodec.write(result, out)));
         } else if (result instanceof SubmitResult.Rejected rejected) {
             throw problemOf(rejected.rejection());
         } else if (result instanceof SubmitResult.Dropped dropped) {

@@ -27,6 +27,9 @@ import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
  * and a tier three. The anonymous tier weighs as much as its three levels of addresses together, and so gets two.
  */
 public final class WorkBudgets {
+    /** The penalty for a query that ran out of resource units or timed out. */
+    public static final double QUERY_PENALTY_MILLIS = 1_500;
+
     private static final Duration TIME_CONSTANT = Duration.ofSeconds(50);
     /** Usage below this many allowances counts as zero. A full allowance decays to it in six minutes. */
     private static final double NEGLIGIBLE_USAGE = 0.001;

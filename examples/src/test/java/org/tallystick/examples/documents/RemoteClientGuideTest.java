@@ -1,0 +1,127 @@
+package org.tallystick.examples.documents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.FinalEvent;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerClient;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.api.Subscription;
+import org.tallystick.client.RemoteLedger;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.quickstart.Guestbook;
+import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.proof.VerificationResult;
+
+/** Runs the code of {@code start/remote-client.md}. */
+@Tag("slow")
+@Timeout(120)
+class RemoteClientGuideTest {
+    @TempDir
+    private Path directory;
+
+    private final PrivateKey key = PrivateKey.generate(new SecureRandom());
+
+    @Test
+    void theGuideRunsAgainstAGateway() throws Exception {
+        AccountId serviceAccount = AccountCodec.idOf(key.publicKey());
+        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).reader(serviceAccount);
+        try (LocalCluster cluster = LocalCluster.in(directory.resolve("ledger"))
+                .validators(1)
+                .contract(new Guestbook())
+                .found()) {
+            Ledger node = cluster.start(0, builder -> builder.service(gateway));
+            node.ready().join();
+            String address = gateway.uri().toString();
+            call(node.chainId().toHex(), address, address);
+            try (RemoteLedger ledger = RemoteLedger.builder(node.chainId())
+                    .gateways(address)
+                    .signIn(key)
+                    .connect()) {
+                subscribe(ledger);
+                verify(ledger, persistFirst(ledger));
+            }
+        }
+    }
+
+    private void call(String chainId, String first, String second) {
+        try (LedgerClient ledger = RemoteLedger.builder(chainId)
+                .gateways(first, second)
+                .signIn(key)
+                .connect()) {
+            long number = ledger.account(key)
+                    .call(new Guestbook.Write("Hello"))
+                    .join()
+                    .resultOrThrow();
+            List<Guestbook.Entry> entries =
+                    ledger.query(new Guestbook.Read(number - 1)).join();
+            entries.forEach(System.out::println);
+        }
+    }
+
+    private Hash persistFirst(LedgerClient ledger) throws Exception {
+        Path file = directory.resolve("pending");
+        Guestbook.Write write = new Guestbook.Write("Once");
+        AccountClient account = ledger.account(PrivateKey.generate(new SecureRandom()));
+
+        ContractCodec codec = ledger.codecs().codec(Guestbook.Write.class);
+        SignedTransaction signed = account.signTransaction(codec.id(), codec.encode(write), Duration.ofMinutes(30))
+                .join();
+        Files.write(file, TransactionCodec.encode(signed).toArray());
+        // Now, and again after a restart:
+        SubmitResult result = ledger.submit(TransactionCodec.decode(Bytes.wrap(Files.readAllBytes(file))))
+                .join();
+
+        return result.receiptOrThrow().transactionId();
+    }
+
+    private void subscribe(LedgerClient ledger) {
+        CompletableFuture<Long> stored = new CompletableFuture<>();
+        BiConsumer<Guestbook.Written, FinalEvent.Position> store = (written, next) -> stored.complete(written.number());
+        FinalEvent.Position position = FinalEvent.Position.START;
+
+        Subscription subscription = ledger.subscribe(
+                Guestbook.Written.class,
+                position,
+                event -> store.accept(event.event(), event.at().next()));
+
+        assertThat(stored.join()).isOne();
+        subscription.close();
+    }
+
+    private void verify(LedgerClient ledger, Hash transactionId) throws Exception {
+        Guestbook contract = new Guestbook();
+        Guestbook.Read query = new Guestbook.Read(0);
+
+        VerificationResult.Verified sent =
+                ledger.proveAndVerify(ProofRequest.transaction(transactionId)).join();
+
+        ProofRequest request =
+                ProofRequest.answer(contract.id(), contract.codec().encode(query));
+        List<Guestbook.Entry> proven = ledger.proveAndVerify(request).join().answer(contract, query);
+
+        assertThat(sent.call(contract)).contains(new Guestbook.Write("Once"));
+        assertThat(proven).hasSize(2);
+    }
+}

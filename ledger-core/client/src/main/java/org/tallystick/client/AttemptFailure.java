@@ -1,0 +1,174 @@
+package org.tallystick.client;
+
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpHeaders;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import javax.net.ssl.SSLHandshakeException;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
+import org.tallystick.support.Throwables;
+
+/** Why one gateway has not served one request. Never leaves this package. */
+final class AttemptFailure extends Exception {
+    /** A shared port responds with this to a stranger, but also to every reader while the ledger is closed. */
+    static final String UNKNOWN_READER = "UNKNOWN_READER";
+
+    private static final long serialVersionUID = 1L;
+
+    private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(1);
+    private static final int MAX_DETAIL_CHARS = 500;
+
+    /** Statuses with which a gateway or a proxy asks for a retry, in addition to those from 500. */
+    private static final Set<Integer> RETRYABLE_STATUSES = Set.of(202, 408, 429);
+
+    /** What the client does about a failure. */
+    enum Kind {
+        /** Backs off from the gateway, and may ask it again. */
+        UNAVAILABLE,
+        /** Does not ask the gateway again for this request, but still uses it for others. */
+        REFUSED,
+        /** Does not ask the gateway again for this request, and backs off from it. */
+        FAULTY
+    }
+
+    private final Kind kind;
+    private final String reason;
+    private final int status;
+    private final boolean mayHaveArrived;
+    private final Duration retryAfter;
+
+    private AttemptFailure(
+            Kind kind, String reason, String detail, int status, boolean mayHaveArrived, Duration retryAfter) {
+        super(SafeText.line(detail, MAX_DETAIL_CHARS), null, false, false);
+        this.kind = kind;
+        this.reason = SafeText.line(reason, MAX_DETAIL_CHARS);
+        this.status = status;
+        this.mayHaveArrived = mayHaveArrived;
+        this.retryAfter = retryAfter;
+    }
+
+    /** The gateway has the request, but no result yet. */
+    static AttemptFailure unfinished(String reason, String detail) {
+        return new AttemptFailure(Kind.UNAVAILABLE, reason, detail, 0, true, Duration.ZERO);
+    }
+
+    static AttemptFailure invalid(String detail) {
+        return new AttemptFailure(Kind.FAULTY, "INVALID_RESPONSE", detail, 0, true, Duration.ZERO);
+    }
+
+    static AttemptFailure wrongChain(Hash actual, Hash expected) {
+        String detail = "it serves the ledger " + actual + ", not " + expected + "; check the address and the chain id";
+        return new AttemptFailure(Kind.FAULTY, "WRONG_CHAIN", detail, 0, true, Duration.ZERO);
+    }
+
+    /** Classifies a request without a complete response. */
+    static AttemptFailure of(Throwable thrown) {
+        Throwable cause = Throwables.unwrap(thrown);
+        if (cause instanceof AttemptFailure failure) {
+            return failure;
+        } else if (cause instanceof SSLHandshakeException) {
+            String detail = cause + "; if its certificate is not trusted, see RemoteLedger.Builder.tls";
+            return new AttemptFailure(Kind.UNAVAILABLE, "UNREACHABLE", detail, 0, false, Duration.ZERO);
+        }
+        boolean isUnconnected = cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException;
+        return new AttemptFailure(
+                Kind.UNAVAILABLE,
+                "UNREACHABLE",
+                isUnconnected ? "no connection; check the address, and that the node runs" : cause.toString(),
+                0,
+                !isUnconnected,
+                Duration.ZERO);
+    }
+
+    /** Classifies a response with a status other than 200. */
+    static AttemptFailure of(HttpTransport.Reply reply) {
+        int status = reply.status();
+        Map<String, JsonNode> problem = problemIn(reply.body());
+        String reason = textOf(problem, "reason").orElse("HTTP_" + status);
+        String detail = textOf(problem, "detail").orElse("the response does not come from a gateway");
+        boolean isRetryable = status >= 500 || RETRYABLE_STATUSES.contains(status) || reason.equals(UNKNOWN_READER);
+        boolean isUnprocessed = (status >= 400 && status < 500 && status != 408) || reason.equals("BEHIND");
+        return new AttemptFailure(
+                isRetryable ? Kind.UNAVAILABLE : Kind.REFUSED,
+                reason,
+                detail + remedyFor(reason),
+                status,
+                !isUnprocessed,
+                retryAfterIn(reply.headers()));
+    }
+
+    private static String remedyFor(String reason) {
+        return switch (reason) {
+            case "NO_STATEMENT" -> "; see RemoteLedger.Builder.signIn";
+            case "BAD_SIGNATURE" -> "; check the chain id and the address";
+            case "BEHIND" -> ", and only a new client can use it";
+            default -> "";
+        };
+    }
+
+    private static Map<String, JsonNode> problemIn(Bytes body) {
+        try {
+            return JsonText.parse(body.toArray()).members();
+        } catch (MalformedException e) {
+            return Map.of();
+        }
+    }
+
+    private static Optional<String> textOf(Map<String, JsonNode> problem, String name) {
+        try {
+            return problem.containsKey(name) ? Optional.of(problem.get(name).text()) : Optional.empty();
+        } catch (MalformedException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** A gateway sends seconds. A proxy's date is ignored, and the ordinary backoff applies. */
+    private static Duration retryAfterIn(HttpHeaders headers) {
+        return headers.firstValue("retry-after")
+                .filter(value -> value.matches("[0-9]{1,9}"))
+                .map(value -> Duration.ofSeconds(Math.min(Long.parseLong(value), MAX_RETRY_AFTER.toSeconds())))
+                .orElse(Duration.ZERO);
+    }
+
+    /** Creates the exception for the last failure of each gateway, the most recent last. */
+    static GatewayException summarize(String what, Map<GatewayEndpoint, AttemptFailure> failures, boolean isRetryable) {
+        StringJoiner message = new StringJoiner("; ", what + ": ", "").setEmptyValue(what);
+        String reason = "TIMEOUT";
+        for (Map.Entry<GatewayEndpoint, AttemptFailure> entry : failures.entrySet()) {
+            reason = entry.getValue().reason;
+            message.add(entry.getKey() + " " + reason + " (" + entry.getValue().getMessage() + ")");
+        }
+        return new GatewayException(reason, message.toString(), isRetryable);
+    }
+
+    Kind kind() {
+        return kind;
+    }
+
+    String reason() {
+        return reason;
+    }
+
+    /** The HTTP status; 0 if there was none, or if it was 200. */
+    int status() {
+        return status;
+    }
+
+    /** Whether the node may have processed the request. */
+    boolean mayHaveArrived() {
+        return mayHaveArrived;
+    }
+
+    Duration retryAfter() {
+        return retryAfter;
+    }
+}

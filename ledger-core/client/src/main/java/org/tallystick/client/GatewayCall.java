@@ -1,0 +1,84 @@
+package org.tallystick.client;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.model.Bytes;
+
+/**
+ * A request that any gateway can serve, any number of times.
+ *
+ * @param path below {@code /v1/}
+ * @param content the body of a POST request, with its media type
+ * @param maxBytes the size limit of the response
+ * @param isConclusive false for a result that another gateway may improve on, such as a rejection
+ * @param onFailure is told of each failed attempt
+ */
+record GatewayCall<T>(
+        String path,
+        Optional<Payload> content,
+        int maxBytes,
+        ResponseDecoder<T> decoder,
+        Predicate<T> isConclusive,
+        Consumer<AttemptFailure> onFailure) {
+
+    /** Enough for the largest receipt. */
+    static final int SMALL_RESPONSE_BYTES = 1 << 20;
+
+    /** A request body. */
+    record Payload(String mediaType, Bytes bytes) {}
+
+    /** Decodes a body with the status 200. */
+    interface ResponseDecoder<T> {
+        /** @param checkEnvelope must be given the envelope, if the body has one */
+        T decode(Bytes body, EnvelopeCheck checkEnvelope) throws MalformedException, AttemptFailure;
+    }
+
+    /** Rejects a response from another ledger, or from a node that is behind. */
+    interface EnvelopeCheck {
+        void accept(WireCodec.Envelope envelope) throws AttemptFailure;
+    }
+
+    /** Decodes what follows the envelope. */
+    interface ContentDecoder<T> {
+        T decode(CanonicalReader in, WireCodec.Envelope envelope) throws MalformedException, AttemptFailure;
+    }
+
+    /** A GET request below {@code /v1/encoded/}. */
+    static <T> GatewayCall<T> get(String path, ContentDecoder<T> decoder) {
+        return encoded(path, Optional.empty(), decoder);
+    }
+
+    /** A POST request below {@code /v1/encoded/}. */
+    static <T> GatewayCall<T> post(String path, Bytes body, ContentDecoder<T> decoder) {
+        return encoded(path, Optional.of(new Payload("application/octet-stream", body)), decoder);
+    }
+
+    private static <T> GatewayCall<T> encoded(String path, Optional<Payload> content, ContentDecoder<T> decoder) {
+        ResponseDecoder<T> whole = (body, checkEnvelope) -> {
+            CanonicalReader in = CanonicalReader.of(body);
+            WireCodec.Envelope envelope = WireCodec.readEnvelope(in);
+            checkEnvelope.accept(envelope);
+            T value = decoder.decode(in, envelope);
+            in.end("the response");
+            return value;
+        };
+        return new GatewayCall<>("encoded/" + path, content, SMALL_RESPONSE_BYTES, whole, value -> true, failure -> {});
+    }
+
+    /** Returns a copy that accepts the largest response. */
+    GatewayCall<T> large() {
+        return new GatewayCall<>(path, content, WireCodec.MAX_RESPONSE_BYTES, decoder, isConclusive, onFailure);
+    }
+
+    GatewayCall<T> conclusiveIf(Predicate<T> condition) {
+        return new GatewayCall<>(path, content, maxBytes, decoder, condition, onFailure);
+    }
+
+    GatewayCall<T> reportingTo(Consumer<AttemptFailure> listener) {
+        return new GatewayCall<>(path, content, maxBytes, decoder, isConclusive, listener);
+    }
+}

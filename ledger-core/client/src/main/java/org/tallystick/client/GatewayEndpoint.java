@@ -1,0 +1,115 @@
+package org.tallystick.client;
+
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.internal.remote.TokenMessage;
+import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Backoff;
+
+/** One gateway: its address, the access token for it, and how long the client backs off from it. Thread-safe. */
+final class GatewayEndpoint {
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+    private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(5);
+    private static final Duration TOKEN_MARGIN = Duration.ofMinutes(2);
+    private static final String INSTANCE_HEADER = "ledger-instance";
+
+    private final URI address;
+    private final ClientSettings settings;
+    private final NodeRuntime runtime;
+
+    // Guarded by this.
+    private int failures;
+    private long failedAtNanos;
+    private long availableAtNanos;
+
+    private final Object signing = new Object(); // a signer may block
+    private String authorization = ""; // guarded by signing
+    private long renewAtMillis; // guarded by signing
+    private Optional<String> signedInstance = Optional.empty(); // guarded by signing
+    private volatile Optional<String> instance = Optional.empty();
+
+    GatewayEndpoint(URI address, ClientSettings settings, NodeRuntime runtime) {
+        this.address = address;
+        this.settings = settings;
+        this.runtime = runtime;
+        this.availableAtNanos = runtime.nanoTime();
+        this.failedAtNanos = availableAtNanos;
+    }
+
+    /** Starts a request for a path below {@code /v1/}. May block while it signs a token. */
+    HttpRequest.Builder request(String path) {
+        String base = address.toString();
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(base + (base.endsWith("/") ? "v1/" : "/v1/") + path));
+        settings.reader().ifPresent(reader -> request.header("authorization", authorizationOf(reader)));
+        return request;
+    }
+
+    private String authorizationOf(ClientSettings.ReaderKeys reader) {
+        synchronized (signing) {
+            long now = runtime.wallClockMillis();
+            Optional<String> current = instance;
+            boolean isFresh = now < renewAtMillis && renewAtMillis - now <= TOKEN_LIFETIME.toMillis();
+            if (!isFresh || !current.equals(signedInstance)) {
+                Instant until = Instant.ofEpochMilli(now).plus(TOKEN_LIFETIME);
+                String audience = WebOrigins.audience(WebOrigins.withInstance(address, current));
+                byte[] message = TokenMessage.of(settings.chainId(), audience, reader.account(), until);
+                List<TransactionSignature> signatures = reader.signers().stream()
+                        .map(signer -> new TransactionSignature(signer.publicKey(), signer.sign(message)))
+                        .toList();
+                authorization = "Bearer " + TokenMessage.token(reader.account(), until, signatures);
+                renewAtMillis = until.minus(TOKEN_MARGIN).toEpochMilli();
+                signedInstance = current;
+            }
+            return authorization;
+        }
+    }
+
+    /** The id to which a gateway on this machine binds tokens. It changes whenever that gateway starts. */
+    Optional<String> instance() {
+        return instance;
+    }
+
+    /** Learns the instance id from a response; returns whether the request was denied for lack of it. */
+    boolean needsNewToken(HttpTransport.Reply reply, Optional<String> instanceAtRequest) {
+        if (WebOrigins.isLocal(address.getHost()) && reply.status() == 401) {
+            instance = reply.headers().firstValue(INSTANCE_HEADER).filter(WebOrigins::isInstanceId);
+            return settings.reader().isPresent() && !instance.equals(instanceAtRequest);
+        }
+        return false;
+    }
+
+    /** Returns how long the client must still leave this gateway alone. */
+    synchronized long backoffNanos() {
+        return Math.max(0, availableAtNanos - runtime.nanoTime());
+    }
+
+    synchronized void onSuccess() {
+        failures = 0;
+    }
+
+    /** Requests that were in flight together count as one failure. Returns whether this is the first of a series. */
+    synchronized boolean onFailure(long startedAtNanos, Duration retryAfter) {
+        long now = runtime.nanoTime();
+        long delay = retryAfter.toNanos();
+        boolean isNew = startedAtNanos - failedAtNanos >= 0;
+        if (isNew) {
+            failedAtNanos = now;
+            delay = Math.max(
+                    delay, BACKOFF.jitteredDelay(++failures, runtime.random()).toNanos());
+        }
+        availableAtNanos = now + Math.max(delay, availableAtNanos - now);
+        return isNew && failures == 1;
+    }
+
+    @Override
+    public String toString() {
+        return address.toString();
+    }
+}

@@ -1,0 +1,33 @@
+package org.tallystick.client;
+
+import org.tallystick.model.LedgerException;
+
+/**
+ * No gateway has served a request. The message names each gateway that was tried, and its last failure. A call fails with this
+ * exception only if no gateway has accepted its transaction; otherwise its result is indeterminate.
+ */
+public final class GatewayException extends LedgerException {
+    private static final long serialVersionUID = 1L;
+
+    private final String reason;
+    private final boolean isRetryable;
+
+    GatewayException(String reason, String message, boolean isRetryable) {
+        super(message);
+        this.reason = reason;
+        this.isRetryable = isRetryable;
+    }
+
+    /**
+     * Returns the code of the last failure: a gateway's own, such as {@code MissingRole} or {@code BEHIND}, or one of
+     * {@code UNREACHABLE}, {@code TIMEOUT}, {@code WRONG_CHAIN} and {@code INVALID_RESPONSE}.
+     */
+    public String reason() {
+        return reason;
+    }
+
+    /** Returns true if the request timed out while a gateway was unavailable, and false if every gateway has refused it. */
+    public boolean isRetryable() {
+        return isRetryable;
+    }
+}

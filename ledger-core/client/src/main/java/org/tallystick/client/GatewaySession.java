@@ -1,0 +1,157 @@
+package org.tallystick.client;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.LedgerClosedException;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.query.CallbackDispatcher;
+import org.tallystick.internal.query.CheckedSchemas;
+import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/** A client's connection to a ledger: its threads, its gateways, and the ledger's current description. Thread-safe. */
+final class GatewaySession implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewaySession.class);
+    private static final int MAX_READS = 32;
+
+    /** A submission occupies a connection until its block is final, so it does not count against the reads. */
+    private static final int MIN_SUBMISSIONS = 256;
+
+    private final ClientSettings settings;
+    private final NodeRuntime runtime;
+    private final Executor callbacks;
+    private final CallbackDispatcher dispatcher;
+    private final HttpTransport transport;
+    private final GatewayPool pool;
+    private final RequestLimiter reads;
+    private final RequestLimiter submissions;
+    private volatile Description description;
+    private volatile boolean isClosed;
+    private CompletableFuture<?> refresh = CompletableFuture.completedFuture(null); // guarded by this
+
+    /** The ledger as of one revision. */
+    record Description(long revision, Genesis genesis, LedgerConfig config, CheckedSchemas schemas) {}
+
+    /** The latest block of a gateway's node, and the first that it retains. */
+    record ChainRange(long firstRetained, BlockRef head) {}
+
+    GatewaySession(ClientSettings settings) {
+        this.settings = settings;
+        this.runtime = new SystemRuntime(
+                "tallystick-client",
+                (thread, failure) -> LOG.error("unexpected failure on {}", thread.getName(), failure),
+                settings.clock(),
+                SystemRuntime.DRAIN_TIMEOUT);
+        this.callbacks = runtime.callbacks("callbacks");
+        this.dispatcher = new CallbackDispatcher(callbacks);
+        Executor requests = runtime.callbacks("requests"); // a signer may block
+        this.transport = new HttpTransport(
+                runtime, requests, settings.tls(), settings.attemptTimeout().dividedBy(2));
+        this.pool = new GatewayPool(settings, runtime, requests, transport);
+        this.reads = new RequestLimiter(MAX_READS, requests);
+        this.submissions = new RequestLimiter(Math.max(MIN_SUBMISSIONS, settings.lanes()), requests);
+    }
+
+    /** Fetches the ledger's description. Must have completed before any other use. */
+    CompletableFuture<Void> describe() {
+        return pool.execute(GatewayCall.get("ledger", this::readDescription).large(), reads)
+                .thenAccept(fetched -> description = fetched);
+    }
+
+    private Description readDescription(CanonicalReader in, WireCodec.Envelope envelope)
+            throws MalformedException, AttemptFailure {
+        WireCodec.LedgerDescription ledger = WireCodec.readDescription(in);
+        Hash actual = GenesisCodec.chainId(ledger.genesis());
+        if (!actual.equals(settings.chainId())) {
+            throw AttemptFailure.wrongChain(actual, settings.chainId());
+        }
+        Map<String, SchemaDecoder> decoders = new HashMap<>();
+        ledger.schemas().forEach(schema -> decoders.put(schema.contract().name(), new SchemaDecoder(schema)));
+        return new Description(envelope.revision(), ledger.genesis(), ledger.config(), new CheckedSchemas(decoders));
+    }
+
+    Description description() {
+        return description;
+    }
+
+    /** Runs a request that does not wait for a block. The future is internal: see {@link #forApplication}. */
+    <T> CompletableFuture<T> read(GatewayCall<T> call) {
+        return pool.execute(call, reads).thenCompose(this::afterRefresh);
+    }
+
+    /** Like {@link #read}, for a request that waits for other nodes. */
+    <T> CompletableFuture<T> write(GatewayCall<T> call) {
+        return pool.execute(call, submissions).thenCompose(this::afterRefresh);
+    }
+
+    CompletableFuture<ChainRange> range() {
+        return read(GatewayCall.get("head", (in, envelope) -> new ChainRange(in.u64("first block"), envelope.head())));
+    }
+
+    /** Holds a result back until the client has the parameters and schemas that go with it, or has failed to get them. */
+    private <T> CompletableFuture<T> afterRefresh(T value) {
+        if (pool.revision() == description.revision()) {
+            return CompletableFuture.completedFuture(value);
+        }
+        synchronized (this) {
+            if (refresh.isDone()) {
+                refresh = describe();
+            }
+            return refresh.handle((done, failure) -> value);
+        }
+    }
+
+    /** Returns a future that completes on a thread which the application may block, and fails when the client closes. */
+    <T> CompletableFuture<T> forApplication(Supplier<CompletableFuture<T>> request) {
+        return dispatcher.submit(request);
+    }
+
+    ClientSettings settings() {
+        return settings;
+    }
+
+    NodeRuntime runtime() {
+        return runtime;
+    }
+
+    Executor callbacks() {
+        return callbacks;
+    }
+
+    CallbackDispatcher dispatcher() {
+        return dispatcher;
+    }
+
+    HttpTransport transport() {
+        return transport;
+    }
+
+    GatewayPool pool() {
+        return pool;
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        dispatcher.shutDown(new LedgerClosedException());
+        transport.close();
+        runtime.close();
+    }
+}

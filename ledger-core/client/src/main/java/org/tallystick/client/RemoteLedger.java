@@ -1,0 +1,428 @@
+package org.tallystick.client;
+
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.ContractCodecs;
+import org.tallystick.api.FinalEvent;
+import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.KeyHistory;
+import org.tallystick.api.LedgerClient;
+import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofResult;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.api.Subscription;
+import org.tallystick.api.TransactionStatus;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.consensus.poa.PoaEngine;
+import org.tallystick.consensus.pow.PowEngine;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.crypto.Signer;
+import org.tallystick.internal.remote.DiscoveredCodecs;
+import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.VerificationResult;
+import org.tallystick.spi.consensus.ConsensusEngine;
+
+/**
+ * A {@link LedgerClient} for an application without a node. It uses a ledger through one or more HTTP gateways.
+ *
+ * <pre>{@code
+ * try (RemoteLedger ledger = RemoteLedger.builder(chainId)
+ *         .gateways("https://one.example.org", "https://two.example.org")
+ *         .signIn(key)
+ *         .connect()) {
+ *     long number = ledger.account(key).call(new Guestbook.Write("Hello")).join().resultOrThrow();
+ * }
+ * }</pre>
+ *
+ * <p>Keys stay in this process. No failure and no lie of a gateway makes the client execute a call twice. It does trust a gateway
+ * for query results, receipts and events, unless they come from {@link #proveAndVerify}. A request fails with
+ * {@link GatewayException} if no gateway serves it.
+ *
+ * <p>Thread-safe. Share one client in an application; it has a few threads, and connections to the gateways.
+ */
+public final class RemoteLedger implements LedgerClient {
+    private final GatewaySession session;
+    private final ContractCodecs codecs;
+    private final RemoteProofs proofs;
+    private final RemoteSigningBackend signing;
+
+    private RemoteLedger(GatewaySession session) {
+        this.session = session;
+        this.codecs = new DiscoveredCodecs(
+                session.settings().contracts(), () -> session.description().schemas());
+        this.proofs = new RemoteProofs(session);
+        this.signing = new RemoteSigningBackend(session, proofs, codecs);
+    }
+
+    /** Returns a builder for the ledger with a chain id. Get the id from the ledger's operator, not from a gateway. */
+    public static Builder builder(Hash chainId) {
+        return new Builder(Objects.requireNonNull(chainId, "chainId"));
+    }
+
+    /**
+     * Like {@link #builder(Hash)}, with the id in hexadecimal.
+     *
+     * @throws IllegalArgumentException unless it has 64 hexadecimal digits
+     */
+    public static Builder builder(String chainId) {
+        return builder(Hash.fromHex(chainId));
+    }
+
+    @Override
+    public Genesis genesis() {
+        return session.description().genesis();
+    }
+
+    @Override
+    public Hash chainId() {
+        return session.settings().chainId();
+    }
+
+    @Override
+    public AccountClient account(AccountId account, List<Signer> signers) {
+        return signing.account(account, signers);
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>Once a node may have the transaction, the client resends it until it has a receipt, a proof that another transaction has
+     * its sequence number, or has expired. If no gateway can be reached at all, it is rejected as {@code NOT_RUNNING}.
+     */
+    @Override
+    public CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
+        return signing.submitSigned(transaction);
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>Without the right to read the whole ledger, only the final transactions of the signed-in account are known.
+     */
+    @Override
+    public CompletableFuture<TransactionStatus> status(Hash transactionId) {
+        return read(GatewayCall.get(
+                        "transactions/" + transactionId, (in, envelope) -> WireCodec.readStatus(in, transactionId))
+                .conclusiveIf(status -> !(status instanceof TransactionStatus.Unknown)));
+    }
+
+    @Override
+    public CompletableFuture<BlockRef> latestBlock() {
+        return session.forApplication(() -> session.range().thenApply(GatewaySession.ChainRange::head));
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>The contract sees the signed-in account as its {@linkplain org.tallystick.contract.StateReader#reader() reader}.
+     */
+    @Override
+    public <R> CompletableFuture<R> query(Query<R> query) {
+        ContractCodec codec = codecs.codec(query.getClass());
+        String path = "queries/" + codec.id() + "/" + query.getClass().getSimpleName();
+        return read(GatewayCall.post(path, codec.encode(query), (in, envelope) -> WireCodec.readQueryResult(in))
+                        .large())
+                .thenApply(result -> result.answerTo(query, codecs));
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>If a gateway has pruned the end of the history, the client asks the others. If none has reached the cursor's block, the
+     * request fails with {@link GatewayException}.
+     */
+    @Override
+    public <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
+        String path = "history/" + query.contract() + "/" + URLEncoder.encode(query.table(), StandardCharsets.UTF_8);
+        Bytes body = WireCodec.encode(out -> WireCodec.write(query, out));
+        return read(GatewayCall.post(path, body, (in, envelope) -> WireCodec.readHistoryAnswer(in))
+                        .large()
+                        .conclusiveIf(answer -> answer.page()
+                                .filter(page -> page.next().isPresent() || !page.isTruncated())
+                                .isPresent()))
+                .thenApply(answer -> {
+                    query.resolve(codecs.schemas()); // only now are the schemas known to be current
+                    return query.decode(answer.pageOrThrow());
+                });
+    }
+
+    private <T> CompletableFuture<T> read(GatewayCall<T> call) {
+        return session.forApplication(() -> session.read(call));
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>The subscription outlasts any outage of the gateways. Without the right to read the whole ledger, an event's receipt has
+     * only the transaction id, its place in the chain, and that event.
+     */
+    @Override
+    public <E extends Event> Subscription subscribe(
+            Class<E> type, FinalEvent.Position from, Consumer<FinalEvent<E>> listener) {
+        if (session.isClosed()) {
+            throw new LedgerClosedException();
+        }
+        return new RemoteSubscription<>(session, codecs, type, from, listener).start();
+    }
+
+    @Override
+    public CompletableFuture<ProofResult> prove(ProofRequest request) {
+        Objects.requireNonNull(request, "request");
+        return session.forApplication(() -> proofs.prove(request));
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>Each proof must continue the previous one, so the client never accepts two branches of a fork. A proof of state is at
+     * least as recent as every earlier response.
+     */
+    @Override
+    public CompletableFuture<VerificationResult.Verified> proveAndVerify(ProofRequest request) {
+        Objects.requireNonNull(request, "request");
+        return session.forApplication(() -> proofs.proveAndVerify(request));
+    }
+
+    @Override
+    public LightClient lightClient() {
+        return proofs.lightClient();
+    }
+
+    /** Returns the latest block that this client has verified. Store it, and pass it to {@link Builder#checkpoint} after a restart. */
+    public Checkpoint checkpoint() {
+        return proofs.checkpoint();
+    }
+
+    @Override
+    public ContractCodecs codecs() {
+        return codecs;
+    }
+
+    /** Returns once the connections are closed and the threads have ended, except those blocked in application code. */
+    @Override
+    public void close() {
+        session.close();
+    }
+
+    /** Builder for a remote client. Only a gateway is required. Not thread-safe. */
+    public static final class Builder {
+        private static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
+        private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
+
+        private final Hash chainId;
+        private final Set<URI> gateways = new LinkedHashSet<>();
+        private final List<RecordContract> contracts = new ArrayList<>();
+        private final List<Hash> recoveries = new ArrayList<>();
+        private final List<ConsensusEngine> engines =
+                new ArrayList<>(List.of(new BftEngine(), new PoaEngine(), new PowEngine()));
+        private Optional<ClientSettings.ReaderKeys> reader = Optional.empty();
+        private Optional<SSLContext> tls = Optional.empty();
+        private Optional<Checkpoint> checkpoint = Optional.empty();
+        private boolean trustsGateways;
+        private int lanes = 128;
+        private Duration timeout = Duration.ofSeconds(30);
+        private Clock clock = SystemRuntime.CLOCK;
+
+        private Builder(Hash chainId) {
+            this.chainId = chainId;
+        }
+
+        /**
+         * Adds gateways. The client uses the first until it fails, and then the next.
+         *
+         * @param addresses such as {@code https://ledger.example.org} or {@code https://example.org/ledgers/delft/}
+         * @throws IllegalArgumentException if no gateway can have such an address
+         */
+        public Builder gateways(String... addresses) {
+            return gateways(Stream.of(addresses).map(URI::create).toList());
+        }
+
+        /** Like {@link #gateways(String...)}. */
+        public Builder gateways(List<URI> addresses) {
+            addresses.forEach(address -> gateways.add(WebOrigins.normalize(WebOrigins.withoutInstance(address))));
+            return this;
+        }
+
+        /** Authenticates as a single-key account. Without this, the client can use only what the gateways make public. */
+        public Builder signIn(Signer key) {
+            return signIn(AccountCodec.idOf(key.publicKey()), List.of(key));
+        }
+
+        /**
+         * Authenticates as an account, with access tokens that the client signs for each gateway every few minutes. The
+         * account's roles decide what the client may read; any account can still send calls through it.
+         *
+         * @param keys enough of the account's keys to meet its threshold; at least one
+         */
+        public Builder signIn(AccountId account, List<Signer> keys) {
+            if (keys.isEmpty()) {
+                throw new IllegalArgumentException("signing in needs at least one key");
+            }
+            reader = Optional.of(
+                    new ClientSettings.ReaderKeys(Objects.requireNonNull(account, "account"), List.copyOf(keys)));
+            return this;
+        }
+
+        /** Sets the trusted certificates, and any client certificate, for {@code https}. Default: those of the JVM. */
+        public Builder tls(SSLContext context) {
+            tls = Optional.of(context);
+            return this;
+        }
+
+        /**
+         * Registers a contract's records. Needed only if the contract has no constructor without parameters, if it has
+         * {@linkplain org.tallystick.contract.RecordGroups record groups}, or to decode its events in the result of a call to
+         * another contract.
+         */
+        public Builder contract(RecordContract contract) {
+            contracts.add(Objects.requireNonNull(contract, "contract"));
+            return this;
+        }
+
+        /**
+         * Verifies proofs from a trusted checkpoint instead of the genesis. A ledger with staking needs a recent one.
+         *
+         * @throws IllegalArgumentException if it belongs to another ledger
+         */
+        public Builder checkpoint(Checkpoint trusted) {
+            if (!trusted.chainId().equals(chainId)) {
+                throw new IllegalArgumentException(
+                        "the checkpoint belongs to the ledger " + trusted.chainId() + ", not " + chainId);
+            }
+            checkpoint = Optional.of(trusted);
+            return this;
+        }
+
+        /** Accepts proofs that span a recovery; see {@link LightClient#acceptingRecoveries}. */
+        public Builder acceptRecovery(Hash id) {
+            recoveries.add(Objects.requireNonNull(id, "id"));
+            return this;
+        }
+
+        /** Adds the consensus engine whose certificates the client verifies, if it is not one of the built-in ones. */
+        public Builder engine(ConsensusEngine engine) {
+            engines.add(0, Objects.requireNonNull(engine, "engine"));
+            return this;
+        }
+
+        /**
+         * Signs a call again when a gateway reports a sequence conflict or a higher price, without verifying a proof. A dishonest
+         * gateway can then have a call executed twice. Meant for your own gateways, on a ledger without proofs such as one with
+         * proof of work.
+         */
+        public Builder trustGateways() {
+            trustsGateways = true;
+            return this;
+        }
+
+        /**
+         * Sets how many calls of one account are in flight at a time, each in a lane and on a connection of its own.
+         *
+         * @param count at least 1, and capped by the ledger's {@code max_lanes}. Default: 128
+         */
+        public Builder lanes(int count) {
+            if (count < 1) {
+                throw new IllegalArgumentException("a client needs at least 1 lane, not " + count);
+            }
+            lanes = count;
+            return this;
+        }
+
+        /**
+         * Sets how long a request is retried. One gateway has a third of this time to respond, and a stream without a new block
+         * moves to the next gateway after half of it. A submitted transaction is followed until it expires.
+         *
+         * @param limit from 100 ms to one day. Default: 30 seconds
+         */
+        public Builder timeout(Duration limit) {
+            if (limit.compareTo(MIN_TIMEOUT) < 0 || limit.compareTo(MAX_TIMEOUT) > 0) {
+                throw new IllegalArgumentException("the timeout must be from 100 ms to one day, not " + limit);
+            }
+            timeout = limit;
+            return this;
+        }
+
+        /** Sets the clock for the expiry of transactions, tokens and checkpoints. Default: the system clock. */
+        public Builder clock(Clock value) {
+            clock = Objects.requireNonNull(value, "clock");
+            return this;
+        }
+
+        /**
+         * Fetches the genesis from a gateway, and checks it against the chain id. Blocks, and retries until the timeout.
+         *
+         * @throws GatewayException if no gateway serves this ledger to this client
+         * @throws IllegalStateException if no gateway was added
+         */
+        public RemoteLedger connect() {
+            if (gateways.isEmpty()) {
+                throw new IllegalStateException("a remote client needs at least one address; see gateways");
+            }
+            GatewaySession session = new GatewaySession(new ClientSettings(
+                    chainId,
+                    List.copyOf(gateways),
+                    reader,
+                    tls,
+                    List.copyOf(contracts),
+                    checkpoint,
+                    List.copyOf(recoveries),
+                    List.copyOf(engines),
+                    trustsGateways,
+                    lanes,
+                    timeout,
+                    clock));
+            try {
+                await(session.describe());
+                return new RemoteLedger(session);
+            } catch (RuntimeException | Error e) {
+                session.close();
+                throw e;
+            }
+        }
+
+        private static void await(CompletableFuture<Void> description) {
+            try {
+                description.get();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new LedgerException("interrupted while connecting", e);
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof GatewayException refusal) { // a copy has the caller's stack trace
+                    throw new GatewayException(refusal.reason(), refusal.getMessage(), refusal.isRetryable());
+                }
+                throw new LedgerException("the client cannot connect: " + e.getCause(), e.getCause());
+            }
+        }
+    }
+}

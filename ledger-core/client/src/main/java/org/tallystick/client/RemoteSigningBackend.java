@@ -1,0 +1,242 @@
+package org.tallystick.client;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.ContractCodecs;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitException;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.contract.Attachment;
+import org.tallystick.crypto.Signer;
+import org.tallystick.internal.query.AccountLanes;
+import org.tallystick.internal.query.FeePolicy;
+import org.tallystick.internal.query.RetryDelays;
+import org.tallystick.internal.query.SigningAccountClient;
+import org.tallystick.internal.query.SigningBackend;
+import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
+import org.tallystick.support.Throwables;
+
+/** Lets the core's account client sign for a ledger behind gateways. Thread-safe. */
+final class RemoteSigningBackend implements SigningBackend {
+    private static final int MAX_KNOWN_LANES = 10_000;
+
+    /** For how long a receipt stands in for a read of its lane. Later, another process may well have used the lane. */
+    private static final long RECEIPT_LIFETIME_NANOS = 1_000_000_000L;
+
+    private final GatewaySession session;
+    private final RemoteProofs proofs;
+    private final ContractCodecs codecs;
+    private final RetryDelays retryDelays;
+    private final AccountLanes lanes;
+
+    // Guarded by this.
+    private final Map<LaneId, KnownLane> known = new LinkedHashMap<>(); // the least recently updated first
+    private final Map<LaneId, CompletableFuture<Long>> reads = new HashMap<>();
+
+    private record LaneId(AccountId account, int lane) {}
+
+    /** @param receiptAtNanos present if the position comes from a receipt, and no call has used it yet */
+    private record KnownLane(WireCodec.LanePosition position, OptionalLong receiptAtNanos) {}
+
+    RemoteSigningBackend(GatewaySession session, RemoteProofs proofs, ContractCodecs codecs) {
+        this.session = session;
+        this.proofs = proofs;
+        this.codecs = codecs;
+        this.retryDelays = new RetryDelays(session.runtime(), session.dispatcher());
+        this.lanes = new AccountLanes(this, retryDelays);
+    }
+
+    AccountClient account(AccountId account, List<Signer> signers) {
+        Optional<FeePolicy> fees = session.description().genesis().economy().map(FeePolicy::of);
+        return new SigningAccountClient(this, lanes, retryDelays, account, signers, fees);
+    }
+
+    @Override
+    public Hash chainId() {
+        return session.settings().chainId();
+    }
+
+    @Override
+    public Parameters parameters() {
+        return session.description().config().parameters();
+    }
+
+    @Override
+    public ContractCodecs codecs() {
+        return codecs;
+    }
+
+    /** The host's time. With a gateway's time, that gateway could obtain a transaction that is valid much later. */
+    @Override
+    public long now() {
+        return session.runtime().wallClockMillis();
+    }
+
+    @Override
+    public long networkTime() {
+        return now();
+    }
+
+    @Override
+    public int maxLanesInUse() {
+        return session.settings().lanes();
+    }
+
+    /** Every read counts against the gateway's rate limit, so a busy lane continues from its last receipt instead. */
+    @Override
+    public CompletableFuture<Long> nextSequence(AccountId account, int lane) {
+        LaneId id = new LaneId(account, lane);
+        return session.forApplication(() ->
+                takeFromReceipt(id).map(CompletableFuture::completedFuture).orElseGet(() -> read(id)));
+    }
+
+    private synchronized Optional<Long> takeFromReceipt(LaneId id) {
+        KnownLane lane = known.get(id);
+        if (lane == null
+                || lane.receiptAtNanos().isEmpty()
+                || session.runtime().nanoTime() - lane.receiptAtNanos().getAsLong() > RECEIPT_LIFETIME_NANOS) {
+            return Optional.empty();
+        }
+        remember(id, lane.position(), OptionalLong.empty());
+        return Optional.of(lane.position().sequence());
+    }
+
+    /** The lanes poll while a read is slow, so concurrent reads of a lane share one request. */
+    private synchronized CompletableFuture<Long> read(LaneId id) {
+        CompletableFuture<Long> running = reads.get(id);
+        if (running != null) {
+            return running;
+        }
+        CompletableFuture<Long> sequence = new CompletableFuture<>();
+        reads.put(id, sequence);
+        String path = "lanes/" + id.account() + "/" + id.lane();
+        session.read(GatewayCall.get(path, (in, envelope) -> WireCodec.readLane(in)))
+                .whenComplete((position, failure) -> {
+                    synchronized (this) {
+                        reads.remove(id);
+                        if (failure == null) {
+                            remember(id, position, OptionalLong.empty());
+                        }
+                    }
+                    if (failure == null) {
+                        sequence.complete(position.sequence());
+                    } else {
+                        sequence.completeExceptionally(beforeSigning(failure));
+                    }
+                });
+        return sequence;
+    }
+
+    /** An outage before a call is signed is reported like a node that is not running. */
+    private static RuntimeException beforeSigning(Throwable thrown) {
+        Throwable failure = Throwables.unwrap(thrown);
+        return new CompletionException(
+                failure instanceof GatewayException outage && outage.isRetryable()
+                        ? new SubmitException(RemoteSubmission.unsent(Rejection.Reason.NOT_RUNNING, failure))
+                        : failure);
+    }
+
+    private synchronized void remember(LaneId id, WireCodec.LanePosition position, OptionalLong receiptAtNanos) {
+        known.remove(id);
+        known.put(id, new KnownLane(position, receiptAtNanos));
+        if (known.size() > MAX_KNOWN_LANES) {
+            known.remove(known.keySet().iterator().next());
+        }
+    }
+
+    @Override
+    public boolean isPermanent(Throwable failure) {
+        return !(failure instanceof SubmitException || failure instanceof LedgerBusyException);
+    }
+
+    @Override
+    public CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call) {
+        Bytes body = WireCodec.encode(out -> WireCodec.write(new WireCodec.QuotedCall(sender, contract, call), out));
+        return session.forApplication(
+                        () -> session.read(GatewayCall.post("quotes", body, (in, envelope) -> WireCodec.readQuote(in))))
+                .exceptionally(failure -> {
+                    throw beforeSigning(failure);
+                });
+    }
+
+    @Override
+    public CompletableFuture<Void> deposit(AccountId sender, Attachment<?> attachment) {
+        return session.forApplication(() -> RemoteDeposit.send(session, sender, attachment));
+    }
+
+    @Override
+    public CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
+        return submit(
+                transaction, Optional.of(() -> lanes.avoid(transaction.body().lane())));
+    }
+
+    /** Submits a transaction that the application has signed, so that no call depends on a conflict. */
+    CompletableFuture<SubmitResult> submitSigned(SignedTransaction transaction) {
+        return submit(transaction, Optional.empty());
+    }
+
+    private CompletableFuture<SubmitResult> submit(SignedTransaction transaction, Optional<Runnable> onConflict) {
+        if (session.isClosed()) {
+            return CompletableFuture.failedFuture(new LedgerClosedException());
+        }
+        Transaction body = transaction.body();
+        LaneId id = new LaneId(body.sender(), body.lane());
+        RemoteSubmission submission =
+                new RemoteSubmission(session, proofs, transaction, searchStart(id, body), onConflict);
+        return lanes.watch(body, submission.start().thenApply(result -> {
+            if (result instanceof SubmitResult.Final done) {
+                onReceipt(id, new WireCodec.LanePosition(done.receipt().height(), body.sequence() + 1));
+            }
+            return result;
+        }));
+    }
+
+    /** Returns the first block that can have used a sequence number; a recent one if the client has not read the lane. */
+    private synchronized long searchStart(LaneId id, Transaction body) {
+        KnownLane lane = known.get(id);
+        return lane != null && lane.position().sequence() <= body.sequence()
+                ? lane.position().height()
+                : Math.max(0, session.pool().seenHeight() - WireCodec.BLOCKS_PER_SEARCH / 2);
+    }
+
+    /** The receipts of pipelined calls, or of an old transaction that was submitted again, arrive out of order. */
+    private synchronized void onReceipt(LaneId id, WireCodec.LanePosition next) {
+        KnownLane lane = known.get(id);
+        if (lane != null && lane.position().sequence() < next.sequence()) {
+            remember(id, next, OptionalLong.of(session.runtime().nanoTime()));
+        }
+    }
+
+    /** A submission reports a drop only with a proof. */
+    @Override
+    public CompletableFuture<Boolean> isSuperseded(Transaction body, SubmitResult.Dropped dropped) {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public boolean trustsRejections() {
+        return session.settings().trustsGateways();
+    }
+
+    @Override
+    public boolean hasFailed() {
+        return false;
+    }
+}

@@ -1,0 +1,439 @@
+package org.tallystick.client;
+
+import java.io.ByteArrayOutputStream;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.BlocksPrunedException;
+import org.tallystick.api.ContractCodecs;
+import org.tallystick.api.FinalEvent;
+import org.tallystick.api.FinalEvent.Position;
+import org.tallystick.api.HistoryMismatchException;
+import org.tallystick.api.Subscription;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Event;
+import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractEvent;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.Receipt;
+import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.support.Backoff;
+
+/**
+ * Follows the events of one type over server-sent events, and reconnects from its position on any failure. An event before the
+ * position is dropped, so a gateway can neither repeat nor reorder events.
+ *
+ * <p>All steps run in order on callback threads. The socket is read only between listener calls, so a slow listener causes
+ * backpressure. A stream without a new block moves on to the next gateway, since its node may be cut off from the others.
+ */
+final class RemoteSubscription<E extends Event> implements Subscription {
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteSubscription.class);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5));
+    private static final int MAX_LINE_BYTES = 2 * ReceiptCodec.MAX_BYTES + 64;
+    private static final Pattern ID = Pattern.compile("id: ([0-9]{1,18})\\.([0-9]{1,9})\\.([0-9a-f]{64})");
+
+    private final CompletableFuture<Void> result = new CompletableFuture<>();
+    private final CompletableFuture<Void> ended;
+    private final GatewaySession session;
+    private final ContractCodecs codecs;
+    private final ContractId contract;
+    private final Class<E> type;
+    private final Consumer<FinalEvent<E>> listener;
+    private final List<GatewayEndpoint> gateways;
+    private CompletableFuture<Void> lastStep = CompletableFuture.completedFuture(null); // guarded by this
+    private volatile Optional<StreamConnection> connection = Optional.empty();
+
+    // Confined to the steps.
+    private final Map<GatewayEndpoint, AttemptFailure> refusals =
+            new LinkedHashMap<>(); // since a stream was last accepted
+    private long firstRefusalNanos;
+    private Position position;
+    private int gatewayIndex;
+    private int failures;
+
+    /** What a connection asks for. Whole receipts need the right to read the whole ledger. */
+    private enum StreamMode {
+        RECEIPTS,
+        /** Events, only to learn whether a hidden ledger that has denied receipts is running. */
+        PROBE,
+        RECEIPTS_AFTER_PROBE,
+        EVENTS;
+
+        boolean hasReceipts() {
+            return this == RECEIPTS || this == RECEIPTS_AFTER_PROBE;
+        }
+    }
+
+    RemoteSubscription(
+            GatewaySession session,
+            ContractCodecs codecs,
+            Class<E> type,
+            Position from,
+            Consumer<FinalEvent<E>> listener) {
+        this.session = session;
+        this.codecs = codecs;
+        this.contract = codecs.codec(type).id();
+        this.type = type;
+        this.position = Objects.requireNonNull(from, "from");
+        this.listener = Objects.requireNonNull(listener, "listener");
+        this.gateways = session.pool().inOrder();
+        this.ended = session.forApplication(() -> result);
+    }
+
+    Subscription start() {
+        ended.whenComplete((done, failure) -> close());
+        step(() -> connect(StreamMode.RECEIPTS, true));
+        return this;
+    }
+
+    @Override
+    public CompletableFuture<Void> ended() {
+        return ended.copy();
+    }
+
+    @Override
+    public void close() {
+        result.complete(null);
+        connection.ifPresent(StreamConnection::abort);
+    }
+
+    private boolean isOver() {
+        return result.isDone() || session.isClosed();
+    }
+
+    private void fail(Throwable failure) {
+        result.completeExceptionally(failure);
+        close();
+    }
+
+    private synchronized void step(Runnable action) {
+        lastStep = lastStep.thenRunAsync(
+                () -> {
+                    try {
+                        if (!isOver()) {
+                            action.run();
+                        }
+                    } catch (RuntimeException | Error e) {
+                        LOG.warn("the subscription to {} has ended at {}", type.getSimpleName(), position, e);
+                        fail(e);
+                    }
+                },
+                session.callbacks());
+    }
+
+    /** Index 1 is the start of a block, and lets the gateway compare that block's own hash. */
+    private String from() {
+        return position.block()
+                .map(hash -> position.nextHeight() + (position.index() == Position.END_OF_BLOCK ? ".0." : ".1.") + hash)
+                .orElse(Long.toString(position.height()));
+    }
+
+    private void connect(StreamMode mode, boolean maySignInAgain) {
+        StreamConnection opened = new StreamConnection(gateways.get(gatewayIndex), mode, maySignInAgain);
+        connection = Optional.of(opened);
+        opened.open();
+    }
+
+    /** Moves to the next gateway that the client is not backing off from, or else waits for the first that will be. */
+    private void reconnect(boolean staysWithGateway) {
+        List<GatewayEndpoint> order = new ArrayList<>(gateways);
+        Collections.rotate(order, -(gatewayIndex + (staysWithGateway ? 0 : 1)));
+        GatewayEndpoint next = Collections.min(order, Comparator.comparingLong(GatewayEndpoint::backoffNanos));
+        gatewayIndex = gateways.indexOf(next);
+        long backoff =
+                BACKOFF.jitteredDelay(++failures, session.runtime().random()).toNanos();
+        session.pool()
+                .schedule(
+                        Duration.ofNanos(Math.max(backoff, next.backoffNanos())),
+                        () -> step(() -> connect(StreamMode.RECEIPTS, true)));
+    }
+
+    /** One gateway may be wrong, or may have pruned more. So a refusal counts only if no other accepts the position in time. */
+    private void onFailure(GatewayEndpoint gateway, AttemptFailure failure) {
+        long now = session.runtime().nanoTime();
+        if (failure.kind() != AttemptFailure.Kind.UNAVAILABLE) {
+            firstRefusalNanos = refusals.isEmpty() ? now : firstRefusalNanos;
+            refusals.put(gateway, failure);
+        }
+        Set<String> reasons =
+                refusals.values().stream().map(AttemptFailure::reason).collect(Collectors.toSet());
+        boolean isRefusedByAll = refusals.size() == gateways.size();
+        boolean isOverdue =
+                now - firstRefusalNanos > session.settings().timeout().toNanos();
+        if (reasons.contains("LOST_HISTORY") && (isRefusedByAll || isOverdue)) {
+            throw new HistoryMismatchException(position.height());
+        } else if (reasons.contains("PRUNED") && (isRefusedByAll || isOverdue)) {
+            long height = position.nextHeight();
+            session.range()
+                    .whenComplete((range, unknown) -> fail(
+                            new BlocksPrunedException(height, range == null ? height + 1 : range.firstRetained())));
+        } else if (isRefusedByAll) {
+            throw AttemptFailure.summarize("every gateway has refused the subscription", refusals, false);
+        } else {
+            reconnect(false);
+        }
+    }
+
+    private void deliver(Receipt receipt, int firstEvent, Hash block) {
+        int index = firstEvent;
+        for (ContractEvent event : receipt.events()) {
+            Position at = new Position(receipt.height(), index++, Optional.of(block));
+            if (event.contract().equals(contract)
+                    && event.name().equals(type.getSimpleName())
+                    && !at.isBefore(position)
+                    && !isOver()) {
+                session.pool().observeHeight(at.height());
+                listener.accept(new FinalEvent<>(decode(event), at, receipt));
+                position = at.next();
+            }
+        }
+    }
+
+    private E decode(ContractEvent event) {
+        SchemaDecoder ofLedger = codecs.schemas().get(contract.name());
+        if (ofLedger == null
+                || ofLedger.schema().events().stream()
+                        .noneMatch(known -> known.name().equals(event.name()))) {
+            // A release has added the event. Any response makes the client fetch the schema to compare its class with.
+            session.forApplication(session::range)
+                    .exceptionally(unavailable -> null)
+                    .join();
+        }
+        try {
+            return type.cast(codecs.codec(type).event(event));
+        } catch (MalformedException e) {
+            throw new LedgerException(
+                    "event " + event.name() + " of " + contract + " cannot be read with the records that this"
+                            + " application has: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    /** One request for a stream. Except for the subscriber's methods and {@link #abort}, it is confined to the steps. */
+    private final class StreamConnection implements Flow.Subscriber<List<ByteBuffer>> {
+        private final GatewayEndpoint gateway;
+        private final StreamMode mode;
+        private final boolean maySignInAgain;
+        private final Optional<String> instance;
+        private final long startedAtNanos = session.runtime().nanoTime();
+        private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+        private volatile Optional<CompletableFuture<?>> exchange = Optional.empty();
+        private volatile Optional<Flow.Subscription> source = Optional.empty();
+        private volatile boolean isAborted;
+        private long progressAtNanos = startedAtNanos;
+        private boolean hasProgressed;
+        private Optional<Position> messageId = Optional.empty();
+
+        StreamConnection(GatewayEndpoint gateway, StreamMode mode, boolean maySignInAgain) {
+            this.gateway = gateway;
+            this.mode = mode;
+            this.maySignInAgain = maySignInAgain;
+            this.instance = gateway.instance();
+        }
+
+        void open() {
+            String path =
+                    "encoded/" + (mode.hasReceipts() ? "receipts/" : "events/") + contract + "/" + type.getSimpleName()
+                            + "?from=" + from() + "&chain=" + session.settings().chainId();
+            CompletableFuture<HttpResponse<Bytes>> started = session.transport()
+                    .start(
+                            gateway.request(path).build(),
+                            head -> head.statusCode() == 200
+                                    ? HttpResponse.BodySubscribers.fromSubscriber(this, self -> Bytes.EMPTY)
+                                    : new HttpTransport.BoundedBuffer(HttpTransport.MAX_PROBLEM_BYTES));
+            exchange = Optional.of(started);
+            started.whenComplete((response, failure) -> ownStep(() -> onEnd(response, failure)));
+            if (isOver()) {
+                abort();
+            }
+            watch();
+        }
+
+        private void ownStep(Runnable action) {
+            step(() -> {
+                if (!isAborted) {
+                    action.run();
+                }
+            });
+        }
+
+        void abort() {
+            isAborted = true;
+            source.ifPresent(Flow.Subscription::cancel);
+            exchange.ifPresent(started -> started.cancel(true));
+        }
+
+        private void watch() {
+            long left = progressAtNanos
+                    + session.settings().timeout().toNanos() / 2
+                    - session.runtime().nanoTime();
+            if (left > 0) {
+                session.pool().schedule(Duration.ofNanos(left), () -> ownStep(this::watch));
+            } else {
+                abort();
+                failures = 0;
+                reconnect(false);
+            }
+        }
+
+        private void onEnd(HttpResponse<Bytes> response, Throwable thrown) {
+            abort();
+            if (thrown == null && response.statusCode() == 200) {
+                reconnect(hasProgressed); // for example, the token has expired
+                return;
+            } else if (thrown != null) {
+                report(AttemptFailure.of(thrown));
+                return;
+            }
+            HttpTransport.Reply reply =
+                    new HttpTransport.Reply(response.statusCode(), response.headers(), response.body());
+            AttemptFailure failure = AttemptFailure.of(reply);
+            if (gateway.needsNewToken(reply, instance) && maySignInAgain) {
+                connect(mode, false);
+            } else if (mode == StreamMode.RECEIPTS && failure.reason().equals(AttemptFailure.UNKNOWN_READER)) {
+                connect(StreamMode.PROBE, maySignInAgain);
+            } else if (mode.hasReceipts() && (failure.status() == 401 || failure.status() == 403)) {
+                connect(StreamMode.EVENTS, maySignInAgain);
+            } else {
+                report(failure);
+            }
+        }
+
+        /** A position in the future says nothing about the gateway, so other requests go on using it. */
+        private void report(AttemptFailure failure) {
+            if (!failure.reason().equals("BEHIND")) {
+                session.pool().report(gateway, startedAtNanos, failure);
+            }
+            onFailure(gateway, failure);
+        }
+
+        @Override
+        public void onSubscribe(Flow.Subscription subscription) {
+            source = Optional.of(subscription);
+            if (isAborted) {
+                subscription.cancel();
+            } else if (mode == StreamMode.PROBE) {
+                ownStep(() -> {
+                    abort();
+                    connect(StreamMode.RECEIPTS_AFTER_PROBE, false);
+                });
+            } else {
+                subscription.request(1);
+            }
+        }
+
+        @Override
+        public void onNext(List<ByteBuffer> buffers) {
+            ownStep(() -> {
+                try {
+                    for (ByteBuffer buffer : buffers) {
+                        read(buffer);
+                    }
+                    source.orElseThrow().request(1);
+                } catch (AttemptFailure failure) {
+                    abort();
+                    report(failure);
+                }
+            });
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            // The exchange reports it.
+        }
+
+        @Override
+        public void onComplete() {
+            // The exchange reports it.
+        }
+
+        private void read(ByteBuffer buffer) throws AttemptFailure {
+            while (buffer.hasRemaining()) {
+                byte next = buffer.get();
+                if (next == '\n') {
+                    Position before = position;
+                    onLine(line.toString(StandardCharsets.ISO_8859_1));
+                    line.reset();
+                    if (before.isBefore(position)) {
+                        progressAtNanos = session.runtime().nanoTime();
+                        hasProgressed = true;
+                        failures = 0;
+                    }
+                } else if (line.size() < MAX_LINE_BYTES) {
+                    line.write(next);
+                } else {
+                    throw AttemptFailure.invalid("a line of the stream exceeds " + MAX_LINE_BYTES + " bytes");
+                }
+            }
+        }
+
+        /** An error event has no id and is skipped: the stream ends after it, and the next request gets the same error. */
+        private void onLine(String text) throws AttemptFailure {
+            Matcher id = ID.matcher(text);
+            if (id.matches()) {
+                onId(Long.parseLong(id.group(1)), Integer.parseInt(id.group(2)), Hash.fromHex(id.group(3)));
+            } else if (text.startsWith("data: ") && messageId.isPresent()) {
+                onData(text, messageId.get());
+            } else if (text.isEmpty()) {
+                messageId = Optional.empty();
+            }
+        }
+
+        /** Index 0 marks the end of the previous block, and carries that block's hash. */
+        private void onId(long height, int index, Hash block) throws AttemptFailure {
+            Position at = index == 0 && height > 0
+                    ? Position.after(height - 1, block)
+                    : new Position(height, 0, Optional.of(block));
+            if (at.height() == position.height()
+                    && position.block().isPresent()
+                    && !position.block().equals(at.block())) {
+                throw AttemptFailure.invalid("the stream has another block at height " + at.height());
+            }
+            refusals.clear();
+            if (at.index() != Position.END_OF_BLOCK) {
+                messageId = Optional.of(at);
+            } else if (position.isBefore(at)) {
+                position = at;
+            }
+        }
+
+        private void onData(String text, Position block) throws AttemptFailure {
+            Receipt receipt;
+            int firstEvent;
+            try {
+                int space = text.indexOf(' ', "data: ".length());
+                firstEvent = Integer.parseInt(text.substring("data: ".length(), Math.max(space, "data: ".length())));
+                receipt = ReceiptCodec.decode(Bytes.fromHex(text.substring(space + 1)));
+            } catch (MalformedException | IllegalArgumentException e) {
+                throw AttemptFailure.invalid("a message of the stream cannot be read: " + e.getMessage());
+            }
+            if (receipt.height() != block.height()
+                    || firstEvent < 0
+                    || firstEvent >= Position.END_OF_BLOCK - Receipt.MAX_EVENTS) {
+                throw AttemptFailure.invalid("a message of the stream does not match its id");
+            }
+            deliver(receipt, firstEvent, block.block().orElseThrow());
+        }
+    }
+}

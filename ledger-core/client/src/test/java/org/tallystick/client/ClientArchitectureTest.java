@@ -1,0 +1,5 @@
+package org.tallystick.client;
+
+import org.tallystick.testkit.architecture.ArchitectureContract;
+
+class ClientArchitectureTest extends ArchitectureContract {}

@@ -1,0 +1,375 @@
+package org.tallystick.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.fixtures.Town.FAMILY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.AppendOnlyLog;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.FinalEvent;
+import org.tallystick.api.FinalEvent.Position;
+import org.tallystick.api.HistoryMismatchException;
+import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.KeyChange;
+import org.tallystick.api.KeyHistory;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerClient;
+import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofResult;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.RevertedException;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.api.Subscription;
+import org.tallystick.api.TransactionStatus;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.StateKeys;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.contract.store.KeyValueContract;
+import org.tallystick.contract.store.LogContract;
+import org.tallystick.contract.store.LogEntry;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.MorePets;
+import org.tallystick.fixtures.Pets;
+import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.Receipt;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
+import org.tallystick.proof.Proof;
+import org.tallystick.proof.VerificationResult.Verified;
+import org.tallystick.testkit.store.InMemoryAttachments;
+
+/** What every {@link LedgerClient} does, embedded or remote. The tests share a ledger, and each has order numbers of its own. */
+@Tag("slow")
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class LedgerClientContract {
+    private Ledger node;
+    private LedgerClient client;
+    private AccountClient account;
+
+    /** Returns the client under test for a running node. */
+    abstract LedgerClient clientOf(Ledger opened, HttpGateway gateway);
+
+    @BeforeAll
+    void openLedger(@TempDir Path directory) {
+        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0);
+        InMemoryAttachments attachments = new InMemoryAttachments();
+        node = Town.node(
+                        directory,
+                        genesis -> genesis.contract(LogContract.ID, 1).contract(KeyValueContract.ID, 1),
+                        new Pets())
+                .attachments(attachments, attachments)
+                .service(gateway)
+                .open();
+        node.ready().join();
+        client = clientOf(node, gateway);
+        account = client.account(MUNICIPALITY);
+    }
+
+    @AfterAll
+    void closeLedger() {
+        client.close();
+        node.close();
+    }
+
+    private static Grants.Give grant(long order) {
+        return Town.grant(order, 1, "order " + order);
+    }
+
+    private Position now() {
+        BlockRef head = client.latestBlock().join();
+        return Position.after(head.height(), head.hash());
+    }
+
+    private SignedTransaction sign(AccountClient signer, Call<?> call) {
+        ContractCodec codec = client.codecs().codec(call.getClass());
+        return signer.signTransaction(codec.id(), codec.encode(call), Duration.ofMinutes(1))
+                .join();
+    }
+
+    @Test
+    void aCallReturnsItsResultAndEventsAndTheNextQuerySeesIt() {
+        Grants.Give give = Town.grant(1, 250, Town.NASTY);
+        CallResult<Long> result = account.call(give).join();
+
+        assertThat(result.resultOrThrow()).isEqualTo(1);
+        assertThat(result.events()).containsExactly(new Grants.Given(give.to(), give.amount(), Town.NASTY));
+        assertThat(client.query(new Grants.Find(1)).join()).contains(give);
+        assertThat(client.query(new Grants.Find(-1)).join()).isEmpty();
+        assertThat(client.status(result.receiptOrThrow().transactionId()).join())
+                .isEqualTo(new TransactionStatus.Final(result.receiptOrThrow()));
+        assertThat(client.status(Hash.ZERO).join()).isEqualTo(new TransactionStatus.Unknown());
+        assertThat(client.latestBlock().join().height())
+                .isGreaterThanOrEqualTo(result.receiptOrThrow().height());
+        assertThat(client.chainId()).isEqualTo(GenesisCodec.chainId(client.genesis()));
+    }
+
+    @Test
+    void aRevertHasItsTypedReasonAndItsText() {
+        CallResult<Void> result = account.call(new Grants.Withdraw(-7)).join();
+
+        assertThatThrownBy(result::resultOrThrow).isInstanceOfSatisfying(RevertedException.class, reverted -> {
+            assertThat(reverted.reason()).contains(new Grants.NoGrant(-7));
+            assertThat(reverted.text(Locale.forLanguageTag("nl"))).isEqualTo("Er is geen toekenning -7.");
+        });
+        assertThatThrownBy(() -> client.query(new Grants.Endless()).join())
+                .cause()
+                .isInstanceOfSatisfying(
+                        RevertedException.class,
+                        reverted -> assertThat(reverted.code()).isEqualTo("out-of-resources"));
+    }
+
+    @Test
+    void aRecordOfNoContractIsRefusedAtOnce() {
+        record Stray() implements Query<Long> {}
+
+        assertThatThrownBy(() -> client.query(new Stray())).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aBatchOfBuiltInAndOwnCallsIsAtomic() {
+        TokenContract.Issue issue = new TokenContract.Issue("EUR", Town.id(FAMILY), Amount.of(5));
+        CallResult<?> failed =
+                account.callAll(grant(10), new Grants.Withdraw(-1)).join();
+        account.callAll(issue, grant(11)).join().resultOrThrow();
+
+        assertThatThrownBy(failed::resultOrThrow)
+                .isInstanceOfSatisfying(
+                        RevertedException.class,
+                        reverted -> assertThat(reverted.call()).hasValue(1));
+        assertThat(client.query(new Grants.Find(10)).join()).isEmpty();
+        assertThat(client.query(new Grants.Find(11)).join()).isPresent();
+    }
+
+    @Test
+    void callsInOrderAreExecutedInOrder() {
+        List<Grants.Give> calls =
+                LongStream.range(100, 140).mapToObj(LedgerClientContract::grant).toList();
+
+        assertThat(account.callInOrder(calls).join())
+                .hasSize(40)
+                .extracting(CallResult::receiptOrThrow)
+                .isSortedAccordingTo(Comparator.comparingLong(Receipt::height).thenComparingInt(Receipt::index));
+    }
+
+    @Test
+    void aSignedTransactionHasOneOutcomeHoweverOftenItIsSubmitted() {
+        SignedTransaction signed = sign(account, grant(20));
+        CompletableFuture<SubmitResult> concurrent = client.submit(signed);
+        SubmitResult result = client.submit(signed).join();
+
+        assertThat(result).isInstanceOf(SubmitResult.Final.class).isEqualTo(concurrent.join());
+        assertThat(client.submit(signed).join()).isEqualTo(result);
+    }
+
+    @Test
+    void aRejectionHasItsReason() {
+        AccountClient impostor = client.account(Town.id(FAMILY), List.of(Town.key(99)));
+
+        assertThat(impostor.call(grant(30)).join().submitted())
+                .isInstanceOfSatisfying(
+                        SubmitResult.Rejected.class,
+                        rejected ->
+                                assertThat(rejected.rejection().reason()).isEqualTo(Rejection.Reason.WRONG_SIGNERS));
+    }
+
+    @Test
+    void eventsArriveOnceAndInOrderAndResumeInsideATransaction() throws InterruptedException {
+        BlockingQueue<FinalEvent<Grants.Given>> first = new LinkedBlockingQueue<>();
+        BlockingQueue<FinalEvent<Grants.Given>> resumed = new LinkedBlockingQueue<>();
+        Subscription subscription = client.subscribe(Grants.Given.class, now(), first::add);
+        Call<?> other = new TokenContract.Issue("USD", Town.id(FAMILY), Amount.of(5));
+        Receipt batch = account.callAll(other, grant(40), grant(41)).join().receiptOrThrow();
+        FinalEvent<Grants.Given> forty = first.take();
+        FinalEvent<Grants.Given> next = first.take();
+        subscription.close();
+        subscription.ended().join();
+        account.call(grant(42)).join();
+
+        Subscription again = client.subscribe(Grants.Given.class, forty.at().next(), resumed::add);
+        assertThat(resumed.take()).isEqualTo(next);
+        assertThat(resumed.take().event().note()).isEqualTo("order 42");
+        again.close();
+        assertThat(forty.receipt()).isEqualTo(batch);
+        assertThat(forty.at().index()).isEqualTo(batch.events().size() - 2);
+        assertThat(next.event().note()).isEqualTo("order 41");
+        assertThat(first).isEmpty();
+    }
+
+    @Test
+    void aSubscriptionEndsOnAnotherHistoryOrWithItsListenersException() {
+        long height = account.call(grant(50)).join().receiptOrThrow().height();
+        Subscription lost = client.subscribe(Grants.Given.class, Position.after(height, Hash.ZERO), event -> {});
+        Subscription failing = client.subscribe(Grants.Given.class, Position.startOf(height), event -> {
+            throw new IllegalStateException("for the test");
+        });
+
+        assertThatThrownBy(lost.ended()::join).hasCauseInstanceOf(HistoryMismatchException.class);
+        assertThatThrownBy(failing.ended()::join).hasCauseInstanceOf(IllegalStateException.class);
+        lost.close();
+        failing.close();
+    }
+
+    @Test
+    void aListenerCanWaitForACall() {
+        CompletableFuture<Long> inner = new CompletableFuture<>();
+        Subscription subscription = client.subscribe(Grants.Given.class, now(), event -> {
+            if (event.event().note().equals("order 55")) {
+                inner.complete(account.call(grant(56)).join().resultOrThrow());
+            }
+        });
+        account.call(grant(55)).join();
+
+        assertThat(inner.join()).isEqualTo(56);
+        subscription.close();
+    }
+
+    @Test
+    void proofsOfTransactionsAndQueriesVerify() throws Exception {
+        Hash id = account.call(grant(60)).join().receiptOrThrow().transactionId();
+        Verified sent = client.proveAndVerify(ProofRequest.transaction(id)).join();
+        Proof ofQuery = client.prove(new Grants.Find(60)).join().resultOrThrow();
+
+        assertThat(sent.call(new Grants())).contains(grant(60));
+        assertThat(((Verified) client.lightClient().verify(ofQuery)).answer(new Grants(), new Grants.Find(60)))
+                .contains(grant(60));
+        assertThat(client.prove(ProofRequest.receipt(Hash.ZERO)).join()).isInstanceOf(ProofResult.Unknown.class);
+        assertThatThrownBy(client.proveAndVerify(ProofRequest.block(1_000_000))::join)
+                .hasCauseInstanceOf(LedgerException.class)
+                .hasMessageContaining("not final");
+        for (ProofRequest request : List.of(
+                ProofRequest.block(1),
+                ProofRequest.receipt(id),
+                ProofRequest.history(1),
+                ProofRequest.epochs(),
+                ProofRequest.schemas(1, List.of(TokenContract.ID)),
+                ProofRequest.value(TokenContract.ID, Bytes.utf8("absent")),
+                ProofRequest.ledgerValue(StateKeys.lane(account.id(), 0)))) {
+            assertThat(client.proveAndVerify(request).join().attestors()).hasSize(1);
+        }
+    }
+
+    @Test
+    void theHistoryOfAKeyIsPaged() {
+        Hash given = account.call(grant(80)).join().receiptOrThrow().transactionId();
+        account.call(new Grants.Withdraw(80)).join();
+        ContractId grants = new Grants().id();
+        Bytes key = client.codecs().schemas().get(grants.name()).encodeKey("given", 80L);
+        HistoryQuery<Bytes> query = HistoryQuery.encoded(grants, "given", key).limit(1);
+        KeyHistory<Bytes> newest = client.history(query).join();
+
+        assertThat(newest).isEqualTo(node.history(query).join());
+        assertThat(newest.changes()).singleElement().matches(KeyChange::isRemoval);
+        assertThat(client.history(query.after(newest.next().orElseThrow()))
+                        .join()
+                        .changes())
+                .singleElement()
+                .satisfies(change -> assertThat(change.transaction()).contains(given));
+        assertThatThrownBy(client.history(query.after("nonsense"))::join)
+                .hasCauseInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(client.history(query.after("1.1." + Hash.ZERO))::join)
+                .hasCauseInstanceOf(HistoryMismatchException.class);
+        assertThatThrownBy(client.history(HistoryQuery.encoded(grants, "absent", key))::join)
+                .hasCauseInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aLogIsWrittenFollowedAndProven() throws InterruptedException {
+        AppendOnlyLog log = client.log("audit").as(account);
+        BlockingQueue<LogEntry> entries = new LinkedBlockingQueue<>();
+        log.append("first").join();
+        Subscription subscription = log.subscribe(0, entries::add);
+        assertThat(entries.take()).isEqualTo(log.get(0).join().orElseThrow());
+        log.append("second").join();
+
+        assertThat(entries.take()).isEqualTo(log.get(1).join().orElseThrow());
+        assertThat(log.prove(1).join()).isNotNull();
+        subscription.close();
+    }
+
+    @Test
+    void aCallDepositsItsAttachment() {
+        Deposit.DataClass benefits = new Deposit.DataClass("Town hall", "benefits");
+        Town.decide(
+                node,
+                new AttachmentRecords.SetClass(
+                        benefits, 1, 0, List.of(node.nodeId().key())));
+        Attachment<Grants.Bill> bill = Attachment.of(new Grants.Bill(Town.NASTY, Blob.of(Bytes.utf8("\r\n--scan"))))
+                .about(Town.id(FAMILY))
+                .keptFor("Town hall");
+
+        assertThat(account.call(new Grants.Prove(bill)).join().resultOrThrow()).isEqualTo(bill.commitment());
+        assertThat(bill.deposit().terms().subject()).isEqualTo(Town.id(FAMILY));
+    }
+
+    @Test
+    void aReleaseReachesAnOpenClient() {
+        Town.release(node, new MorePets());
+        for (long order = 70; node.state().schemas().get("pets").schema().version() < 2; order++) {
+            account.call(grant(order)).join();
+        }
+        client.latestBlock().join();
+
+        assertThat(client.codecs().schemas().get("pets").schema().version()).isEqualTo(2);
+    }
+
+    @Test
+    void closingEndsWhatIsInFlight(@TempDir Path directory) {
+        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0);
+        try (Ledger own = Town.node(directory).service(gateway).open()) {
+            own.ready().join();
+            LedgerClient closing = clientOf(own, gateway);
+            ContractCodec codec = closing.codecs().codec(Grants.Give.class);
+            Transaction afterGap = Transaction.builder(own.chainId(), Town.id(FAMILY))
+                    .laneAndSequence(0, 1)
+                    .validUntil(own.now().plusSeconds(100))
+                    .call(codec.id(), codec.encode(grant(1)))
+                    .resourceLimit(100_000)
+                    .build();
+            CompletableFuture<SubmitResult> parked = closing.submit(TransactionCodec.sign(afterGap, List.of(FAMILY)));
+            Subscription subscription = closing.subscribe(Grants.Given.class, Position.START, event -> {});
+            closing.close();
+            closing.close();
+
+            assertThat(parked.join()).isInstanceOf(SubmitResult.Indeterminate.class);
+            assertThatThrownBy(subscription.ended()::join).hasCauseInstanceOf(LedgerClosedException.class);
+            assertThatThrownBy(closing.latestBlock()::join).hasCauseInstanceOf(LedgerClosedException.class);
+            assertThatThrownBy(() -> closing.account(FAMILY).call(grant(2)).join())
+                    .hasRootCauseInstanceOf(LedgerClosedException.class);
+        }
+    }
+}
