@@ -55,7 +55,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "internal.files, ''",
         "internal.http, model",
         "crypto,   model internal.files",
-        "internal.limiter, model",
+        "internal.limiter, model crypto",
         "codec,    model crypto internal.limiter",
         "schema,   model codec internal.limiter",
         "contract, model codec crypto schema",

@@ -136,12 +136,7 @@ class ContractProcessorTest {
     @Test
     @Tag("slow")
     void codeThatLombokGeneratesIsOneFindingAtItsAnnotation() throws Exception {
-        processors.add(
-                0,
-                Class.forName("lombok.launch.AnnotationProcessorHider$AnnotationProcessor")
-                        .asSubclass(Processor.class)
-                        .getConstructor()
-                        .newInstance());
+        addLombok();
         write("Shop", """
                 public class Shop extends RecordContract {
                     public record Buy(long amount) implements Call<Long> {}
@@ -161,6 +156,32 @@ class ContractProcessorTest {
                 .singleElement()
                 .asString()
                 .startsWith("Shop.java:6: the code that this annotation generates uses");
+    }
+
+    @Test
+    @Tag("slow")
+    void lomboksLoggerIsAccepted() throws Exception {
+        addLombok();
+        write("Shop", """
+                @lombok.extern.slf4j.Slf4j
+                public class Shop extends RecordContract {
+                    public record Buy(long amount) implements Call<Void> {}
+                    public Shop() {
+                        super("shop", 1);
+                        act(Buy.class, (buy, context) -> log.info("sold {}", buy));
+                    }
+                }""");
+
+        assertThat(compile()).isEmpty();
+    }
+
+    private void addLombok() throws ReflectiveOperationException {
+        processors.add(
+                0,
+                Class.forName("lombok.launch.AnnotationProcessorHider$AnnotationProcessor")
+                        .asSubclass(Processor.class)
+                        .getConstructor()
+                        .newInstance());
     }
 
     @Test

@@ -116,7 +116,9 @@ final class SizeCharges {
             out.visitInsn(Opcodes.DUP);
             operands.add(storeAfter(arguments));
         }
-        if (charge != Charge.LINK) {
+        if (charge == Charge.ARITHMETIC) {
+            arithmetic(operands);
+        } else if (charge != Charge.LINK) {
             chargeOperands(charge, name, operands, arguments);
         }
         arguments.forEach(this::load);
@@ -126,6 +128,8 @@ final class SizeCharges {
         call.run();
         if (charge == Charge.CODEC) {
             passTopTo("coded");
+        } else if (charge == Charge.ARITHMETIC && Type.getReturnType(descriptor).getSort() >= Type.ARRAY) {
+            passTopTo("computed");
         } else if (charge == Charge.LINK) {
             loadLimiter();
             out.visitInsn(Opcodes.SWAP);
@@ -133,6 +137,20 @@ final class SizeCharges {
             call("link", "(Ljava/lang/Object;J)Ljava/lang/Object;");
             out.visitTypeInsn(Opcodes.CHECKCAST, Type.getReturnType(descriptor).getInternalName());
         }
+    }
+
+    private void arithmetic(List<Operand> operands) {
+        loadLimiter();
+        sum(operands, "digits");
+        for (Operand operand : operands) {
+            if (operand.type().equals(Type.INT_TYPE)) {
+                loadLimiter();
+                load(operand);
+                call("digits", "(I)J");
+                out.visitInsn(Opcodes.LADD);
+            }
+        }
+        call("arithmetic", "(J)V");
     }
 
     /** Adds a stage to the stream on top of the stack. */

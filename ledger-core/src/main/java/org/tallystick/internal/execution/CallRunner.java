@@ -52,6 +52,11 @@ final class CallRunner {
             lastThrown = thrown;
             outcome = outcomeOf(thrown, signed.body().contract(), context, meter);
         }
+        if (!meter.logEntries().isEmpty()) {
+            contracts
+                    .log()
+                    .write(signed.body().contract(), "transaction " + context.transactionId(), meter.logEntries());
+        }
         return meter.exhausted() ? new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES) : outcome;
     }
 

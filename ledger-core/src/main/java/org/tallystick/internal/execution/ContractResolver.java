@@ -32,6 +32,7 @@ public final class ContractResolver implements AutoCloseable {
     private final LoadedVersions loaded;
     private final Versions first;
     private final SignatureVerifier verifier;
+    private final ContractLog log;
     private volatile Selection last;
 
     /** @param contracts for reads, a missing version is replaced by its predecessor */
@@ -44,6 +45,17 @@ public final class ContractResolver implements AutoCloseable {
      */
     public ContractResolver(
             Genesis genesis, List<Contract<?>> natives, LoadedVersions loaded, SignatureVerifier verifier) {
+        this(genesis, natives, loaded, verifier, ContractLog.NONE);
+    }
+
+    /** Creates a resolver whose contracts log to a destination. */
+    public ContractResolver(
+            Genesis genesis,
+            List<Contract<?>> natives,
+            LoadedVersions loaded,
+            SignatureVerifier verifier,
+            ContractLog log) {
+        this.log = log;
         this.first = Versions.of(genesis);
         this.natives = List.copyOf(natives);
         this.loaded = loaded;
@@ -133,7 +145,8 @@ public final class ContractResolver implements AutoCloseable {
                         version.name(), version.version(), version.since(), NOW, version.code(), attempt.problem()));
             }
         }
-        Selection selection = new Selection(versions, ContractSet.of(found, verifier), missing);
+        Selection selection =
+                new Selection(versions, ContractSet.of(found, verifier).loggingTo(log), missing);
         last = selection;
         if (loaded.isClosed()) {
             last = null;

@@ -18,6 +18,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.batch.BatchContract;
@@ -39,10 +40,11 @@ public record ContractSet(
         Map<ContractId, Contract<?>> byId,
         Map<Class<?>, RecordContract> byRecord,
         Map<String, List<RecordContract>> byQueryName,
-        SignatureVerifier verifier) {
+        SignatureVerifier verifier,
+        ContractLog log) {
     /** The empty set. */
     public static final ContractSet NONE =
-            new ContractSet(Map.of(), Map.of(), Map.of(), (key, message, signature) -> false);
+            new ContractSet(Map.of(), Map.of(), Map.of(), (key, message, signature) -> false, ContractLog.NONE);
 
     private static final int MAX_TEXT = 200;
 
@@ -58,7 +60,13 @@ public record ContractSet(
                 all.stream().collect(Collectors.toUnmodifiableMap(Contract::id, contract -> contract)),
                 byRecord(all),
                 byQueryName(all),
-                verifier);
+                verifier,
+                ContractLog.NONE);
+    }
+
+    /** Returns the same contracts, whose transactions and queries log to a destination. */
+    public ContractSet loggingTo(ContractLog destination) {
+        return new ContractSet(byId, byRecord, byQueryName, verifier, destination);
     }
 
     /** Returns the given contracts and the built-in {@code batch}, which may already be among them. */
@@ -124,6 +132,18 @@ public record ContractSet(
                     + (matches.isEmpty() ? "no contract" : "several contracts") + " with " + type.getName());
         }
         return matches.get(0);
+    }
+
+    /** Runs a query under its own execution limiter, and passes on what it logs. */
+    public Bytes query(Contract<?> contract, Bytes request, StateReader state) throws ContractRevert {
+        ExecutionLimiter limiter = ExecutionLimiter.forQuery();
+        try {
+            return limiter.run(() -> contract.query(request, state));
+        } finally {
+            if (!limiter.logEntries().isEmpty()) {
+                log.write(contract.id(), "query", limiter.logEntries());
+            }
+        }
     }
 
     /** Looks up a contract by id; empty if the ledger does not have it. */

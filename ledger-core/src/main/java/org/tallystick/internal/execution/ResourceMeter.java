@@ -1,7 +1,9 @@
 package org.tallystick.internal.execution;
 
+import java.util.List;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.ExecutionLimits;
+import org.tallystick.internal.limiter.LogBuffer;
 
 /**
  * Meters the resource units (gas) of one execution. The prices are part of the protocol: a read costs 10 plus one per 32 bytes;
@@ -47,6 +49,10 @@ public final class ResourceMeter {
     /** Returns the steps billed so far. An aborted call is billed all the steps that it could have taken. */
     long steps() {
         return limiter == null ? 0 : limiter.steps();
+    }
+
+    List<LogBuffer.Entry> logEntries() {
+        return limiter == null ? List.of() : limiter.logEntries();
     }
 
     /** Returns whether the limiter has aborted the call, which it does at the same point on every node. */

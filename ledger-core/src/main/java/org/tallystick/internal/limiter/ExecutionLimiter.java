@@ -2,10 +2,12 @@ package org.tallystick.internal.limiter;
 
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.tallystick.model.Bytes;
 
 /**
@@ -26,6 +28,7 @@ public final class ExecutionLimiter {
     private static final int LINKS_PER_FRAME = 8;
 
     private static final int STEPS_PER_CODED_BYTE = 2;
+    private static final int STEPS_PER_OPERATION = 32;
     private static final int BYTES_PER_LINK = 64;
     private static final int BYTES_PER_TRACED_FRAME = 128;
 
@@ -43,6 +46,7 @@ public final class ExecutionLimiter {
     private StreamPipelines pipelines; // created lazily
     private Set<String> ownMessages; // created lazily
     private boolean isPrinting;
+    private LogBuffer log; // created lazily
     private ExecutionLimitError abortCause;
     private boolean isExhausted;
 
@@ -258,6 +262,53 @@ public final class ExecutionLimiter {
     /** Charges for the text of a record's fields, which each enclosing record copies again. */
     public void print(long bytes) {
         allocate(bytes * (1 + depth / LINKS_PER_FRAME));
+    }
+
+    /** Returns the digits of a large number, including those that its scale adds, or of a precision; else 0. */
+    public long digits(Object value) {
+        return Sizes.digits(value);
+    }
+
+    /** Returns the digits that a scale, a shift or the like can add to a number. */
+    public long digits(int places) {
+        return Math.abs((long) places);
+    }
+
+    /** Charges for an operation on large numbers with so many digits in total. Division and printing take quadratic time. */
+    public void arithmetic(long digits) {
+        if (digits > 8 * Sizes.MAX_DIGITS) {
+            throw tooManyDigits();
+        }
+        allocate(Sizes.BOXED_ELEMENT + digits);
+        step((int) (STEPS_PER_OPERATION + 4 * digits + digits * digits / 8));
+    }
+
+    /** Called with the result of an operation on large numbers, so that every number of a contract is bounded. */
+    public void computed(Object result) {
+        if (result instanceof Object[] several) {
+            Stream.of(several).forEach(this::computed);
+        } else if (Sizes.hasTooManyDigits(result)) {
+            throw tooManyDigits();
+        }
+    }
+
+    /** Aborts the call for a number that is too large, and returns the error to throw. */
+    public ExecutionLimitError tooManyDigits() {
+        return abort(
+                "needs a number with more than 1,000 digits, or a scale beyond that; round it, or check the input");
+    }
+
+    /** Returns the buffer for what contract code logs. */
+    public LogBuffer log() {
+        if (log == null) {
+            log = new LogBuffer();
+        }
+        return log;
+    }
+
+    /** Returns what contract code has logged. */
+    public List<LogBuffer.Entry> logEntries() {
+        return log == null ? List.of() : log.entries();
     }
 
     /** Returns the number of comparators, predicates or collectors that an object is composed of. */

@@ -41,7 +41,7 @@ public final class Replacements {
 
     /** Charges for comparing a value. A contract-defined {@code compareTo} is metered as it runs. */
     static <T> T compared(T value) {
-        if (value instanceof CharSequence || value instanceof Bytes) {
+        if (value instanceof CharSequence || value instanceof Bytes || value instanceof Number) {
             ExecutionLimiter.current().scan(Sizes.shallow(value));
         }
         return value;

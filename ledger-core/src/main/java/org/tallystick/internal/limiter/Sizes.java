@@ -1,6 +1,9 @@
 package org.tallystick.internal.limiter;
 
 import java.lang.reflect.Array;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,6 +32,11 @@ public final class Sizes {
     /** The size of a boxed number in a list, in bytes. */
     public static final int BOXED_ELEMENT = HEADER + ELEMENT;
 
+    /** The maximum precision and scale of a BigDecimal, and the maximum digits of a BigInteger. */
+    static final int MAX_DIGITS = 1_000;
+
+    private static final BigInteger MIN_TOO_LARGE = BigInteger.TEN.pow(MAX_DIGITS);
+
     /** Finding the parts of a value takes several type tests, an iterator and, for a record, reflection. */
     private static final int STEPS_PER_CONTAINER = 32;
 
@@ -55,6 +63,8 @@ public final class Sizes {
             return text.length();
         } else if (value instanceof Bytes bytes) {
             return bytes.size();
+        } else if (value instanceof BigDecimal || value instanceof BigInteger) {
+            return ELEMENT * digits(value); // comparing or printing one takes more than copying it
         } else if (value == null || isSmall(value) || value instanceof Record || value instanceof Optional<?>) {
             return 0;
         } else if (value.getClass().getName().equals(GROUP_ELEMENT_CLASS)) {
@@ -71,6 +81,22 @@ public final class Sizes {
             return (long) ELEMENT * type.getEnumConstants().length;
         }
         return value.getClass().isArray() ? (long) ELEMENT * Array.getLength(value) : 0;
+    }
+
+    static long digits(Object value) {
+        if (value instanceof BigDecimal number) {
+            return number.precision() + Math.abs((long) number.scale());
+        } else if (value instanceof BigInteger number) {
+            return number.bitLength() * 3L / 10 + 1;
+        }
+        return value instanceof MathContext context ? context.getPrecision() : 0;
+    }
+
+    static boolean hasTooManyDigits(Object value) {
+        if (value instanceof BigDecimal number) {
+            return Math.abs((long) number.scale()) > MAX_DIGITS || hasTooManyDigits(number.unscaledValue());
+        }
+        return value instanceof BigInteger number && number.abs().compareTo(MIN_TOO_LARGE) >= 0;
     }
 
     /** Charges for each part, so it terminates even for cyclic or heavily shared structures. */

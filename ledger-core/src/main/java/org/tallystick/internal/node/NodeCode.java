@@ -16,7 +16,9 @@ import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
+import org.tallystick.internal.execution.AsyncContractLog;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.ContractLog;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.LoadedVersions;
 import org.tallystick.internal.execution.Violation;
@@ -30,6 +32,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
+import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.LedgerStore;
 
 /** The supervisor's contract code state that survives node restarts. Thread-safe. */
@@ -59,11 +62,12 @@ final class NodeCode {
      *
      * @throws LedgerException if code fails to load and the ledger has no governors who could replace it
      */
-    ContractResolver load(LedgerStore store, BlockState head) {
+    ContractResolver load(LedgerStore store, BlockState head, NodeRuntime runtime) {
         Genesis genesis = config.genesis();
         LoadedVersions loaded =
                 new LoadedVersions(genesis, consent.with(store), config.code().loader());
-        ContractResolver contracts = new ContractResolver(genesis, config.contracts(), loaded, config.verifier());
+        ContractLog log = new AsyncContractLog(runtime.callbacks("contract-log"), runtime::nanoTime);
+        ContractResolver contracts = new ContractResolver(genesis, config.contracts(), loaded, config.verifier(), log);
         boolean hasRegistry = genesis.lists(RegistryContract.ID);
         Optional<MissingVersion> missing = contracts.missingAfter(head);
         if (missing.isPresent() && !hasRegistry) {

@@ -209,7 +209,7 @@ public final class NodeFactory {
                 runtime.parallel(),
                 runtime.random().nextInt(),
                 supervisor.recent().isEnabled());
-        contracts = supervisor.code().load(store, chain.head());
+        contracts = supervisor.code().load(store, chain.head(), runtime);
         opened.add(contracts);
         clock = new LedgerClock(runtime, () -> chain.head().header().timestamp());
         boolean lacksVersion = contracts.missingAfter(chain.head()).isPresent();

@@ -40,7 +40,6 @@ import org.tallystick.internal.execution.EpochConfigResolver;
 import org.tallystick.internal.execution.ResourceMeter;
 import org.tallystick.internal.fees.FeeQuoter;
 import org.tallystick.internal.limiter.ExecutionLimitError;
-import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.PendingSubmissions;
 import org.tallystick.internal.state.HashedKey;
@@ -241,8 +240,7 @@ public final class QueryService {
         }
         StateReader nodeReads = new ContractStateReader(all, id, state::get).withReader(reader);
         try {
-            return new QueryResult.Answer(
-                    ExecutionLimiter.forQuery().run(() -> contract.query(request, nodeReads)), at);
+            return new QueryResult.Answer(all.query(contract, request, nodeReads), at);
         } catch (ContractRevert e) {
             return new QueryResult.Reverted(
                     e.code(), e.getMessage(), e.contract().map(by -> new Outcome.Reverted(by, e.code(), e.values())));

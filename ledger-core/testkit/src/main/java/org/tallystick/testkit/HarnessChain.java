@@ -279,7 +279,7 @@ final class HarnessChain {
     private Bytes query(ContractSet queried, ContractId contract, Bytes request, Optional<AccountId> account)
             throws ContractRevert {
         ContractStateReader reader = new ContractStateReader(queried, contract, state::get).withReader(account);
-        return withExecutionLimit(() -> queried.find(contract).orElseThrow().query(request, reader));
+        return withExecutionLimit(() -> queried.query(queried.find(contract).orElseThrow(), request, reader));
     }
 
     private static <T> T withExecutionLimit(ExecutionLimiter.Work<T, ContractRevert> work) throws ContractRevert {

@@ -23,6 +23,7 @@ import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.ContractJar;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.code.UnspecifiedResults;
+import org.tallystick.internal.execution.AsyncContractLog;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.schema.SchemaEvolution;
@@ -250,6 +251,9 @@ final class HarnessContracts {
         if (running == null) {
             running = ContractSet.of(
                     active.values().stream().<Contract<?>>map(Version::running).toList(), new MockVerifier());
+            if (twins().isEmpty()) { // which would log in plain Java
+                running = running.loggingTo(new AsyncContractLog(Runnable::run, System::nanoTime));
+            }
         }
         return running;
     }

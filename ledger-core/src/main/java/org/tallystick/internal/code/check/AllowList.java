@@ -44,7 +44,7 @@ final class AllowList {
     private static final String REPLACED = "replaced";
     private static final String SUBSTITUTES = "org/tallystick/internal/limiter/";
     private static final List<String> FILES =
-            List.of("lang", "util", "stream", "time", "library", "collections", "java21");
+            List.of("lang", "util", "stream", "time", "library", "collections", "text", "math", "logging", "java21");
     private static final Map<String, Listed> TYPES = read();
     private static final Map<String, Listed> BY_SUBSTITUTE = TYPES.values().stream()
             .filter(listed -> listed.substitute().isPresent())

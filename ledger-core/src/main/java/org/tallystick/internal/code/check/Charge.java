@@ -14,6 +14,8 @@ public enum Charge {
     CODEC,
     /** The product of the deep sizes of the receiver and the arguments, each plus one. */
     PRODUCT,
+    /** Quadratic in the digits of the operands, of which an {@code int} adds its value. The result's size is checked. */
+    ARITHMETIC,
     /** The value of the single {@code int} argument. */
     COUNT,
     /** The second argument minus the first. */

@@ -30,6 +30,7 @@ public final class CodeCheck {
             "sun.",
             "com.sun.",
             "org.ietf.jgss.",
+            "org.slf4j.",
             "org.w3c.dom.",
             "org.xml.sax.",
             "org.tallystick.api.",
@@ -70,7 +71,7 @@ public final class CodeCheck {
         return problems.messages();
     }
 
-    /** Whether a binary class name is in a JDK or core package, where contracts may not define classes. */
+    /** Whether a binary class name is in a package of the JDK, the core or SLF4J, where contracts may not define classes. */
     public static boolean isReserved(String className) {
         return RESERVED_PACKAGES.stream().anyMatch(className::startsWith);
     }

@@ -2,6 +2,7 @@ package org.tallystick.internal.code.check;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.nio.charset.Charset;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
@@ -164,6 +165,7 @@ public final class ImmutabilityCheck {
         Optional<Listed> listed = AllowList.of(value.getClass());
         return (listed.isPresent() && listed.get().traits().contains(Trait.IMMUTABLE))
                 || value instanceof Enum<?>
+                || value instanceof Charset
                 || value instanceof Comparator<?>
                 || value.getClass() == Object.class;
     }

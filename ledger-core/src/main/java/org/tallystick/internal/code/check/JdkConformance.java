@@ -40,7 +40,7 @@ import org.tallystick.model.Bytes;
  */
 public final class JdkConformance {
     /** The digest of {@link #trace} on the verified versions. */
-    static final String DIGEST = "a6e4c6f3120833b9";
+    static final String DIGEST = "2ecd9734f6b66571";
 
     private static final List<Integer> VERIFIED_VERSIONS = List.of(17, 21, 25);
     private static final Optional<String> PROBLEM = problemOf(Runtime.version().feature(), JdkConformance::trace);
@@ -134,7 +134,7 @@ public final class JdkConformance {
 
     private void resolveMembers() throws ClassNotFoundException {
         for (String name : new TreeSet<>(AllowList.types().keySet())) {
-            if (name.startsWith("java/")) {
+            if (name.startsWith("java/") && MemberResolver.substitute(name).equals(name)) {
                 types.add(Class.forName(name.replace('/', '.')));
             }
         }

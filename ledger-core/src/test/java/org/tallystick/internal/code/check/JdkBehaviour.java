@@ -75,7 +75,10 @@ final class JdkBehaviour {
             for (Method method : type.getDeclaredMethods()) {
                 String key = AllowList.key(method.getName(), Type.getMethodDescriptor(method));
                 Member member = entry.getValue().members().get(key);
-                if (member != null && member.condition() == Condition.ALWAYS && isInJava17(member)) {
+                if (member != null
+                        && member.condition() == Condition.ALWAYS
+                        && isInJava17(member)
+                        && !TextSubstitutesTest.isText(member)) {
                     byMethod.put(key, resultsOf(method));
                 }
             }

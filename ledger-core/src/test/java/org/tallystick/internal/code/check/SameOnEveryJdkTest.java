@@ -25,14 +25,14 @@ class SameOnEveryJdkTest {
                 DayOfWeek 376d08072e53
                 Duration 276c35f5131e
                 Instant 30547fc4c9c4
-                Integer 533ab7070020
+                Integer 7ac8e3ec7346
                 LocalDate 525b7fda1215
-                Long 514a837c0461
+                Long c351064838c4
                 Math 48fb13b96db5
                 Month 9252fab02c74
                 Period 4efa044bed67
                 Short f68d7d7a1395
-                String 6d6a0672658b
+                String f2fe9d04a0f6
                 YearMonth dc3fb4e9a551
                 """);
     }

@@ -1,0 +1,105 @@
+package org.tallystick.internal.limiter.text;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import org.tallystick.internal.limiter.ExecutionLimiter;
+
+/** Substitutes for the members of {@link BigDecimal} and {@link BigInteger} whose work the digits of their operands do not bound. */
+public final class BigNumbers {
+    /** Keeps every scale on the way within an {@code int}. */
+    private static final int MAX_ROUNDED_EXPONENT = 1_000_000;
+
+    private BigNumbers() {}
+
+    /** JDKs treat an exponent near the range of an {@code int} differently, so a large one never reaches them. */
+    public static BigDecimal newBigDecimal(String text) {
+        String ascii = digits(text, 10);
+        int mark = ascii.replace('E', 'e').indexOf('e');
+        if (mark >= 0) {
+            BigDecimal significand = new BigDecimal(ascii.substring(0, mark));
+            BigInteger exponent = new BigInteger(ascii.substring(mark + 1));
+            if (exponent.bitLength() > Short.SIZE) {
+                throw ExecutionLimiter.current().tooManyDigits();
+            }
+            return bounded(significand.scaleByPowerOfTen(exponent.intValue()));
+        }
+        return bounded(new BigDecimal(ascii));
+    }
+
+    public static BigDecimal newBigDecimal(BigInteger unscaled, int scale) {
+        return bounded(new BigDecimal(unscaled, scale));
+    }
+
+    public static BigDecimal newBigDecimal(String text, MathContext context) {
+        BigDecimal exact = newBigDecimal(text);
+        ExecutionLimiter limiter = ExecutionLimiter.current();
+        limiter.arithmetic(limiter.digits(exact));
+        return bounded(exact.round(context));
+    }
+
+    public static BigInteger newBigInteger(String text) {
+        return newBigInteger(text, 10);
+    }
+
+    public static BigInteger newBigInteger(String text, int radix) {
+        return bounded(new BigInteger(digits(text, radix), radix));
+    }
+
+    public static BigInteger newBigInteger(byte[] bytes) {
+        Metering.allocate(bytes.length);
+        return bounded(new BigInteger(bytes));
+    }
+
+    public static BigInteger newBigInteger(int signum, byte[] magnitude) {
+        Metering.allocate(magnitude.length);
+        return bounded(new BigInteger(signum, magnitude));
+    }
+
+    private static String digits(String text, int radix) {
+        ExecutionLimiter.current().arithmetic(text.length());
+        return NumberParsers.ascii(text, radix);
+    }
+
+    public static BigInteger pow(BigInteger base, int exponent) {
+        chargePower(base.bitLength() * 3L / 10 + 1, exponent);
+        return bounded(base.pow(exponent));
+    }
+
+    public static BigDecimal pow(BigDecimal base, int exponent) {
+        chargePower(base.precision(), exponent);
+        return bounded(base.pow(exponent));
+    }
+
+    private static void chargePower(long digits, int exponent) {
+        ExecutionLimiter.current().arithmetic(digits * Math.max(exponent, 1));
+    }
+
+    /** Takes two rounded multiplications for each bit of the exponent. */
+    public static BigDecimal pow(BigDecimal base, int exponent, MathContext context) {
+        if (context.getPrecision() == 0) {
+            return pow(base, exponent);
+        }
+        ExecutionLimiter limiter = ExecutionLimiter.current();
+        if (Math.abs((long) exponent) > MAX_ROUNDED_EXPONENT) {
+            throw limiter.tooManyDigits();
+        }
+        for (int rest = exponent; rest != 0; rest /= 2) {
+            limiter.arithmetic(limiter.digits(base) + 3 * limiter.digits(context));
+        }
+        return bounded(base.pow(exponent, context));
+    }
+
+    public static BigInteger modPow(BigInteger base, BigInteger exponent, BigInteger modulus) {
+        ExecutionLimiter limiter = ExecutionLimiter.current();
+        limiter.arithmetic(limiter.digits(base) + limiter.digits(modulus));
+        long words = modulus.bitLength() / Integer.SIZE + 8L;
+        Metering.steps(words * words * exponent.bitLength());
+        return base.modPow(exponent, modulus);
+    }
+
+    private static <T> T bounded(T number) {
+        ExecutionLimiter.current().computed(number);
+        return number;
+    }
+}
