@@ -7,11 +7,12 @@ import { decodeRecord } from '#gateway/js/client/records.js';
 import { EN } from '#gateway/js/page/en.js';
 import { NL } from '#gateway/js/page/nl.js';
 import { encode, encodeCall, toHex } from '#gateway/tallystick.js';
-import { builtInSchema } from './vectors.mjs';
+import { RECORDS_SCHEMA, builtInSchema } from './vectors.mjs';
 
 Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' } });
 Object.defineProperty(globalThis, 'localStorage', { value: {} });
 const { cellOf, columnsOf, typeIn } = await import('#gateway/js/page/columns.js');
+const { control } = await import('#gateway/js/page/controls.js');
 const { el } = await import('#gateway/js/page/elements.js');
 const { byteSize, decimalNumber, duration, lengthOfTime, quantity } = await import('#gateway/js/page/formats.js');
 const { hadNoEffect } = await import('#gateway/js/page/proofs.js');
@@ -227,4 +228,43 @@ test('no field lets the browser keep what is typed, unless it asks for that', (c
     assert.equal(field.getAttribute('autocomplete'), 'off');
   }
   assert.equal(el('input', { autocomplete: 'name' }).getAttribute('autocomplete'), 'name');
+});
+
+test('a form takes the entries of a map, which are encoded in order and shown', (context) => {
+  /** @type {any[]} */
+  const elements = [];
+  class FakeElement extends EventTarget {
+    classList = new Set();
+    /** @type {unknown[]} */
+    children = [];
+    /** @param {string} name */
+    constructor(name) {
+      super();
+      this.name = name;
+      elements.push(this);
+    }
+    setAttribute() {}
+    /** @param {unknown[]} children */
+    replaceChildren(...children) {
+      this.children = children;
+    }
+    toString() {
+      return this.children.join('');
+    }
+  }
+  const createElement = (/** @type {string} */ name) => new FakeElement(name);
+  Object.assign(globalThis, { document: { createElement }, Node: FakeElement });
+  context.after(() => ['document', 'Node'].forEach((name) => Reflect.deleteProperty(globalThis, name)));
+  const named = (/** @type {string} */ name) => elements.filter((element) => element.name === name);
+  const type = { type: 'map', key: { type: 'int' }, of: { type: 'text', max: 9 }, max: 9 };
+
+  const form = control(RECORDS_SCHEMA, type, 'Names');
+  named('button')[0].onclick();
+  named('button')[0].onclick();
+  ['10', 'ten', '9', 'nine'].forEach((value, index) => Object.assign(named('input')[index], { value }));
+
+  assert.deepEqual(encode(RECORDS_SCHEMA, type, form.read()), encode(RECORDS_SCHEMA, type, { 9: 'nine', 10: 'ten' }));
+  assert.equal(String(show(RECORDS_SCHEMA, type, { 9: 'nine' })), '9: nine');
+  named('input')[0].value = '9';
+  assert.throws(() => encode(RECORDS_SCHEMA, type, form.read()), /without duplicates/);
 });

@@ -2,7 +2,6 @@ package org.tallystick.contract;
 
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Bytes;
@@ -45,7 +44,7 @@ record KeyFieldEncoder(String what, FieldType type, ValueCodec<Object> codec, bo
         if (encoded.size() <= ORDERED_BYTES) {
             out.raw(encoded);
         } else {
-            ExecutionLimiter.allocateIfActive((long) WEIGHT_OF_LONG_FIELD * encoded.size());
+            ValueCodec.charge((long) WEIGHT_OF_LONG_FIELD * encoded.size());
             out.raw(encoded.slice(0, ORDERED_BYTES)).hash(Sha256.hash(encoded));
         }
     }
@@ -69,7 +68,7 @@ record KeyFieldEncoder(String what, FieldType type, ValueCodec<Object> codec, bo
     /** The fixed price of a table operation covers the encoding of a key only up to the size that can be stored. */
     static void chargeIfLong(int encodedBytes) {
         if (encodedBytes > CallContext.MAX_KEY) {
-            ExecutionLimiter.allocateIfActive((long) WEIGHT_OF_LONG_FIELD * encodedBytes);
+            ValueCodec.charge((long) WEIGHT_OF_LONG_FIELD * encodedBytes);
         }
     }
 

@@ -3,6 +3,7 @@ package org.tallystick.internal.schema;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.FieldType;
 
@@ -24,6 +25,11 @@ public interface ValueCodec<T> {
     /** Rejects the bytes after a value, and says so if they are fields that a later version has added. */
     static void requireEnd(CanonicalReader in, String what) throws MalformedException {
         AddedFieldsCodec.requireEnd(in, what);
+    }
+
+    /** Charges the running contract, if any, for encoding work that no table operation pays for, as for copying these bytes. */
+    static void charge(long bytes) {
+        ExecutionLimiter.allocateIfActive(bytes);
     }
 
     /**

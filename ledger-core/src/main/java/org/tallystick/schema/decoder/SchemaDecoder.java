@@ -25,6 +25,8 @@ import org.tallystick.schema.RecordValue;
 
 /** Decodes a contract's calls, results, events and state using only its schema. Thread-safe. */
 public final class SchemaDecoder {
+    private static final int MAX_KEY_BYTES = 255;
+
     private final ContractSchema schema;
     private final Map<String, ValueCodec<?>> codecs = new ConcurrentHashMap<>();
 
@@ -154,7 +156,16 @@ public final class SchemaDecoder {
      */
     @SuppressWarnings("unchecked")
     public Bytes encodeKey(String table, Object key) {
-        return ((ValueCodec<Object>) codec(table(table).key(), "key of " + table)).encode(key);
+        return requireStorable(table, ((ValueCodec<Object>) codec(table(table).key(), "key of " + table)).encode(key));
+    }
+
+    /** The fields of a key that declare no limit can together exceed that of the state. */
+    private static Bytes requireStorable(String table, Bytes encodedKey) {
+        if (encodedKey.size() > MAX_KEY_BYTES) {
+            throw new IllegalArgumentException("a key of table " + table + " has " + encodedKey.size()
+                    + " bytes, but an encoded key can have at most " + MAX_KEY_BYTES + "; shorten it");
+        }
+        return encodedKey;
     }
 
     /**
@@ -165,7 +176,7 @@ public final class SchemaDecoder {
     public Bytes stateKey(String table, Bytes encodedKey) {
         Table found = table(table);
         try {
-            decode(found.key(), "key of " + table, encodedKey);
+            decode(found.key(), "key of " + table, requireStorable(table, encodedKey));
         } catch (MalformedException e) {
             throw new IllegalArgumentException("this is no key of table " + table + ": " + e.getMessage(), e);
         }

@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +28,8 @@ import org.tallystick.api.LedgerGovernance;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.Approve;
@@ -56,6 +60,19 @@ class SeveralCallsTest {
     private static RunningNode node;
     private static AccountId account;
 
+    public static final class Tally extends RecordContract {
+        public record Total(Map<String, Long> counts, Set<String> skipped) implements Query<Map<String, Long>> {}
+
+        public Tally() {
+            super("tally", 1);
+            query(Total.class, (total, state) -> {
+                Map<String, Long> kept = new HashMap<>(total.counts());
+                total.skipped().forEach(kept::remove);
+                return kept;
+            });
+        }
+    }
+
     @BeforeAll
     static void open() {
         NodeSettings settings = new NodeSettings(
@@ -64,7 +81,7 @@ class SeveralCallsTest {
                         Setting.DIRECTORY, directory.toString(),
                         Setting.LISTEN, "127.0.0.1:0",
                         Setting.DEVELOPMENT, "true"));
-        List<Contract<?>> contracts = List.of(new Notebook());
+        List<Contract<?>> contracts = List.of(new Notebook(), new Tally());
         Ledger ledger = settings.builder(contracts).open();
         ledger.ready().join();
         node = new RunningNode(ledger, settings);
@@ -99,6 +116,14 @@ class SeveralCallsTest {
         run("prove both.proof " + output.replaceFirst("(?s).*transaction (\\w+).*", "$1"), Exit.OK);
         assertThat(run("check-proof both.proof --genesis genesis.json", Exit.OK))
                 .contains("call 1, of notebook: WritePage[page=1, text=first]", "call 2, of token: Issue[symbol=EUR");
+    }
+
+    @Test
+    void mapsAndSetsAreGivenAndShownAsJson() {
+        String query = "query tally Total counts={\"c\":3,\"b\":2,\"a\":1} skipped=";
+
+        assertThat(run(query + "[\"b\"]", Exit.OK)).contains("{\"a\":\"1\",\"c\":\"3\"}");
+        assertThat(run(query + "[\"b\",\"b\"]", Exit.USAGE)).contains("Total.skipped has the same item twice");
     }
 
     @Test

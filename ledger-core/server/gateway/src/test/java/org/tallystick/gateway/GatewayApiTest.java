@@ -103,6 +103,54 @@ class GatewayApiTest extends GatewayFixture {
                 .containsOnly(400);
     }
 
+    private JsonNode putCrate(String id, String crate) {
+        String draft = "{'sender':'%s','call':{'id':'%s','crate':%s}}".formatted(Town.id(FAMILY), id, crate);
+        JsonNode prepared = described(post("/v1/contracts/depot/calls/Put", draft.replace('\'', '"')));
+        return described(post("/v1/transactions", signed(prepared, FAMILY)));
+    }
+
+    private List<String> crates(String parameters) {
+        return described(get("/v1/contracts/depot/rows/crates?" + parameters))
+                .get("rows")
+                .valueStream()
+                .map(row -> row.get("key").asString())
+                .toList();
+    }
+
+    @Test
+    void aRecordWithAMapAndASetGainsAFieldInAReleaseAndInItsRows() {
+        SqlProjection lists = SqlProjection.embedded(directory);
+        open(Town.node(directory, new FirstDepot()).contract(new SecondDepot()).service(lists));
+        String old = "{'counts':{'bolt':'1','nut':'2'},'tags':['a','b']}";
+
+        JsonNode first = putCrate("old", "{'counts':{'nut':2,'bolt':1},'tags':['b','a']}");
+        Town.release(ledger, new SecondDepot());
+        await().until(() -> ledger.state().schemas().get("depot").schema().version() == 2);
+        api = null;
+        putCrate("new", "{'counts':{},'tags':[],'owner':'" + "x".repeat(255) + "\ud83d\ude00'}");
+        putCrate("newer", "{'counts':{},'tags':[],'owner':'Tom'}");
+
+        await().atMost(Duration.ofSeconds(60)).until(() -> lists.lag().blocks() == 0);
+        assertThat(first.at("/receipt/call/value/crate").toString()).isEqualTo(old.replace('\'', '"'));
+        assertThat(described(get("/v1/transactions/" + first.get("id").asString()))
+                        .at("/receipt/call"))
+                .isEqualTo(first.at("/receipt/call"));
+        assertThat(crates("where=value.owner:eq:Tom")).containsExactly("newer");
+        assertThat(crates("where=value.tags:eq:%5B%22b%22,%22a%22%5D")).containsExactly("old");
+        assertThat(crates("order=-key")).containsExactly("old", "newer", "new");
+        String next = json(get("/v1/contracts/depot/rows/crates?order=value.owner&limit=2"))
+                .get("next")
+                .asString();
+        assertThat(crates("order=value.owner&after=" + URLEncoder.encode(next, StandardCharsets.UTF_8)))
+                .containsExactly("old");
+        assertThat(described(get("/v1/contracts/depot/history/crates?key=old"))
+                        .at("/changes/0/value/counts/nut")
+                        .asString())
+                .isEqualTo("2");
+        assertThat(outcome(get("/v1/contracts/depot/history/crates?key=" + "x".repeat(255))))
+                .isEqualTo("400 MALFORMED");
+    }
+
     @Test
     void aCallIsPreparedSubmittedAndFoundEverywhereAsTheDocumentDescribes() {
         SqlProjection lists = SqlProjection.embedded(directory);

@@ -13,6 +13,8 @@ import { decode, decodeCall, decodedBy, encode } from './values.js';
 /** The contract whose calls wrap other calls. */
 export const BATCH = 'batch';
 
+const MAX_KEY_BYTES = 255;
+
 /** The first byte of a revert's values if they are a message. */
 const MESSAGE_MARKER = 'ff';
 
@@ -113,7 +115,9 @@ export function tableOf({ contract, tables }, tableName) {
 export function rowKey(schema, tableName, key) {
   const table = tableOf(schema, tableName);
   const tableNumber = schema.tables.indexOf(table) + 1; // table 0 is reserved for the library
-  return toHex(join(tableNumber, encode(schema, table.key, key, 'key')));
+  const encoded = encode(schema, table.key, key, 'key');
+  check(encoded.length <= MAX_KEY_BYTES, `key: expected at most ${MAX_KEY_BYTES} bytes when encoded`);
+  return toHex(join(tableNumber, encoded));
 }
 
 /**
