@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Attachment;
@@ -38,17 +39,17 @@ class CollectionFieldsTest {
 
         record Bin(Map<String, Long> counts, Set<Place> places) {}
 
-        record Put(Long id, Bin bin) implements Call<Void> {}
+        record Put(UUID id, Bin bin) implements Call<Void> {}
 
-        record Count(Long id, String item) implements Call<Map<String, Long>> {}
+        record Count(UUID id, String item) implements Call<Map<String, Long>> {}
 
         record Search(Set<Place> places, Place wanted, int times) implements Call<Integer> {}
 
-        record Get(Long id) implements Query<Bin> {}
+        record Get(UUID id) implements Query<Bin> {}
 
-        record Items(Long id) implements Query<Set<String>> {}
+        record Items(UUID id) implements Query<Set<String>> {}
 
-        private final StateMap<Long, Bin> bins = table("bins", Long.class, Bin.class);
+        private final StateMap<UUID, Bin> bins = table("bins", UUID.class, Bin.class);
 
         Depot(Settings settings) {
             super("depot", 1, settings);
@@ -66,7 +67,10 @@ class CollectionFieldsTest {
                 }
                 return found;
             });
-            query(Get.class, (get, state) -> bins.get(state, get.id()).orElseThrow());
+            query(Get.class, (get, state) -> {
+                Bin bin = bins.get(state, get.id()).orElseThrow();
+                return new Bin(Map.copyOf(bin.counts()), Set.copyOf(bin.places()));
+            });
             query(
                     Items.class,
                     (items, state) -> new TreeSet<>(
@@ -86,7 +90,7 @@ class CollectionFieldsTest {
         }
     }
 
-    private static final Long ID = 7L;
+    private static final UUID ID = new UUID(-1, 1);
     private static final Bin BIN = new Bin(Map.of("nut", 2L, "bolt", 1L), Set.of(new Place("b"), new Place("a")));
 
     private final Depot depot = new Depot(new Depot.Settings(Map.of("nut", 10L)));
