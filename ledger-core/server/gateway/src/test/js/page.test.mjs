@@ -20,7 +20,7 @@ const { checkAsSeen } = await import('#gateway/js/page/screens/governance.js');
 const { commissionOf, sharesFor } = await import('#gateway/js/page/screens/stake.js');
 const { read, session } = await import('#gateway/js/page/session.js');
 const { findText, phrase } = await import('#gateway/js/page/texts.js');
-const { ABSENT, sentence, show } = await import('#gateway/js/page/values.js');
+const { ABSENT, revertSentence, sentence, show } = await import('#gateway/js/page/values.js');
 
 const FILES = new URL('../../main/resources/org/tallystick/gateway/', import.meta.url);
 const MODULES = readdirSync(FILES, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.js'));
@@ -118,6 +118,29 @@ test('a table has a column for each simple field of its key and its value, and a
       .slice(0, 2),
     ['time', 'value.asset'],
   );
+});
+
+test('the entries of a log have a column for their text', () => {
+  const paths = columnsOf(builtInSchema('log-1.json'), 'entries').map(({ path }) => path);
+  assert.deepEqual(paths.slice(0, 4), ['key.log', 'key.index', 'value.content.text', 'value.content.bytes']);
+});
+
+test('a revert with a code is shown with its message', (context) => {
+  class Node {
+    text = '';
+    classList = new Set();
+    /** @param {string[]} children */
+    replaceChildren(...children) {
+      this.text = children.join('');
+    }
+  }
+  Object.assign(globalThis, { document: { createElement: () => new Node() }, Node });
+  context.after(() => ['document', 'Node'].forEach((name) => Reflect.deleteProperty(globalThis, name)));
+  const encoded = `ff${Buffer.from('Asset x does not exist').toString('hex')}`;
+
+  const shown = /** @type {any[]} */ (revertSentence({ contract: 'assets', name: 'ASSET_NOT_FOUND', encoded }));
+
+  assert.equal(shown.map((part) => part.text ?? part).join(''), 'ASSET_NOT_FOUND: Asset x does not exist');
 });
 
 test('durations and decimals are shown with nothing rounded away', () => {

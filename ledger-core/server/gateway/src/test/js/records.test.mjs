@@ -1,7 +1,7 @@
 // Records in proofs are read with the schema of their own version, and only with a proven one.
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { decodeRecord, provenSchema } from '#gateway/js/client/records.js';
+import { decodeRecord, provenSchema, revertMessage } from '#gateway/js/client/records.js';
 import { encode, toHex } from '#gateway/tallystick.js';
 
 /** @import { Schema } from '#gateway/tallystick.js' */
@@ -42,4 +42,14 @@ test("only the ledger's own key of that contract proves a schema", () => {
   assert.equal(provenSchema(proofOf('notes', 'v\0\0\0\x01till'), 'till'), undefined);
   assert.equal(provenSchema(proofOf('', 'v\0\0\0\x01other-till'), 'till'), undefined);
   assert.equal(provenSchema(proofOf('', 'v\0\0\0\x01till2'), 'till'), undefined);
+});
+
+test('the message of a revert is read from its values, and made safe to print', async () => {
+  const data = Uint8Array.of(0xff, ...new TextEncoder().encode('é\n'));
+  const revert = await decodeRecord({ contract: 'till', name: 'NO_TILL', data }, [async () => FIRST]);
+
+  assert.equal(revertMessage(revert), 'é\\u000a');
+  for (const encoded of ['', '00', 'ffff']) {
+    assert.equal(revertMessage({ ...revert, encoded }), undefined);
+  }
 });

@@ -41,6 +41,7 @@ class DocumentsTest {
             "start/history.md",
             "start/sql.md",
             "start/remote-client.md",
+            "start/log-and-key-value-store.md",
             "start/writing-a-contract.md",
             "start/test-with-several-nodes.md",
             "start/between-ledgers.md",

@@ -1,0 +1,110 @@
+package org.tallystick.examples.documents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.Tallystick;
+import org.tallystick.api.AppendOnlyLog;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.api.KeyValueStore;
+import org.tallystick.api.LedgerClient;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.store.KeyValue;
+import org.tallystick.contract.store.KeyValueContract;
+import org.tallystick.contract.store.LogEntry;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.LogEntryProof;
+import org.tallystick.testkit.ContractTestHarness;
+
+/** Runs the code of the guide to the log and the key-value store, on a ledger in a directory. */
+@Tag("slow")
+@Timeout(120)
+class StoresGuideTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void anEntryOutlastsARestartAndIsVerifiedWithoutTheLedger() throws Exception {
+        try (var ledger = Tallystick.open(directory)) {
+            AppendOnlyLog log = ledger.log("audit");
+            long index = log.append("{\"user\": 7, \"action\": \"login\"}").join();
+            LogEntry entry = log.get(index).join().orElseThrow();
+            System.out.println(entry.sender() + " wrote " + entry.text() + " at " + entry.time());
+        }
+
+        Path genesisFile;
+        Bytes proof;
+        try (var ledger = Tallystick.open(directory)) {
+            keysAreSetAndListed(ledger);
+            PrivateKey key = PrivateKey.generate(new SecureRandom());
+            AccountId partner = ledger.account(key).id();
+            AppendOnlyLog log = ledger.log("audit");
+            log.allow(partner).join();
+            assertThat(appendAs(ledger, key)).isOne();
+
+            Bytes file = ledger.log("audit").prove(0).join().toBytes();
+            proof = file;
+            genesisFile = ledger.genesisFile();
+        }
+
+        assertThat(verify(proof, genesisFile).text()).contains("login");
+    }
+
+    private static void keysAreSetAndListed(Tallystick ledger) {
+        KeyValueStore store = ledger.keyValueStore("prices");
+        store.put("fruit/apple", "120").join();
+
+        KeyValue apple = store.get("fruit/apple").join().orElseThrow();
+        boolean updated = store.compareAndSet("fruit/apple", apple.version(), "125").join();
+
+        List<KeyValue> fruit = store.list("fruit/", 100).join().entries();
+        assertThat(updated).isTrue();
+        assertThat(fruit).extracting(KeyValue::text).containsExactly("125");
+        assertThat(ledger.log(ledger.account().id() + "/audit").append("mine").join())
+                .isZero();
+    }
+
+    private static long appendAs(LedgerClient client, PrivateKey key) {
+        AppendOnlyLog log = client.log("audit").as(client.account(key));
+        return log.append("from the partner").join();
+    }
+
+    private static LogEntry verify(Bytes file, Path genesisFile) throws Exception {
+        LightClient verifier = LightClient.of(GenesisFile.load(genesisFile), new BftEngine()::finalityVerifier);
+        LogEntry entry = LogEntryProof.read("audit", 0, file).verify(verifier);
+        return entry;
+    }
+
+    @Test
+    void aContractReadsAStore() throws Exception {
+        ContractTestHarness harness = new ContractTestHarness(new PriceReader());
+
+        harness.call(harness.account("alice"), new KeyValueContract.Put("prices", "apple", "120"));
+
+        assertThat(harness.query(new PriceReader.PriceOfApple())).contains("120");
+    }
+
+    public static final class PriceReader extends RecordContract {
+        public record PriceOfApple() implements Query<Optional<String>> {}
+
+        public PriceReader() {
+            super("price-reader", 1);
+            query(
+                    PriceOfApple.class,
+                    (query, state) -> state.query(new KeyValueContract.Get("prices", "apple"))
+                            .flatMap(apple -> apple.content().text()));
+        }
+    }
+}
