@@ -31,6 +31,8 @@ public final class KeyValueStore {
     /** The version to expect of a key that must not exist. */
     public static final long ABSENT = KeyValueContract.ABSENT;
 
+    private static final KeyValueContract CONTRACT = new KeyValueContract();
+
     private final LedgerClient ledger;
     private final String name;
     private final Optional<AccountClient> writer;
@@ -113,6 +115,24 @@ public final class KeyValueStore {
      */
     public CompletableFuture<KeyValueContract.Page> list(String prefix, String after, int limit) {
         return ledger.query(new KeyValueContract.ListKeys(name, prefix, Optional.of(after), limit));
+    }
+
+    /** Returns the newest changes of a key, including deletions; see {@link LedgerClient#history(HistoryQuery)}. */
+    public CompletableFuture<KeyHistory<KeyValueContract.Entry>> history(String key) {
+        return ledger.history(historyQuery(key));
+    }
+
+    /**
+     * Returns an older page of {@link #history(String)}.
+     *
+     * @param after the {@code next} of the previous page
+     */
+    public CompletableFuture<KeyHistory<KeyValueContract.Entry>> history(String key, String after) {
+        return ledger.history(historyQuery(key).after(after));
+    }
+
+    private HistoryQuery<KeyValueContract.Entry> historyQuery(String key) {
+        return HistoryQuery.of(CONTRACT.entries(), new KeyValueContract.Key(name, key));
     }
 
     /**

@@ -24,7 +24,7 @@ public final class KeyValueProof {
         this.proof = proof;
     }
 
-    /** Returns the state key of a key, for its history or for a {@code ProofRequest.value} that starts from a checkpoint. */
+    /** Returns the state key of a key, for a {@code ProofRequest.value} that starts from a checkpoint. */
     public static Bytes stateKey(String store, String key) {
         KeyValueContract.Get checked = new KeyValueContract.Get(store, key);
         return CONTRACT.entries().stateKey(new KeyValueContract.Key(checked.store(), checked.key()));

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.support.Experimental;
@@ -141,6 +142,14 @@ class CoreArchitectureTest extends ArchitectureContract {
                 .should()
                 .accessTargetWhere(target(fullNameMatching("(" + unordered + "|" + ofHost + "|" + identity + ").*")))
                 .because("every node must compute the same; contract-code.md has the replacements"));
+    }
+
+    @Test
+    void noMessageOfTheLibraryIsPartOfAReceipt() {
+        check(noClasses()
+                .should()
+                .callConstructor(ContractRevert.class, String.class, String.class)
+                .because("rewording the message would fork a ledger; use a reason record, or LibraryReverts"));
     }
 
     @Test

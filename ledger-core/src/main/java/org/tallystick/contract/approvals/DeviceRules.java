@@ -26,6 +26,7 @@ import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
 import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.contract.LibraryReverts;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -97,8 +98,7 @@ record DeviceRules(
                 .filter(device -> !now.isAfter(device.since().plus(ActionTracker.MAX_VALIDITY)))
                 .isPresent();
         if (isJustWithdrawn) {
-            throw new ContractRevert(
-                    "just-withdrawn", "this key was withdrawn in the last 15 minutes; sign again later");
+            throw LibraryReverts.of("just-withdrawn");
         }
     }
 
@@ -145,8 +145,7 @@ record DeviceRules(
                 deviceOf(state, order.office().scope(), signer.account()).isEmpty();
         if (isWithdrawn.test(order.preparer())
                 || order.approver().filter(isWithdrawn).isPresent()) {
-            throw new ContractRevert(
-                    "signer-withdrawn", "a device that signed this order was withdrawn; reject the order");
+            throw LibraryReverts.of("signer-withdrawn");
         }
     }
 

@@ -73,6 +73,7 @@ import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.contract.LibraryReverts;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -394,8 +395,7 @@ public final class AttachmentsContract extends RecordContract {
     private void register(Register call, CallContext context) throws ContractRevert {
         if (!((SystemContext) context).isAttachmentCall()) {
             // Otherwise any account could make custodians store its files for years, bypassing all contracts.
-            throw new ContractRevert(
-                    "only-for-the-ledger", "only the ledger registers an attachment; name it in a contract's call");
+            throw LibraryReverts.of("only-for-the-ledger");
         }
         DepositTerms terms = call.deposit().terms();
         Hash commitment = call.deposit().commitment();

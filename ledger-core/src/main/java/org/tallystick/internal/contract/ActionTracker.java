@@ -11,7 +11,6 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.text.RevertText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -112,7 +111,7 @@ public final class ActionTracker {
     }
 
     static ContractRevert overtaken() {
-        return revert("overtaken");
+        return LibraryReverts.of("overtaken");
     }
 
     /** Records an action for {@link #requireNotOverruled}. */
@@ -153,7 +152,7 @@ public final class ActionTracker {
     /** Limits how long a relay can withhold a signed statement, which does not contain its signing time. */
     public static void requireShortLived(CallContext context, Statement statement) throws ContractRevert {
         if (statement.validUntil().isAfter(context.timestamp().plus(MAX_VALIDITY))) {
-            throw revert("valid-too-long");
+            throw LibraryReverts.of("valid-too-long");
         }
     }
 
@@ -167,7 +166,7 @@ public final class ActionTracker {
         Bytes key = keyOf(kind, subject);
         long end = statement.validUntil().toEpochMilli();
         if (end < LastAction.read(context, key).at()) {
-            throw revert("superseded");
+            throw LibraryReverts.of("superseded");
         }
         context.put(key, new LastAction(context.transactionId(), end, NEVER).encode());
     }
@@ -182,9 +181,5 @@ public final class ActionTracker {
                 .u8(NO_INDEX)
                 .hash(Sha256.hash(matter))
                 .toBytes();
-    }
-
-    private static ContractRevert revert(String code) {
-        return ContractRevert.withLocalMessage(code, RevertText.ofLibrary(code));
     }
 }

@@ -9,6 +9,7 @@ import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.internal.contract.LibraryReverts;
 
 /**
  * Prevents a global gatekeeper from blocking its own revocation. A proposal is atomic, and such a gatekeeper can make most
@@ -24,10 +25,7 @@ public final class GatekeeperRevocations {
         List<Holder> revoked =
                 calls.stream().flatMap(call -> revokedBy(call).stream()).toList();
         if (revoked.size() < calls.size() && revoked.stream().anyMatch(GatekeeperRevocations::isGlobalGatekeeper)) {
-            throw new ContractRevert(
-                    "revoke-gatekeeper-alone",
-                    "a gatekeeper for all organisations could make the other calls revert, and so keep its role;"
-                            + " revoke it in a proposal of its own");
+            throw LibraryReverts.of("revoke-gatekeeper-alone");
         }
     }
 

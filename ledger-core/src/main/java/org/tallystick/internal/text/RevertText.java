@@ -19,6 +19,12 @@ public final class RevertText {
     /** The library's own messages are not in receipts, so that rewording one cannot fork a ledger. */
     private static final Map<String, String> OF_LIBRARY = Map.of(
             "malformed-call", "the call cannot be read",
+            "just-withdrawn", "this key was withdrawn in the last 15 minutes; sign again later",
+            "only-for-the-ledger", "only the ledger registers an attachment; name it in a contract's call",
+            "revoke-gatekeeper-alone",
+                    "a gatekeeper for all organisations could make the other calls revert, and so keep its role;"
+                            + " revoke it in a proposal of its own",
+            "signer-withdrawn", "a device that signed this order was withdrawn; reject the order",
             "overtaken", "this would undo what was done after it was prepared; prepare it again",
             "superseded", "its signer has made a statement that ends later; sign a new one",
             "unknown-contract", "the ledger has no such contract",

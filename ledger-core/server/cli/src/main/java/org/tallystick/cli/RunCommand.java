@@ -98,7 +98,7 @@ final class RunCommand implements Local {
         }
     }
 
-    private static Ledger open(NodeSettings settings, StartProgress progress, Consumer<Health> onHealthChange) {
+    static Ledger open(NodeSettings settings, StartProgress progress, Consumer<Health> onHealthChange) {
         LedgerBuilder builder =
                 settings.builder(List.of()).onHealthChange(onHealthChange).service(progress);
         settings.addServices(

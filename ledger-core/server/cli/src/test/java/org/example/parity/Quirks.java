@@ -23,7 +23,6 @@ public final class Quirks extends RecordContract {
         INVALID_CODE,
         CODE_OF_A_RECORD,
         REASON,
-        UNDECLARED_REASON,
         THROW,
         SPIN
     }
@@ -48,22 +47,28 @@ public final class Quirks extends RecordContract {
 
     @SuppressWarnings("NullOptional") // a contract's mistake
     private static Optional<String> behave(Quirk quirk, String text) throws ContractRevert {
-        record Undeclared() implements Reason {}
         return switch (quirk) {
             case ECHO -> Optional.of(text);
             case NOTHING -> Optional.empty();
             case NULL -> null;
-            case LONG_RESULT -> Optional.of(text.repeat(5_000));
+            case LONG_RESULT -> Optional.of(repeated(text));
             case MESSAGE -> throw new ContractRevert("ASSET_NOT_FOUND", text);
             case NULL_MESSAGE -> throw new ContractRevert("ASSET_NOT_FOUND", null);
             case BROKEN_MESSAGE -> throw new ContractRevert("ASSET_NOT_FOUND", "a\ud800b\0c");
             case INVALID_CODE -> throw new ContractRevert("", text);
             case CODE_OF_A_RECORD -> throw new ContractRevert("Taken", text);
             case REASON -> throw new ContractRevert(new Taken(text));
-            case UNDECLARED_REASON -> throw new ContractRevert(new Undeclared());
             case THROW -> throw new IllegalArgumentException(text);
             case SPIN -> spin();
         };
+    }
+
+    private static String repeated(String text) {
+        StringBuilder all = new StringBuilder();
+        for (int i = 0; i < 5_000; i++) {
+            all.append(text);
+        }
+        return all.toString();
     }
 
     private static Optional<String> spin() {

@@ -160,7 +160,6 @@ class ParityTest {
                         directly(Quirk.INVALID_CODE, "", THROWS),
                         directly(Quirk.CODE_OF_A_RECORD, "word", THROWS),
                         directly(Quirk.REASON, "longer than the field allows", THROWS),
-                        directly(Quirk.UNDECLARED_REASON, "", THROWS),
                         Stream.of(
                                 new Case(Via.CALL, Quirk.LONG_RESULT, "x", THROWS),
                                 new Case(Via.QUERY, Quirk.LONG_RESULT, "x", Seen.result("x".repeat(5_000), List.of())),
@@ -186,12 +185,11 @@ class ParityTest {
                         Setting.DIRECTORY, directory.toString(),
                         Setting.LISTEN, "127.0.0.1:0",
                         Setting.DEVELOPMENT, "true",
-                        Setting.PROJECTION, "false",
                         Setting.GATEWAY_LISTEN, "127.0.0.1:0",
                         Setting.GATEWAY_PUBLIC, "all",
                         Setting.GATEWAY_WORK_MILLIS, "10000"));
         Ledger ledger =
-                settings.builder(List.of(new Quirks(), new QuirksCaller())).open();
+                settings.addServices(settings.builder(List.of(new Quirks(), new QuirksCaller())), Optional.empty()).open();
         ledger.ready().join();
         node = new RunningNode(ledger, settings);
         http = new GatewayCaller(ledger);

@@ -246,7 +246,8 @@ class SoloNodeTest {
         Hash stateBefore = ledger.head().stateRoot();
         Receipt done = receipt(ledger.submit(sign(ledger, 3, ODD, Bytes.utf8("work"))));
 
-        assertThat(rejected.outcome()).isEqualTo(new Outcome.Reverted(ODD, "no", Bytes.EMPTY));
+        Bytes message = Bytes.fromHex("ff" + Bytes.utf8("not today").toHex());
+        assertThat(rejected.outcome()).isEqualTo(new Outcome.Reverted(ODD, "no", message));
         assertThat(thrown.outcome()).isEqualTo(new Outcome.Failed(Outcome.Cause.EXCEPTION));
         assertThat(hogged.outcome()).isEqualTo(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES));
         assertThat(hogged.resourcesUsed()).isEqualTo(100_000);

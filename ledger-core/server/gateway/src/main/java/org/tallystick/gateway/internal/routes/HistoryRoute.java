@@ -85,7 +85,7 @@ public final class HistoryRoute {
         return new KeyHistoryDocument(changes, page.next(), page.recordedFrom(), page.isTruncated());
     }
 
-    private static Table requireTable(SchemaDecoder decoder, String name) {
+    static Table requireTable(SchemaDecoder decoder, String name) {
         List<String> names = decoder.schema().tables().stream().map(Table::name).toList();
         if (!names.contains(name)) {
             throw ActiveSchemas.unknownName(name, names);
@@ -93,7 +93,8 @@ public final class HistoryRoute {
         return decoder.table(name);
     }
 
-    private static Bytes keyIn(RequestParameters parameters, SchemaDecoder decoder, Table table)
+    /** Returns the encoded key that the parameter {@code key} or {@code encodedKey} gives. */
+    static Bytes keyIn(RequestParameters parameters, SchemaDecoder decoder, Table table)
             throws MalformedException {
         int given = parameters.all(KEY).size() + parameters.all(ENCODED_KEY).size();
         Optional<String> text = parameters.find(KEY);

@@ -4,6 +4,7 @@ import java.util.List;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.gateway.internal.request.RequestParameters;
 import org.tallystick.gateway.internal.response.HttpProblem;
@@ -11,6 +12,8 @@ import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** Proof files, which a client can check against the genesis or a checkpoint without trusting the gateway. */
 public final class ProofRoutes {
@@ -43,6 +46,15 @@ public final class ProofRoutes {
                         .summary("A proof file that a state key has a value, or none")
                         .access(RouteAccess.CONTRACT)
                         .respondBytes(request -> proveState(request.parameters())),
+                proof("/v1/proofs/rows/{contract}/{table}") // not {name}: a proof needs the scope of the whole contract
+                        .id("proveRow")
+                        .summary("A proof file that a key of a table has a value, or none")
+                        .query("since", "link", "key", "encodedKey")
+                        .describeParameter(
+                                "key", "The key: JSON for a record or a list, otherwise unquoted. A single value has none")
+                        .describeParameter("encodedKey", "Instead of key: its canonical encoding in hexadecimal")
+                        .access(RouteAccess.CONTRACT)
+                        .respondBytes(request -> proveRow(request.parameters())),
                 proof("/v1/proofs/schemas/{contract}")
                         .id("proveSchema")
                         .summary("A proof file that a contract has a schema, or had one at a height")
@@ -82,6 +94,13 @@ public final class ProofRoutes {
     private Bytes proveState(RequestParameters parameters) {
         ContractId contract = new ContractId(parameters.get("contract"));
         return prove(ProofRequest.value(contract, Bytes.fromHex(parameters.get("key"))), parameters);
+    }
+
+    private Bytes proveRow(RequestParameters parameters) throws MalformedException {
+        SchemaDecoder decoder = new ActiveSchemas(ledger).require(parameters.get("contract"));
+        ContractSchema.Table table = HistoryRoute.requireTable(decoder, parameters.get("table"));
+        Bytes key = decoder.stateKey(table.name(), HistoryRoute.keyIn(parameters, decoder, table));
+        return prove(ProofRequest.value(decoder.schema().contract(), key), parameters);
     }
 
     private Bytes proveSchema(RequestParameters parameters) {
