@@ -67,7 +67,8 @@ class StoresGuideTest {
         store.put("fruit/apple", "120").join();
 
         KeyValue apple = store.get("fruit/apple").join().orElseThrow();
-        boolean updated = store.compareAndSet("fruit/apple", apple.version(), "125").join();
+        boolean updated =
+                store.compareAndSet("fruit/apple", apple.version(), "125").join();
 
         List<KeyValue> fruit = store.list("fruit/", 100).join().entries();
         assertThat(updated).isTrue();

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import javax.net.ssl.SSLHandshakeException;
+import org.tallystick.api.QueryFailedException;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
@@ -95,7 +96,8 @@ final class AttemptFailure extends Exception {
         Map<String, JsonNode> problem = problemIn(reply.body());
         String reason = textOf(problem, "reason").orElse("HTTP_" + status);
         String detail = textOf(problem, "detail").orElse("the response does not come from a gateway");
-        boolean isRetryable = status >= 500 || RETRYABLE_STATUSES.contains(status) || reason.equals(UNKNOWN_READER);
+        boolean isGatewayFault = status >= 500 && !reason.equals(QueryFailedException.CODE); // else the contract's
+        boolean isRetryable = isGatewayFault || RETRYABLE_STATUSES.contains(status) || reason.equals(UNKNOWN_READER);
         boolean isUnprocessed = (status >= 400 && status < 500 && status != 408) || reason.equals("BEHIND");
         return new AttemptFailure(
                 isRetryable ? Kind.UNAVAILABLE : Kind.REFUSED,

@@ -26,6 +26,7 @@ import org.tallystick.api.LedgerClient;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
+import org.tallystick.api.QueryFailedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.Subscription;
 import org.tallystick.api.TransactionStatus;
@@ -52,6 +53,7 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.support.Throwables;
 
 /**
  * A {@link LedgerClient} for an application without a node. It uses a ledger through one or more HTTP gateways.
@@ -178,7 +180,15 @@ public final class RemoteLedger implements LedgerClient {
     }
 
     private <T> CompletableFuture<T> read(GatewayCall<T> call) {
-        return session.forApplication(() -> session.read(call));
+        return session.forApplication(() -> session.read(call).exceptionallyCompose(RemoteLedger::asOnANode));
+    }
+
+    private static <T> CompletableFuture<T> asOnANode(Throwable failure) {
+        Throwable cause = Throwables.unwrap(failure);
+        boolean isOfContract =
+                cause instanceof GatewayException refusal && refusal.reason().equals(QueryFailedException.CODE);
+        return CompletableFuture.failedFuture(
+                isOfContract ? new QueryFailedException(cause.getMessage(), null) : cause);
     }
 
     /**

@@ -36,6 +36,7 @@ import org.tallystick.api.LedgerClient;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
+import org.tallystick.api.QueryFailedException;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
@@ -48,8 +49,10 @@ import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
@@ -91,7 +94,8 @@ abstract class LedgerClientContract {
         node = Town.node(
                         directory,
                         genesis -> genesis.contract(LogContract.ID, 1).contract(KeyValueContract.ID, 1),
-                        new Pets())
+                        new Pets(),
+                        new Strict())
                 .attachments(attachments, attachments)
                 .service(gateway)
                 .open();
@@ -151,6 +155,40 @@ abstract class LedgerClientContract {
                 .isInstanceOfSatisfying(
                         RevertedException.class,
                         reverted -> assertThat(reverted.code()).isEqualTo("out-of-resources"));
+    }
+
+    public static final class Strict extends RecordContract {
+        public record Refuse() implements Call<Void> {}
+
+        public record Ask(boolean isBroken) implements Query<Long> {}
+
+        public Strict() {
+            super("strict", 1);
+            act(Refuse.class, (call, context) -> {
+                throw new ContractRevert("NOT_FOUND", "Asset x does not exist");
+            });
+            query(Ask.class, (query, state) -> {
+                if (query.isBroken()) {
+                    throw new IllegalStateException("a bug");
+                }
+                throw new ContractRevert("NOT_FOUND", "Asset x does not exist");
+            });
+        }
+    }
+
+    @Test
+    void aRevertHasItsCodeAndMessageAndAQueryThatThrowsIsNoRevert() {
+        for (CompletableFuture<?> refused : List.of(
+                account.call(new Strict.Refuse()).thenApply(CallResult::resultOrThrow),
+                client.query(new Strict.Ask(false)))) {
+            assertThatThrownBy(refused::join)
+                    .cause()
+                    .hasMessage("Asset x does not exist")
+                    .isInstanceOfSatisfying(
+                            RevertedException.class,
+                            reverted -> assertThat(reverted.code()).isEqualTo("NOT_FOUND"));
+        }
+        assertThatThrownBy(client.query(new Strict.Ask(true))::join).hasCauseInstanceOf(QueryFailedException.class);
     }
 
     @Test

@@ -113,7 +113,8 @@ class StoresTest {
         assertThat(store.compareAndDelete("k", 1).join()).isTrue();
         assertThat(store.delete("k").join()).isFalse();
         assertThat(store.history("k").join().changes())
-                .extracting(change -> change.value().map(entry -> entry.content().asText()))
+                .extracting(
+                        change -> change.value().map(entry -> entry.content().asText()))
                 .containsExactly(Optional.empty(), Optional.of("a"));
     }
 

@@ -188,8 +188,9 @@ class ParityTest {
                         Setting.GATEWAY_LISTEN, "127.0.0.1:0",
                         Setting.GATEWAY_PUBLIC, "all",
                         Setting.GATEWAY_WORK_MILLIS, "10000"));
-        Ledger ledger =
-                settings.addServices(settings.builder(List.of(new Quirks(), new QuirksCaller())), Optional.empty()).open();
+        Ledger ledger = settings.addServices(
+                        settings.builder(List.of(new Quirks(), new QuirksCaller())), Optional.empty())
+                .open();
         ledger.ready().join();
         node = new RunningNode(ledger, settings);
         http = new GatewayCaller(ledger);

@@ -94,8 +94,7 @@ public final class HistoryRoute {
     }
 
     /** Returns the encoded key that the parameter {@code key} or {@code encodedKey} gives. */
-    static Bytes keyIn(RequestParameters parameters, SchemaDecoder decoder, Table table)
-            throws MalformedException {
+    static Bytes keyIn(RequestParameters parameters, SchemaDecoder decoder, Table table) throws MalformedException {
         int given = parameters.all(KEY).size() + parameters.all(ENCODED_KEY).size();
         Optional<String> text = parameters.find(KEY);
         if (table.key() == FieldType.Basic.NOTHING && given == 0) {

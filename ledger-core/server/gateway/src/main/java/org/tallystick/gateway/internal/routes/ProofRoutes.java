@@ -51,7 +51,8 @@ public final class ProofRoutes {
                         .summary("A proof file that a key of a table has a value, or none")
                         .query("since", "link", "key", "encodedKey")
                         .describeParameter(
-                                "key", "The key: JSON for a record or a list, otherwise unquoted. A single value has none")
+                                "key",
+                                "The key: JSON for a record or a list, otherwise unquoted. A single value has none")
                         .describeParameter("encodedKey", "Instead of key: its canonical encoding in hexadecimal")
                         .access(RouteAccess.CONTRACT)
                         .respondBytes(request -> proveRow(request.parameters())),
