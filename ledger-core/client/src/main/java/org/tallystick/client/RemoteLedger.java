@@ -27,6 +27,7 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.QueryFailedException;
+import org.tallystick.api.QueryResult;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.Subscription;
 import org.tallystick.api.TransactionStatus;
@@ -154,7 +155,7 @@ public final class RemoteLedger implements LedgerClient {
         ContractCodec codec = codecs.codec(query.getClass());
         String path = "queries/" + codec.id() + "/" + query.getClass().getSimpleName();
         return read(GatewayCall.post(path, codec.encode(query), (in, envelope) -> WireCodec.readQueryResult(in))
-                        .large())
+                        .large().conclusiveIf(RemoteLedger::isConclusive))
                 .thenApply(result -> result.answerTo(query, codecs));
     }
 
@@ -177,6 +178,11 @@ public final class RemoteLedger implements LedgerClient {
                     query.resolve(codecs.schemas()); // only now are the schemas known to be current
                     return query.decode(answer.pageOrThrow());
                 });
+    }
+
+    /** A gateway also reports a query that is too slow as out of resources, and another may be faster. */
+    private static boolean isConclusive(QueryResult result) {
+        return !(result instanceof QueryResult.Reverted reverted && reverted.code().equals("out-of-resources"));
     }
 
     private <T> CompletableFuture<T> read(GatewayCall<T> call) {

@@ -62,6 +62,7 @@ import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.MorePets;
 import org.tallystick.fixtures.Pets;
 import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -89,7 +90,7 @@ abstract class LedgerClientContract {
 
     @BeforeAll
     void openLedger(@TempDir Path directory) {
-        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0);
+        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).limits(new GatewayLimits(1_000, 100_000, Duration.ofSeconds(30)));
         InMemoryAttachments attachments = new InMemoryAttachments();
         node = Town.node(
                         directory,

@@ -24,6 +24,7 @@ import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
@@ -200,9 +201,16 @@ public final class EncodedRoutes {
         } catch (MalformedException e) {
             return new QueryResult.Reverted("malformed-query", e.getMessage());
         }
-        return deadline.await(
-                "query " + AccessScope.ofContract(request.parameters()).path(),
+        try {
+            return deadline.await("query " + AccessScope.ofContract(request.parameters()).path(),
                 () -> ledger.state().queryAs(request.readerForContracts(), contract, query));
+        } catch (HttpProblem problem) {
+            if (problem.status() != HttpStatus.GATEWAY_TIMEOUT) {
+                throw problem;
+            }
+            // A client would retry a timeout, and pay the penalty each time.
+            return new QueryResult.Reverted(OUT_OF_RESOURCES, problem.getMessage() + "; narrow the query");
+        }
     }
 
     private Bytes history(AuthorizedRequest request) throws MalformedException {
