@@ -155,7 +155,8 @@ public final class RemoteLedger implements LedgerClient {
         ContractCodec codec = codecs.codec(query.getClass());
         String path = "queries/" + codec.id() + "/" + query.getClass().getSimpleName();
         return read(GatewayCall.post(path, codec.encode(query), (in, envelope) -> WireCodec.readQueryResult(in))
-                        .large().conclusiveIf(RemoteLedger::isConclusive))
+                        .large()
+                        .conclusiveIf(RemoteLedger::isConclusive))
                 .thenApply(result -> result.answerTo(query, codecs));
     }
 
@@ -182,7 +183,8 @@ public final class RemoteLedger implements LedgerClient {
 
     /** A gateway also reports a query that is too slow as out of resources, and another may be faster. */
     private static boolean isConclusive(QueryResult result) {
-        return !(result instanceof QueryResult.Reverted reverted && reverted.code().equals("out-of-resources"));
+        return !(result instanceof QueryResult.Reverted reverted
+                && reverted.code().equals("out-of-resources"));
     }
 
     private <T> CompletableFuture<T> read(GatewayCall<T> call) {

@@ -90,7 +90,8 @@ abstract class LedgerClientContract {
 
     @BeforeAll
     void openLedger(@TempDir Path directory) {
-        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).limits(new GatewayLimits(1_000, 100_000, Duration.ofSeconds(30)));
+        HttpGateway gateway =
+                HttpGateway.listen("127.0.0.1", 0).limits(new GatewayLimits(1_000, 100_000, Duration.ofSeconds(30)));
         InMemoryAttachments attachments = new InMemoryAttachments();
         node = Town.node(
                         directory,

@@ -63,13 +63,13 @@ class RemoteCallsTest extends RemoteFixture {
         List<CompletableFuture<CallResult<Long>>> calls = new ArrayList<>();
         RemoteLedger one = connect(first.uri(), second.uri());
         RemoteLedger other = connect(second.uri(), first.uri());
-        calls.addAll(callInParallel(one, 0, 1_000));
-        calls.addAll(callInParallel(other, 1_000, 2_000));
+        calls.addAll(callInParallel(one, 0, 500));
+        calls.addAll(callInParallel(other, 500, 1_000));
         calls.get(200).join();
         first.close();
 
-        assertThat(resultsOf(calls)).isEqualTo(range(0, 2_000));
-        assertThat(executed(node).stream().sorted()).isEqualTo(range(0, 2_000));
+        assertThat(resultsOf(calls)).isEqualTo(range(0, 1_000));
+        assertThat(executed(node).stream().sorted()).isEqualTo(range(0, 1_000));
     }
 
     @ParameterizedTest

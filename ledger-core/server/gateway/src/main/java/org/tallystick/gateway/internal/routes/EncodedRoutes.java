@@ -202,8 +202,9 @@ public final class EncodedRoutes {
             return new QueryResult.Reverted("malformed-query", e.getMessage());
         }
         try {
-            return deadline.await("query " + AccessScope.ofContract(request.parameters()).path(),
-                () -> ledger.state().queryAs(request.readerForContracts(), contract, query));
+            return deadline.await(
+                    "query " + AccessScope.ofContract(request.parameters()).path(),
+                    () -> ledger.state().queryAs(request.readerForContracts(), contract, query));
         } catch (HttpProblem problem) {
             if (problem.status() != HttpStatus.GATEWAY_TIMEOUT) {
                 throw problem;
