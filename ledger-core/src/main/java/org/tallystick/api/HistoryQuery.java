@@ -8,7 +8,6 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateValue;
-import org.tallystick.internal.schema.SchemaEvolution;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
@@ -139,7 +138,7 @@ public final class HistoryQuery<V> {
                     "the ledger has no contract " + contract() + " with tables; it has " + schemas.keySet());
         }
         List<String> conflicts = subject.codec()
-                .map(own -> SchemaEvolution.conflicts(decoder.schema(), own.schema(), table()))
+                .map(own -> decoder.conflictsWith(own.schema(), table()))
                 .orElse(List.of());
         if (!conflicts.isEmpty()) {
             throw new LedgerException("this application's records of " + contract() + " differ from the ledger's: "

@@ -10,6 +10,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.LabelRenderer;
+import org.tallystick.internal.schema.SchemaEvolution;
 import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Bytes;
@@ -200,5 +201,10 @@ public final class SchemaDecoder {
     /** {@code what} doubles as the cache key, so it must be unique per type. */
     private ValueCodec<?> codec(FieldType type, String what) {
         return codecs.computeIfAbsent(what, unused -> ValueCodec.of(type, Binding.GENERIC, what));
+    }
+
+    /** Returns why classes with another schema of this contract would misread one of its tables; empty if they would not. */
+    public List<String> conflictsWith(ContractSchema other, String table) {
+        return SchemaEvolution.conflicts(schema(), other, table);
     }
 }
