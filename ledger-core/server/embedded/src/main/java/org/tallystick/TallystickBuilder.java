@@ -40,7 +40,7 @@ import org.tallystick.spi.storage.StorageException;
  */
 public final class TallystickBuilder {
     private static final String CONTROL_SERVER = "org.tallystick.cli.ControlServer";
-    private static final Duration READY_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration READY_POLL_INTERVAL = Duration.ofMillis(100);
 
     private final Path directory;

@@ -74,8 +74,12 @@ public final class DevelopmentReleases {
             List<ContractCode> changed = codes.stream()
                     .flatMap(code -> nextVersion(code, before).stream())
                     .toList();
-            if (!changed.isEmpty()) {
-                ServiceFutures.join(ledger.ready(), TIMEOUT);
+            if (changed.isEmpty()) {
+                return;
+            }
+            ServiceFutures.join(ledger.ready(), TIMEOUT);
+            // A node that was restored from an old backup learns of further governors only by catching up.
+            if (obstacle().isEmpty()) {
                 new ReleaseProposer(ledger, account, changed).step();
                 await(versions -> changed.stream().allMatch(code -> isActive(code, versions)));
                 LoggerFactory.getLogger(DevelopmentReleases.class).info("development mode has released {}", changed);
