@@ -61,6 +61,36 @@ public final class BigNumbers {
         return NumberParsers.ascii(text, radix);
     }
 
+    public static BigDecimal divide(BigDecimal dividend, BigDecimal divisor) {
+        return dividend.divide(charged(divisor));
+    }
+
+    public static BigDecimal divide(BigDecimal dividend, BigDecimal divisor, MathContext context) {
+        return dividend.divide(charged(divisor), context);
+    }
+
+    public static BigDecimal remainder(BigDecimal dividend, BigDecimal divisor) {
+        return dividend.remainder(charged(divisor));
+    }
+
+    public static BigDecimal remainder(BigDecimal dividend, BigDecimal divisor, MathContext context) {
+        return dividend.remainder(charged(divisor), context);
+    }
+
+    public static BigDecimal divideToIntegralValue(BigDecimal dividend, BigDecimal divisor) {
+        return dividend.divideToIntegralValue(charged(divisor));
+    }
+
+    public static BigDecimal[] divideAndRemainder(BigDecimal dividend, BigDecimal divisor) {
+        return dividend.divideAndRemainder(charged(divisor));
+    }
+
+    /** An exact division computes several digits for each digit of the divisor, and then strips zeros one by one. */
+    private static BigDecimal charged(BigDecimal divisor) {
+        Metering.steps((long) divisor.precision() * divisor.precision());
+        return divisor;
+    }
+
     public static BigInteger pow(BigInteger base, int exponent) {
         chargePower(base.bitLength() * 3L / 10 + 1, exponent);
         return bounded(base.pow(exponent));

@@ -72,7 +72,7 @@ class TextSubstitutesTest {
     @Test
     void largeNumbersGiveJavasResults() throws Exception {
         compareAll("math");
-        test.verify(5, "53d8db62b175");
+        test.verify(5, "2899a81b0570");
     }
 
     /** The JDK's method would get an object of the wrong class. */
