@@ -410,7 +410,7 @@ test('the limit and the question of a payment count, also as members of a class'
 });
 
 test('the history of a key is requested with its encoding, and a wrong key is rejected before any request', async (context) => {
-  const page = { changes: [{ value: '5', encoded: '05' }], recordedFrom: '0', truncated: false };
+  const page = { changes: [{ value: '5' }], recordedFrom: '0', truncated: false };
   const { client, requests } = await clientWith(context, Response.json(page));
   const holding = { asset: 'ab'.repeat(32), account: KEY_B.account };
 

@@ -20,8 +20,10 @@ import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.KeyChange.Origin;
 import org.tallystick.api.KeyHistory;
+import org.tallystick.api.KeyValueStore;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
+import org.tallystick.contract.Added;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.RecordContract;
@@ -29,6 +31,8 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.fees.FeesContract;
+import org.tallystick.contract.store.Content;
+import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fixtures.MorePets;
 import org.tallystick.fixtures.Pets;
@@ -69,6 +73,24 @@ class HistoryRouteTest extends GatewayFixture {
                 cars.remove(context, scrap.number());
                 scrapped.set(context, scrap.number());
             });
+        }
+    }
+
+    /** Version 2 of {@link Garage}, whose cars have another field. */
+    public static final class LaterGarage extends RecordContract {
+        public record Car(@MaxBytes(20) String colour, @Added Optional<Integer> coats) {}
+
+        public record Paint(long number, @MaxBytes(20) String colour) implements Call<Void> {}
+
+        public record Scrap(long number) implements Call<Void> {}
+
+        final StateMap<Long, Car> cars = table("cars", Long.class, Car.class);
+        final StateValue<Long> scrapped = value("scrapped", Long.class);
+
+        public LaterGarage() {
+            super("garage", 2);
+            act(Paint.class, (paint, context) -> cars.put(context, paint.number(), new Car(paint.colour(), Optional.of(2))));
+            act(Scrap.class, (scrap, context) -> cars.remove(context, scrap.number()));
         }
     }
 
@@ -169,9 +191,9 @@ class HistoryRouteTest extends GatewayFixture {
                 .isEqualTo("7");
         String encodedKey = HistoryQuery.of(new Garage().cars, 7L).key().toHex();
         assertThat(json(get(CARS + "?encodedKey=" + encodedKey))
-                        .at("/changes/1/encoded")
+                        .at("/changes/1/value/colour")
                         .asString())
-                .isEqualTo(new Garage().cars.encode(new Garage.Car("blue")).toHex());
+                .isEqualTo("blue");
 
         assertThat(Stream.of("", "?key=x", "?key=7&key=8", "?encodedKey=00", "?key=7&limit=0", "?key=7&after=3")
                         .map(query -> outcome(get(CARS + query))))
@@ -219,6 +241,34 @@ class HistoryRouteTest extends GatewayFixture {
         assertThat(json(get("/v1/contracts/registry/history/versions")).findValuesAsString("origin"))
                 .contains("BLOCK", "TRANSACTION")
                 .endsWith("GENESIS");
+    }
+
+    @Test
+    void aFieldThatWasAddedIsEmptyInTheValuesFromBeforeItsRelease() {
+        open(new Garage());
+        Town.call(ledger, new Garage.Paint(7, "red"));
+        Town.release(ledger, new LaterGarage());
+        await().until(() -> ledger.state().schemas().get("garage").schema().version() == 2);
+        Town.call(ledger, new Garage.Paint(7, "blue"));
+
+        assertThat(ledger.history(new LaterGarage().cars, 7L).join().changes())
+                .extracting(change -> change.value().orElseThrow())
+                .containsExactly(new LaterGarage.Car("blue", Optional.of(2)), new LaterGarage.Car("red", Optional.empty()));
+        assertThat(json(get(CARS + "?key=7")).findValues("coats")).hasSize(1);
+    }
+
+    @Test
+    void aKeyValueStoreHasTheHistoryOfItsKeys() {
+        open(Town.node(directory, genesis -> genesis.contract(KeyValueContract.ID, KeyValueContract.VERSION)));
+        KeyValueStore store = ledger.keyValueStore("settings").as(ledger.account(MUNICIPALITY));
+        store.put("a b/ü", "first").join();
+        store.delete("a b/ü").join();
+
+        assertThat(store.history("a b/ü").join().changes())
+                .extracting(change -> change.value().map(KeyValueContract.Entry::content))
+                .containsExactly(Optional.empty(), Optional.of(Content.of("first")));
+        assertThat(json(get(withKey("/v1/contracts/kv/history/entries", "{\"store\":\"settings\",\"key\":\"a b/ü\"}"))).get("changes"))
+                .hasSize(2);
     }
 
     @Test

@@ -218,8 +218,7 @@ public final class Documents {
             Optional<Hash> transaction,
             Optional<AccountId> sender,
             boolean removed,
-            Optional<Object> value,
-            Optional<Bytes> encoded) {}
+            Optional<Object> value) {}
 
     /** A page of a key's history. If it is {@code truncated}, the node lacks the changes below {@code recordedFrom}. */
     public record KeyHistoryDocument(

@@ -49,7 +49,7 @@ public final class HistoryRoute {
                         KEY, "The key: JSON for a record or a list, otherwise unquoted. A single value has none")
                 .describeParameter(
                         ENCODED_KEY,
-                        "Instead of key: its canonical encoding in hexadecimal. Each value is then also returned as encoded")
+                        "Instead of key: its canonical encoding in hexadecimal")
                 .access(RouteAccess.HISTORY)
                 .on(RouteWorker.BLOCKS)
                 .respondJson(KeyHistoryDocument.class, request -> history(request.parameters()));
@@ -79,8 +79,7 @@ public final class HistoryRoute {
                     change.transaction(),
                     change.sender(),
                     change.isRemoval(),
-                    entry.value().map(value -> ValueJson.write(entry.table().value(), value)),
-                    parameters.find(ENCODED_KEY).flatMap(given -> change.value())));
+                    entry.value().map(value -> ValueJson.write(entry.table().value(), value))));
         }
         return new KeyHistoryDocument(changes, page.next(), page.recordedFrom(), page.isTruncated());
     }

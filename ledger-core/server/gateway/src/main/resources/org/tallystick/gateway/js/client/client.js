@@ -422,11 +422,7 @@ export class Client {
     const wanted = snapshot(key, 'key');
     const keyIn = (/** @type {Schema} */ schema) => rowKey(schema, tableName, wanted);
     const encodedKey = keyIn(await this.#schemaThatFits(contract, keyIn)).slice(2); // without the table's number
-    const page = await this.get(`/v1/contracts/${contract}/history/${tableName}`, { encodedKey, after, limit });
-    for (const change of page.changes) {
-      delete change.encoded;
-    }
-    return page;
+    return this.get(`/v1/contracts/${contract}/history/${tableName}`, { encodedKey, after, limit });
   }
 
   /**
