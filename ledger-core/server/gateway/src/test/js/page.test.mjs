@@ -26,7 +26,8 @@ const FILES = new URL('../../main/resources/org/tallystick/gateway/', import.met
 const MODULES = readdirSync(FILES, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.js'));
 
 /** Keys that are put together from a value of the gateway or of the address. */
-const COMPUTED_KEY = /^(about\.|name\.|status\.|form\.unit\.|health\.[A-Z]|history\.[A-Z]|problem\.[A-Z]|rows\.(eq|ge|le)$)/;
+const COMPUTED_KEY =
+  /^(about\.|name\.|status\.|form\.unit\.|health\.[A-Z]|history\.[A-Z]|problem\.[A-Z]|rows\.(eq|ge|le)$)/;
 
 /** @param {string} file */
 function sourceOf(file) {

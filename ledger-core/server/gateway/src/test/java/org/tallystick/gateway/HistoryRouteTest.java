@@ -264,7 +264,7 @@ class HistoryRouteTest extends GatewayFixture {
         store.put("a b/ü", "first").join();
         store.delete("a b/ü").join();
 
-        assertThat(store.history("a b/ü").join().changes())
+        assertThat(ledger.history(new KeyValueContract().entries(), new KeyValueContract.Key("settings", "a b/ü")).join().changes())
                 .extracting(change -> change.value().map(KeyValueContract.Entry::content))
                 .containsExactly(Optional.empty(), Optional.of(Content.of("first")));
         assertThat(json(get(withKey("/v1/contracts/kv/history/entries", "{\"store\":\"settings\",\"key\":\"a b/ü\"}"))).get("changes"))

@@ -25,7 +25,11 @@ function rowsLink(schema, name) {
  * @param {string} name
  */
 function tableLinks(schema, name) {
-  return el('span', rowsLink(schema, name), ' · ', link(historyPath(schema.contract, name), t('history.title')));
+  return el(
+    'div.between',
+    rowsLink(schema, name),
+    el('small', link(historyPath(schema.contract, name), t('history.title'))),
+  );
 }
 
 /**

@@ -1,15 +1,17 @@
 // The history of one key of a table: each change with its transaction, sender and time, newest first.
 import { tableOf } from '../../client/records.js';
 import { actionButton, live, output } from '../actions.js';
+import { cellOf, columnsOf, typeIn } from '../columns.js';
 import { control } from '../controls.js';
-import { badge, card, disclosure, el, facts, link, note, short, table } from '../elements.js';
+import { badge, card, disclosure, el, facts, link, note, table } from '../elements.js';
 import { blockLink, time } from '../formats.js';
 import { title } from '../labels.js';
 import { lookUpAssetsIn, session } from '../session.js';
-import { phrase, t } from '../texts.js';
-import { ABSENT, accountLinks, show } from '../values.js';
+import { findText, phrase, t } from '../texts.js';
+import { accountLinks, detailsLink, show } from '../values.js';
 
 /** @import { KeyChange, KeyHistory, Schema } from '../../../tallystick.js' */
+/** @import { Column } from '../columns.js' */
 /** @import { AddressParameters, Screen } from '../router.js' */
 
 const PAGE_SIZE = 20;
@@ -55,18 +57,52 @@ function keyForm(schema, name) {
 }
 
 /**
+ * One column per field. Values of several kinds share one column, which also names the kind.
  * @param {Schema} schema
  * @param {string} name
- * @param {KeyChange} change
+ * @returns {Column[]}
  */
-function changeCells(schema, name, { height, time: at, origin, transaction, sender, removed, value }) {
-  return [
-    time(at),
-    removed ? badge('warn', t('history.removed')) : show(schema, tableOf(schema, name).value, value),
-    sender ? accountLinks([sender]) : origin !== 'TRANSACTION' && el('span.soft', t(`history.${origin}`)),
-    transaction ? link(`transactions/${transaction}`, short(transaction)) : ABSENT,
-    blockLink(height),
-  ];
+function valueColumns(schema, name) {
+  const { value: type } = tableOf(schema, name);
+  const ofFields = columnsOf(schema, name).filter(({ path }) => path.startsWith('value.'));
+  const hasKinds = type.type === 'named' && type.of.length > 1;
+  return hasKinds || ofFields.length === 0 ? [{ path: 'value', type, name: t('common.value') }] : ofFields;
+}
+
+/**
+ * The value of a change. Fields that differ from the change before are bold.
+ * @param {Schema} schema
+ * @param {Column[]} columns
+ * @param {KeyChange} change
+ * @param {KeyChange | undefined} before
+ */
+function valueCells(schema, columns, change, before) {
+  return columns.map((column, index) => {
+    if (change.removed) {
+      return index === 0 && badge('warn', t('history.removed'));
+    }
+    const value = cellOf(change, column);
+    const shown = show(schema, column.path === 'value' ? column.type : typeIn(change, column), value);
+    const hasChanged = before && !before.removed && JSON.stringify(value) !== JSON.stringify(cellOf(before, column));
+    return hasChanged && columns.length > 1 ? el('strong', shown) : shown;
+  });
+}
+
+/**
+ * @param {Schema} schema
+ * @param {string} name
+ * @param {KeyChange[]} changes
+ */
+function changesTable(schema, name, changes) {
+  const columns = valueColumns(schema, name);
+  const rows = changes.map((change, index) => [
+    time(change.time),
+    change.sender ? accountLinks([change.sender]) : el('span.soft', findText(`history.${change.origin}`)),
+    ...valueCells(schema, columns, change, changes[index + 1]),
+    change.transaction ? detailsLink(change.transaction) : [`${t('common.block')} `, blockLink(change.height)],
+  ]);
+  const headings = [t('common.time'), t('history.by'), ...columns.map((column) => column.name)];
+  return table(t('history.title'), [...headings, t('common.transaction')], rows);
 }
 
 /**
@@ -95,12 +131,10 @@ async function currentPage(contract, name, key, after) {
   const page = await session.client.history(contract, name, key, { after, limit: PAGE_SIZE });
   const schema = await session.client.schema(contract);
   await lookUpAssetsIn([key, page.changes]);
-  const headings = [t('common.time'), t('common.value'), t('history.by'), t('common.transaction'), t('common.block')];
-  const rows = page.changes.map((change) => changeCells(schema, name, change));
   return [
     key !== undefined && facts([t('history.key'), show(schema, tableOf(schema, name).key, key)]),
     after && el('p', link(historyPath(contract, name, key), t('history.newest'))),
-    rows.length > 0 && table(t('history.title'), headings, rows),
+    page.changes.length > 0 && changesTable(schema, name, page.changes),
     ending(page, (next) => historyPath(contract, name, key, next), !after),
   ];
 }
