@@ -86,9 +86,9 @@ final class RocksDbTuning {
         ColumnFamilyOptions family = plain().setTableFormatConfig(table)
                 .setCompressionType(
                         isIncompressible(column) ? CompressionType.NO_COMPRESSION : CompressionType.LZ4_COMPRESSION);
-        if (column == ColumnFamily.TRANSACTIONS) {
-            // Keys are random, so each compaction overlaps the entire next level. The column is rarely read, and has a
-            // Bloom filter per file, so more level-0 files can accumulate.
+        if (column == ColumnFamily.TRANSACTIONS || column == ColumnFamily.KEY_INDEX) {
+            // Keys are random, so each compaction overlaps the entire next level. These columns are rarely read,
+            // so more level-0 files can accumulate.
             family.setLevel0FileNumCompactionTrigger(FILES_TO_MERGE)
                     .setLevel0SlowdownWritesTrigger(2 * FILES_TO_MERGE)
                     .setLevel0StopWritesTrigger(3 * FILES_TO_MERGE);
@@ -151,7 +151,7 @@ final class RocksDbTuning {
     /** Returns whether a column contains mostly hashes, which do not compress. */
     private static boolean isIncompressible(ColumnFamily column) {
         return switch (column) {
-            case TRANSACTIONS, BLOCK_HASHES, HISTORY, BUCKETS -> true;
+            case TRANSACTIONS, BLOCK_HASHES, HISTORY, BUCKETS, KEY_INDEX -> true;
             case META,
                     HEADERS,
                     BODIES,
@@ -163,8 +163,7 @@ final class RocksDbTuning {
                     SNAPSHOT,
                     OLD_STATE,
                     CHANGES,
-                    KEY_WRITES,
-                    KEY_INDEX -> false;
+                    KEY_WRITES -> false;
         };
     }
 }

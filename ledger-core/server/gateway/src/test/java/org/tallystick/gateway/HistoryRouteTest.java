@@ -51,6 +51,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The history of a key on a real node, in Java and over HTTP. */
 @Tag("slow")
+@SuppressWarnings("SameNameButDifferent") // versions of a contract share the names of their records
 class HistoryRouteTest extends GatewayFixture {
     private static final String CARS = "/v1/contracts/garage/history/cars";
 
@@ -78,7 +79,8 @@ class HistoryRouteTest extends GatewayFixture {
 
     /** Version 2 of {@link Garage}, whose cars have another field. */
     public static final class LaterGarage extends RecordContract {
-        public record Car(@MaxBytes(20) String colour, @Added Optional<Integer> coats) {}
+        public record Car(
+                @MaxBytes(20) String colour, @Added Optional<Integer> coats) {}
 
         public record Paint(long number, @MaxBytes(20) String colour) implements Call<Void> {}
 
@@ -89,7 +91,9 @@ class HistoryRouteTest extends GatewayFixture {
 
         public LaterGarage() {
             super("garage", 2);
-            act(Paint.class, (paint, context) -> cars.put(context, paint.number(), new Car(paint.colour(), Optional.of(2))));
+            act(
+                    Paint.class,
+                    (paint, context) -> cars.put(context, paint.number(), new Car(paint.colour(), Optional.of(2))));
             act(Scrap.class, (scrap, context) -> cars.remove(context, scrap.number()));
         }
     }
@@ -253,7 +257,8 @@ class HistoryRouteTest extends GatewayFixture {
 
         assertThat(ledger.history(new LaterGarage().cars, 7L).join().changes())
                 .extracting(change -> change.value().orElseThrow())
-                .containsExactly(new LaterGarage.Car("blue", Optional.of(2)), new LaterGarage.Car("red", Optional.empty()));
+                .containsExactly(
+                        new LaterGarage.Car("blue", Optional.of(2)), new LaterGarage.Car("red", Optional.empty()));
         assertThat(json(get(CARS + "?key=7")).findValues("coats")).hasSize(1);
     }
 
@@ -264,10 +269,13 @@ class HistoryRouteTest extends GatewayFixture {
         store.put("a b/ü", "first").join();
         store.delete("a b/ü").join();
 
-        assertThat(ledger.history(new KeyValueContract().entries(), new KeyValueContract.Key("settings", "a b/ü")).join().changes())
+        assertThat(ledger.history(new KeyValueContract().entries(), new KeyValueContract.Key("settings", "a b/ü"))
+                        .join()
+                        .changes())
                 .extracting(change -> change.value().map(KeyValueContract.Entry::content))
                 .containsExactly(Optional.empty(), Optional.of(Content.of("first")));
-        assertThat(json(get(withKey("/v1/contracts/kv/history/entries", "{\"store\":\"settings\",\"key\":\"a b/ü\"}"))).get("changes"))
+        assertThat(json(get(withKey("/v1/contracts/kv/history/entries", "{\"store\":\"settings\",\"key\":\"a b/ü\"}")))
+                        .get("changes"))
                 .hasSize(2);
     }
 

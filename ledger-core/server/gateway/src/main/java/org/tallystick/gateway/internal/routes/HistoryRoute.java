@@ -47,9 +47,7 @@ public final class HistoryRoute {
                 .query(KEY, ENCODED_KEY, "after", "limit")
                 .describeParameter(
                         KEY, "The key: JSON for a record or a list, otherwise unquoted. A single value has none")
-                .describeParameter(
-                        ENCODED_KEY,
-                        "Instead of key: its canonical encoding in hexadecimal")
+                .describeParameter(ENCODED_KEY, "Instead of key: its canonical encoding in hexadecimal")
                 .access(RouteAccess.HISTORY)
                 .on(RouteWorker.BLOCKS)
                 .respondJson(KeyHistoryDocument.class, request -> history(request.parameters()));
