@@ -98,7 +98,8 @@ public final class AppendOnlyLog {
 
     /**
      * Delivers the existing entries from an index onwards, and then each new one, once and in order. Works after blocks are
-     * pruned. The listener may block; an exception from it {@linkplain Subscription#ended() ends} the subscription.
+     * pruned. The listener may block; an exception from it {@linkplain Subscription#ended() ends} the subscription. So does
+     * a read that fails, as when a remote client reaches no gateway within its timeout.
      *
      * @param from 0, or the index after the last entry that was handled
      */
