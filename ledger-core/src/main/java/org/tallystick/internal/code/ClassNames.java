@@ -3,11 +3,11 @@ package org.tallystick.internal.code;
 import org.tallystick.internal.code.check.CodeCheck;
 
 /** Distinguishes classes provided by every node from those that a contract must bundle. Takes binary names. */
-final class ClassNames {
+public final class ClassNames {
     private ClassNames() {}
 
     /** Whether a class belongs to the JDK or to the core. */
-    static boolean isProvided(String name) {
+    public static boolean isProvided(String name) {
         return CodeCheck.isReserved(name);
     }
 

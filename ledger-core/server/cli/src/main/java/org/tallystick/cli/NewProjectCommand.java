@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.cli.Tallystick.Local;
 import org.tallystick.cli.Tallystick.Reply;
-import org.tallystick.internal.code.check.CodeCheck;
+import org.tallystick.internal.code.ClassNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -74,7 +74,7 @@ final class NewProjectCommand implements Local {
             throw Exit.USAGE.because("--java must be one of " + JAVA_RELEASES);
         } else if (!PACKAGE.matcher(packageName).matches()
                 || Stream.of(packageName.split("\\.")).anyMatch(KEYWORDS::contains)
-                || CodeCheck.isReserved(packageName + ".")) {
+                || ClassNames.isProvided(packageName + ".")) {
             throw Exit.USAGE.because("--package must be a lower-case package name of your own, such as com.acme.app");
         } else if (Files.isDirectory(directory)) {
             try (Stream<Path> entries = Files.list(directory)) {
