@@ -104,7 +104,7 @@ abstract class RemoteFixture {
 
     static List<CompletableFuture<CallResult<Long>>> callInParallel(LedgerClient client, long from, long to) {
         return LongStream.range(from, to)
-                .mapToObj(order -> client.account(Town.FAMILY).call(grant(order), Duration.ofMinutes(3)))
+                .mapToObj(order -> client.account(Town.FAMILY).call(grant(order), Duration.ofMinutes(5)))
                 .toList();
     }
 

@@ -28,6 +28,8 @@ import org.tallystick.support.Throwables;
 public final class AccountLanes {
     private static final int MAX_WAITING = 10_000; // per account
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final int PROBING_LANES = 4;
+    private static final long MAX_PROBING_MILLIS = 5_000;
     private static final String TOO_MANY = "too many calls of this account are waiting for a lane";
     private static final String EXPIRED_WAITING = TOO_MANY + ", or the ledger did not respond in time";
 
@@ -53,6 +55,12 @@ public final class AccountLanes {
     private final RetryDelays retryDelays;
     private final Map<AccountId, Account> accounts = new HashMap<>(); // guarded by this; rounds run until it is empty
     private int firstLane; // guarded by this; see avoid
+
+    /**
+     * Until this time, or the next receipt, only a few lanes of the range are used: if another process has the same range, few
+     * calls then collide. Guarded by this.
+     */
+    private long probingUntil;
 
     public AccountLanes(SigningBackend backend, RetryDelays retryDelays) {
         this.backend = backend;
@@ -89,6 +97,9 @@ public final class AccountLanes {
         boolean first;
         synchronized (this) {
             first = accounts.isEmpty();
+            if (first && ranges() > 1) {
+                probingUntil = now() + MAX_PROBING_MILLIS;
+            }
             Deque<Slot> waiting = accounts.computeIfAbsent(id, none -> new Account(new HashMap<>(), new ArrayDeque<>()))
                     .waiting();
             if (waiting.size() >= MAX_WAITING) {
@@ -114,6 +125,9 @@ public final class AccountLanes {
         synchronized (this) {
             Account account = accounts.get(id);
             int limit = Math.min(maxLanes, backend.maxLanesInUse());
+            if (probingUntil > 0 && now() < probingUntil) {
+                limit = Math.min(limit, PROBING_LANES);
+            }
             for (int i = 0; account != null && i < limit && !account.waiting().isEmpty(); i++) {
                 int lane = (firstLane + i) % maxLanes;
                 if (!account.lanes().containsKey(lane)) {
@@ -132,12 +146,26 @@ public final class AccountLanes {
      * to another random range of them, so that the processes stop competing.
      */
     public synchronized void avoid(int lane) {
-        int maxLanes = backend.parameters().maxLanes();
-        int width = backend.maxLanesInUse();
-        int ranges = maxLanes / width;
-        if (ranges > 1 && Math.floorMod(lane - firstLane, maxLanes) < width) {
-            int step = 1 + retryDelays.runtime().random().nextInt(ranges - 1);
-            firstLane = (firstLane / width + step) % ranges * width;
+        if (ranges() > 1 && isInRange(lane)) {
+            int width = backend.maxLanesInUse();
+            int step = 1 + retryDelays.runtime().random().nextInt(ranges() - 1);
+            firstLane = (firstLane / width + step) % ranges() * width;
+            probingUntil = now() + MAX_PROBING_MILLIS;
+        }
+    }
+
+    /** At most 1 for an embedded node, which uses all lanes. */
+    private int ranges() {
+        return backend.parameters().maxLanes() / backend.maxLanesInUse();
+    }
+
+    private synchronized boolean isInRange(int lane) {
+        return Math.floorMod(lane - firstLane, backend.parameters().maxLanes()) < backend.maxLanesInUse();
+    }
+
+    private synchronized void onReceipt(int lane) {
+        if (probingUntil > 0 && isInRange(lane)) {
+            probingUntil = 0;
         }
     }
 
@@ -184,6 +212,9 @@ public final class AccountLanes {
         slot.submitted = true;
         return outcome.whenComplete((result, fault) -> {
             slot.submitted = false;
+            if (result instanceof SubmitResult.Final) {
+                onReceipt(slot.lane);
+            }
             if (result instanceof SubmitResult.Final
                     || result instanceof SubmitResult.Dropped
                     || (result instanceof SubmitResult.Rejected rejected
