@@ -3,6 +3,7 @@
 module org.tallystick.spring {
     requires transitive org.tallystick.node;
     requires org.slf4j;
+    requires org.tallystick.client;
     requires org.tallystick.jackson;
     requires spring.aop;
     requires spring.beans;

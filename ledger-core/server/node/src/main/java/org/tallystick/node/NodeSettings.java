@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import org.tallystick.api.LedgerClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -402,7 +403,7 @@ public final class NodeSettings implements AutoCloseable {
      * Returns a client that signs with {@link #account()}, on behalf of {@link Setting#ACCOUNT_ID} if set, otherwise the key's
      * own account.
      */
-    public AccountClient client(Ledger ledger) {
+    public AccountClient client(LedgerClient ledger) {
         Signer key = account();
         AccountClient client = read(
                 Setting.ACCOUNT_ID,

@@ -160,6 +160,19 @@ final class LedgerListeners implements SmartLifecycle {
         return type != null && hasListenersCache.computeIfAbsent(type, LedgerListeners::declaresListeners);
     }
 
+    /** Fails the start for any listener, in an application where none would be called. */
+    static BeanPostProcessor rejectingAll(String alternative) {
+        return new BeanPostProcessor() {
+            @Override
+            public Object postProcessBeforeInitialization(Object bean, String name) {
+                if (declaresListeners(bean.getClass())) {
+                    throw new SettingException("remove @LedgerEventListener from the bean " + name + ": " + alternative);
+                }
+                return bean;
+            }
+        };
+    }
+
     static boolean declaresListeners(Class<?> type) {
         return !isOfSpring(type) && !listenersOf(type).isEmpty();
     }

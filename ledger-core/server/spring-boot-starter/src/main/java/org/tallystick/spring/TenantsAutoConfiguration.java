@@ -44,14 +44,16 @@ final class TenantsAutoConfiguration {
     static final class HasTenants implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return context.getEnvironment().getProperty(PROPERTY, Boolean.class, false);
+            return context.getEnvironment().getProperty(PROPERTY, Boolean.class, false)
+ && !new RemoteLedgerAutoConfiguration.HasGateways().matches(context, metadata);
         }
     }
 
     static final class IsSingleLedger implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return !new HasTenants().matches(context, metadata);
+            return !new HasTenants().matches(context, metadata)
+                    && !new RemoteLedgerAutoConfiguration.HasGateways().matches(context, metadata);
         }
     }
 
@@ -108,15 +110,7 @@ final class TenantsAutoConfiguration {
     /** A listener does not specify a tenant, so it would never be called. */
     @Bean
     static BeanPostProcessor noLedgerEventListeners() {
-        return new BeanPostProcessor() {
-            @Override
-            public Object postProcessBeforeInitialization(Object bean, String name) {
-                if (LedgerListeners.declaresListeners(bean.getClass())) {
-                    throw new SettingException("remove @LedgerEventListener from the bean " + name + ": with "
-                            + PROPERTY + ", subscribe in a LedgerService that a LedgerCustomizer adds to each tenant");
-                }
-                return bean;
-            }
-        };
+        return LedgerListeners.rejectingAll(
+                "with " + PROPERTY + ", subscribe in a LedgerService that a LedgerCustomizer adds to each tenant");
     }
 }

@@ -1,0 +1,94 @@
+package org.tallystick.spring;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.LedgerClient;
+import org.tallystick.client.RemoteLedger;
+import org.tallystick.contract.Contract;
+import org.tallystick.model.AccountId;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.SettingException;
+
+/** With {@code tallystick.client.gateways}, provides a {@link RemoteLedger} instead of a node. */
+@AutoConfiguration
+@ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
+@Conditional(RemoteLedgerAutoConfiguration.HasGateways.class)
+@Import(ContractBeans.class)
+final class RemoteLedgerAutoConfiguration {
+    private static final String PROPERTY = StarterProperties.PREFIX + StarterProperties.CLIENT_GATEWAYS.key();
+
+    static final class HasGateways implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return !StarterProperties.list(context.getEnvironment(), StarterProperties.CLIENT_GATEWAYS)
+                    .isEmpty();
+        }
+    }
+
+    @Bean
+    NodeSettings ledgerClientSettings(Environment environment) {
+        for (Setting ofNode : List.of(Setting.TENANTS, StarterProperties.PROPOSE_RELEASES)) {
+            if (Boolean.parseBoolean(StarterProperties.text(environment, ofNode))) {
+                throw new SettingException(
+                        "remove " + StarterProperties.PREFIX + ofNode.key() + ": with " + PROPERTY + " there is no node");
+            }
+        }
+        return LedgerAutoConfiguration.settingsIn(environment, Map.of());
+    }
+
+    /** A client without a key reads what the gateways make public. A key that is configured must exist. */
+    @Bean
+    @ConditionalOnMissingBean(LedgerClient.class)
+    RemoteLedger remoteLedger(NodeSettings settings, List<Contract<?>> contracts, Environment environment) {
+        String chainId = StarterProperties.text(environment, StarterProperties.CLIENT_CHAIN_ID);
+        String[] gateways = StarterProperties.list(environment, StarterProperties.CLIENT_GATEWAYS)
+                .toArray(String[]::new);
+        RemoteLedger.Builder client =
+                checked(settings, StarterProperties.CLIENT_CHAIN_ID, () -> RemoteLedger.builder(chainId));
+        checked(settings, StarterProperties.CLIENT_GATEWAYS, () -> client.gateways(gateways));
+        ContractBeans.unwrap(contracts).forEach(contract -> contract.asRecords().ifPresent(client::contract));
+        if (settings.given().containsKey(Setting.ACCOUNT) || settings.hasKey(Setting.ACCOUNT)) {
+            settings.read(
+                    Setting.ACCOUNT_ID,
+                    id -> id.isEmpty()
+                            ? client.signIn(settings.account())
+                            : client.signIn(AccountId.fromHex(id), List.of(settings.account())));
+        }
+        return client.connect();
+    }
+
+    private static <T> T checked(NodeSettings settings, Setting property, Supplier<T> use) {
+        try {
+            return use.get();
+        } catch (IllegalArgumentException e) {
+            throw settings.wrong(property, e.getMessage());
+        }
+    }
+
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean
+    AccountClient remoteLedgerAccount(LedgerClient ledger, NodeSettings settings) {
+        return settings.client(ledger);
+    }
+
+    @Bean
+    static BeanPostProcessor noLedgerEventListenersWithoutNode() {
+        return LedgerListeners.rejectingAll("with " + PROPERTY + ", call LedgerClient.subscribe");
+    }
+}
