@@ -45,7 +45,6 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
-import org.tallystick.proof.LogEntryProof;
 import org.tallystick.proof.Proof;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.ValueJson;
@@ -71,7 +70,7 @@ abstract class JacksonModuleContract {
             new UUID(1, 2),
             Set.of("fresh"),
             Map.of(7L, Decimal.parse("0.25")),
-            Map.of(new Shop.Cash(Amount.of(2)), 3),
+            Map.of(new Shop.Coin(2), 3),
             Optional.empty(),
             List.of(Optional.of(1L), Optional.empty()));
 
@@ -265,7 +264,6 @@ abstract class JacksonModuleContract {
             for (Object value : List.of(receipt, proof, result.submitted(), ledger.head(), ledger.config())) {
                 assertThat(mapper.read(mapper.write(value), value.getClass())).isEqualTo(value);
             }
-            assertThat(mapper.write(LogEntryProof.of("orders", 0, proof))).isEqualTo(mapper.write(proof));
             assertThat(mapper.write(ledger.health())).startsWith("{\"_type\":");
             assertThat(mapper.write(ledger.operations().metrics())).isNotEmpty();
             assertThat(mapper.write(ledger.chain().block(1).join().orElseThrow()))

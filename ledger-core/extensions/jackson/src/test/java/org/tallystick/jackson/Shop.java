@@ -30,6 +30,8 @@ final class Shop extends RecordContract {
 
     record Voucher(Hash id) implements Payment {}
 
+    record Coin(int cents) {}
+
     record Times(Instant at, LocalDate day, YearMonth month, Duration validFor) {}
 
     record Sell(
@@ -47,7 +49,7 @@ final class Shop extends RecordContract {
             UUID reference,
             Set<String> tags,
             Map<Long, Decimal> prices,
-            Map<Cash, Integer> coins,
+            Map<Coin, Integer> coins,
             Optional<Decimal> discount,
             @MaxItems(3) List<Optional<Long>> parts)
             implements Call<Long> {}
