@@ -170,7 +170,7 @@ class HostsIT {
         assertThat(List.of(
                         send("POST", "prices?tax=0.5", "{\"value\":\"much\",\"items\":2}"),
                         send("POST", "prices?tax=half", "{\"value\":\"1\",\"items\":2}"),
-                        send("POST", "ballots", "{\"choice\":\"" + "x".repeat(41) + "\"}"),
+                        send("POST", "ballots", "{\"choice\":\"" + "x".repeat(70_000) + "\"}"),
                         send("POST", "ballots", "{\"choice\":\"\\u0000\"}"),
                         send("GET", "ballots/12", "")))
                 .extracting(HttpResponse::statusCode)

@@ -1,6 +1,5 @@
 package org.tallystick.node;
 
-import org.tallystick.api.LedgerClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -19,6 +18,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerClient;
 import org.tallystick.api.Retention;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.api.bootstrap.LedgerStores;

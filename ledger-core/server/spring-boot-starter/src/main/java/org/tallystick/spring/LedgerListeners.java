@@ -166,7 +166,8 @@ final class LedgerListeners implements SmartLifecycle {
             @Override
             public Object postProcessBeforeInitialization(Object bean, String name) {
                 if (declaresListeners(bean.getClass())) {
-                    throw new SettingException("remove @LedgerEventListener from the bean " + name + ": " + alternative);
+                    throw new SettingException(
+                            "remove @LedgerEventListener from the bean " + name + ": " + alternative);
                 }
                 return bean;
             }

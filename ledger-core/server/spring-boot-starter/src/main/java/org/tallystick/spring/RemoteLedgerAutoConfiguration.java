@@ -44,8 +44,8 @@ final class RemoteLedgerAutoConfiguration {
     NodeSettings ledgerClientSettings(Environment environment) {
         for (Setting ofNode : List.of(Setting.TENANTS, StarterProperties.PROPOSE_RELEASES)) {
             if (Boolean.parseBoolean(StarterProperties.text(environment, ofNode))) {
-                throw new SettingException(
-                        "remove " + StarterProperties.PREFIX + ofNode.key() + ": with " + PROPERTY + " there is no node");
+                throw new SettingException("remove " + StarterProperties.PREFIX + ofNode.key() + ": with " + PROPERTY
+                        + " there is no node");
             }
         }
         return LedgerAutoConfiguration.settingsIn(environment, Map.of());

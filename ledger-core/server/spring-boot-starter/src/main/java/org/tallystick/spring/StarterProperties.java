@@ -29,9 +29,11 @@ final class StarterProperties {
             "",
             "https://HOST of the gateways that the application uses instead of a node of its own",
             Setting.Trait.LIST);
-    static final Setting CLIENT_CHAIN_ID = Setting.of("client.chain-id", "", "The id of the ledger behind those gateways");
+    static final Setting CLIENT_CHAIN_ID =
+            Setting.of("client.chain-id", "", "The id of the ledger behind those gateways");
 
-    static final List<Setting> ALL = List.of(ENABLED, PROPOSE_RELEASES, CLI, SQL_SCHEMA, SQL_CONTRACTS, CLIENT_GATEWAYS, CLIENT_CHAIN_ID);
+    static final List<Setting> ALL =
+            List.of(ENABLED, PROPOSE_RELEASES, CLI, SQL_SCHEMA, SQL_CONTRACTS, CLIENT_GATEWAYS, CLIENT_CHAIN_ID);
 
     private StarterProperties() {}
 

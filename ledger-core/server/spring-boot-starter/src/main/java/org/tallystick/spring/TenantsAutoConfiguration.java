@@ -45,7 +45,7 @@ final class TenantsAutoConfiguration {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             return context.getEnvironment().getProperty(PROPERTY, Boolean.class, false)
- && !new RemoteLedgerAutoConfiguration.HasGateways().matches(context, metadata);
+                    && !new RemoteLedgerAutoConfiguration.HasGateways().matches(context, metadata);
         }
     }
 

@@ -17,7 +17,8 @@ import org.tallystick.gateway.bootstrap.HttpGateway;
 @Tag("slow")
 class RemoteLedgerStarterTest {
     private final ApplicationContextRunner service = new ApplicationContextRunner()
-            .withConfiguration(AutoConfigurations.of(LedgerAutoConfiguration.class, RemoteLedgerAutoConfiguration.class));
+            .withConfiguration(
+                    AutoConfigurations.of(LedgerAutoConfiguration.class, RemoteLedgerAutoConfiguration.class));
 
     @Test
     void aServiceWithoutANodeCallsThroughAGateway(@TempDir Path directory) {
@@ -28,13 +29,20 @@ class RemoteLedgerStarterTest {
                     assertThat(withNode.getBean(LedgerClient.class)).isSameAs(node);
                     service.withPropertyValues(
                                     "tallystick.client.gateways="
-                                            + node.service(HttpGateway.class).orElseThrow().uri(),
+                                            + node.service(HttpGateway.class)
+                                                    .orElseThrow()
+                                                    .uri(),
                                     "tallystick.client.chain-id=" + node.chainId(),
                                     "tallystick.directory=" + directory)
                             .run(context -> {
-                                assertThat(context).hasSingleBean(LedgerClient.class).doesNotHaveBean(Ledger.class);
+                                assertThat(context)
+                                        .hasSingleBean(LedgerClient.class)
+                                        .doesNotHaveBean(Ledger.class);
                                 Hosts.ring(context, 7);
-                                assertThat(context.getBean(LedgerClient.class).latestBlock().join().height())
+                                assertThat(context.getBean(LedgerClient.class)
+                                                .latestBlock()
+                                                .join()
+                                                .height())
                                         .isPositive();
                             });
                 });
