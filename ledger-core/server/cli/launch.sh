@@ -53,4 +53,4 @@ exec "$java" $tuning -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warnin
     --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Dorg.slf4j.simpleLogger.showDateTime=true \
     -Dorg.slf4j.simpleLogger.dateTimeFormat="yyyy-MM-dd'T'HH:mm:ssXXX" -Dorg.slf4j.simpleLogger.showShortLogName=true \
     ${JAVA_OPTS:-} -XX:-ExitOnOutOfMemoryError \
-    -cp "$classpath${TALLYSTICK_CLASSPATH:+:$TALLYSTICK_CLASSPATH}" org.tallystick.cli.Tallystick "$@"
+    -cp "$classpath${TALLYSTICK_CLASSPATH:+:$TALLYSTICK_CLASSPATH}" org.tallystick.cli.TallystickCli "$@"

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 
 /** Follows {@code an-application.md} with javac instead of Maven, and a standalone node in a separate process. */
 @Timeout(300)
@@ -105,7 +105,7 @@ class ApplicationGuideIT extends InBrowser {
                         Stream.of("-d", folder.resolve("ledger").toString()), Stream.of(command.split(" ")))
                 .toArray(String[]::new);
         StringWriter output = new StringWriter();
-        assertThat(Tallystick.run(output, output, words))
+        assertThat(TallystickCli.run(output, output, words))
                 .as("%s: %s%n%s", command, output, Files.readString(folder.resolve("node.log")))
                 .isZero();
     }
@@ -118,7 +118,7 @@ class ApplicationGuideIT extends InBrowser {
                 "-Djava.io.tmpdir=" + folder,
                 "-cp",
                 String.join(File.pathSeparator, CLASS_PATH, "target/classes", "src/main/resources"),
-                Tallystick.class.getName(),
+                TallystickCli.class.getName(),
                 "run"));
         program.environment().put("TALLYSTICK_LISTEN", "127.0.0.1:0");
         program.environment().put("TALLYSTICK_GATEWAY_LISTEN", "127.0.0.1:0");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 
 /** A developer goes from an empty directory to a network of four, with Maven and JDK 25, outside the checkout. */
 class DeveloperJourneyIT {
@@ -91,7 +91,7 @@ class DeveloperJourneyIT {
 
     private void scaffoldTestAndRun() throws Exception {
         StringWriter output = new StringWriter();
-        assertThat(Tallystick.run(output, output, "new", project.toString(), "--java", "25"))
+        assertThat(TallystickCli.run(output, output, "new", project.toString(), "--java", "25"))
                 .as("%s", output)
                 .isZero();
         assertThat(Programs.run(maven())).contains("Tests run: 2, Failures: 0, Errors: 0");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 
 /** Builds the projects that the documents show, in an empty directory, from the installed artifacts. */
 @Tag("on-demand")
@@ -186,7 +186,7 @@ class HostsIT {
     /** Returns the exit code, followed by the output. */
     private String cli(String command) {
         StringWriter output = new StringWriter();
-        return Tallystick.run(output, output, ("-d " + project.resolve("ledger") + " " + command).split(" ")) + " "
+        return TallystickCli.run(output, output, ("-d " + project.resolve("ledger") + " " + command).split(" ")) + " "
                 + output;
     }
 

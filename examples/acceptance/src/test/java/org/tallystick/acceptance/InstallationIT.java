@@ -26,11 +26,11 @@ class InstallationIT {
         assertThat(home.toFile().list())
                 .containsExactlyInAnyOrder("tallystick", "launch.sh", "lib", "native", "application", "classes.jsa");
         assertThat(classesOfInit(home, "assen"))
-                .contains("org.tallystick.cli.Tallystick source: shared objects file")
+                .contains("org.tallystick.cli.TallystickCli source: shared objects file")
                 .contains("org.bouncycastle.math.ec.rfc8032.Ed25519 source: shared objects file");
 
         Files.delete(home.resolve("classes.jsa"));
-        assertThat(classesOfInit(home, "breda")).contains("org.tallystick.cli.Tallystick source: file:");
+        assertThat(classesOfInit(home, "breda")).contains("org.tallystick.cli.TallystickCli source: file:");
     }
 
     @Test

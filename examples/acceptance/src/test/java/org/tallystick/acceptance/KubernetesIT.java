@@ -28,7 +28,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 import org.tallystick.fixtures.Postgres;
 import org.tallystick.node.internal.tenant.PodSet;
 
@@ -290,7 +290,7 @@ class KubernetesIT {
 
     private static Programs.Ended type(Path home, String command) {
         StringWriter output = new StringWriter();
-        int code = Tallystick.run(output, output, ("-d " + home + " " + command).split(" "));
+        int code = TallystickCli.run(output, output, ("-d " + home + " " + command).split(" "));
         return new Programs.Ended(code, output.toString());
     }
 

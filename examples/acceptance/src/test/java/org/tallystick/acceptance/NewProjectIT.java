@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 
 /** The projects of {@code tallystick new} pass their tests and run. {@link DeveloperJourneyIT} covers the default one. */
 @Tag("on-demand")
@@ -29,7 +29,7 @@ class NewProjectIT {
         List<String> arguments = new ArrayList<>(List.of("new", project.toString(), "--package", "com.acme.shop"));
         arguments.addAll(List.of(options.split(" ")));
         StringWriter output = new StringWriter();
-        assertThat(Tallystick.run(output, output, arguments.toArray(String[]::new)))
+        assertThat(TallystickCli.run(output, output, arguments.toArray(String[]::new)))
                 .as("%s", output)
                 .isZero();
         boolean isGradle = options.contains("--gradle");

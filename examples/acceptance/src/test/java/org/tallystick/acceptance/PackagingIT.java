@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 
 /** Builds and runs the jars of the packaging guide, in an empty directory, from the installed artifacts. */
 @Tag("on-demand")
@@ -52,7 +52,7 @@ class PackagingIT {
                 .isEqualToIgnoringNewLines(first.replace("Start 1", "Start 2"));
 
         StringWriter output = new StringWriter();
-        Tallystick.run(output, output, "check-jar", project.resolve(jar).toString());
+        TallystickCli.run(output, output, "check-jar", project.resolve(jar).toString());
         assertThat(output.toString()).contains(first.substring(first.lastIndexOf(' ') + 1));
     }
 

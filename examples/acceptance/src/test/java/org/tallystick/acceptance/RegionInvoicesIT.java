@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Organisation;
@@ -144,7 +144,7 @@ class RegionInvoicesIT extends TownBrowser {
 
     private int checkProof(Path proof, StringWriter output) {
         Path genesis = town.home(DemoTopology.INSURER).resolve("genesis.json");
-        return Tallystick.run(output, output, "check-proof", proof.toString(), "--genesis", genesis.toString());
+        return TallystickCli.run(output, output, "check-proof", proof.toString(), "--genesis", genesis.toString());
     }
 
     /** The node shows a total that the ledger does not have. */

@@ -12,7 +12,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.demo.DemoOrganisation;
 import org.tallystick.examples.municipality.demo.DemoTopology;
@@ -121,7 +121,7 @@ class RegionStatementsIT extends TownBrowser {
         page.waitForDownload(() -> press(page, "Download het bewijs.*")).saveAs(file);
         StringWriter said = new StringWriter();
         String genesis = town.home(DemoTown.TOWN).resolve("genesis.json").toString();
-        assertThat(Tallystick.run(said, said, "check-proof", file.toString(), "--genesis", genesis))
+        assertThat(TallystickCli.run(said, said, "check-proof", file.toString(), "--genesis", genesis))
                 .as("%s", said)
                 .isZero();
         assertThat(said.toString()).contains(agreement.toHex()).doesNotContain("Jansen");

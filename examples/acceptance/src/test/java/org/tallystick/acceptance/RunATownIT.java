@@ -39,7 +39,7 @@ import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.ShowOrder;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.signin.DemoIdentityProvider;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.app.TownApplication.AboutTown;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -210,7 +210,7 @@ class RunATownIT {
 
     private static String command(List<String> words, String... more) {
         StringWriter output = new StringWriter();
-        int code = Tallystick.run(
+        int code = TallystickCli.run(
                 output, output, Stream.concat(words.stream(), Stream.of(more)).toArray(String[]::new));
         // A gateway's passing warning, such as of a database that is behind, gives status the code 9.
         assertThat(code).as("%s: %s", words, output).isIn(words.contains("status") ? List.of(0, 9) : List.of(0));
@@ -218,7 +218,7 @@ class RunATownIT {
     }
 
     private ChildJvm process(String organisation, List<String> words, Consumer<String> output) throws IOException {
-        return ChildJvm.command(Tallystick.class)
+        return ChildJvm.command(TallystickCli.class)
                 .jvmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Djava.io.tmpdir=" + directory)
                 .jvmOptions("--limit-modules", TownGuide.modulesOfImage())
                 .environment("SOFTHSM2_CONF", directory.resolve("softhsm2.conf").toString())

@@ -24,7 +24,7 @@ import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.record.RecordMessages;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 import org.tallystick.contract.group.Group;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
@@ -169,7 +169,7 @@ class TownPollRecordIT extends TownBrowser {
     private Ended verifyPoll(Path file) {
         StringWriter said = new StringWriter();
         String genesis = town.directory().resolve("genesis.json").toString();
-        int code = Tallystick.run(
+        int code = TallystickCli.run(
                 said, said, "verify-poll", file.toString(), "--proof", proof.toString(), "--genesis", genesis);
         return new Ended(code, said.toString());
     }

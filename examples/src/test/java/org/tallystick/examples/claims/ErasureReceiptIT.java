@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Claim;
@@ -33,7 +33,7 @@ class ErasureReceiptIT extends CustodianClusterFixture {
                         .toArray());
 
         StringWriter out = new StringWriter();
-        Tallystick.run(
+        TallystickCli.run(
                 out,
                 out,
                 "check-proof",

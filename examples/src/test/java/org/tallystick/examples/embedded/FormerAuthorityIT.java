@@ -24,7 +24,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.RecoveryResult;
 import org.tallystick.api.bootstrap.LedgerBuilder;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
@@ -94,7 +94,7 @@ class FormerAuthorityIT {
         String[] words = Stream.concat(
                         Stream.of("check-proof", proof.toString(), "--genesis", genesis.toString()), Stream.of(options))
                 .toArray(String[]::new);
-        int code = Tallystick.run(text, text, words);
+        int code = TallystickCli.run(text, text, words);
         assertThat(code).as("%s", text).isEqualTo(exit);
         return text.toString();
     }

@@ -16,7 +16,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Bytes;
@@ -81,7 +81,7 @@ class ProofOfAClusterIT {
 
     private static String run(int expected, Path file, Path genesis) {
         StringWriter said = new StringWriter();
-        int code = Tallystick.run(said, said, "check-proof", file.toString(), "--genesis", genesis.toString());
+        int code = TallystickCli.run(said, said, "check-proof", file.toString(), "--genesis", genesis.toString());
         assertThat(code).as(said.toString()).isEqualTo(expected);
         return said.toString();
     }

@@ -158,7 +158,7 @@ class GrowthIT {
                 .map(Object::toString)
                 .toArray(String[]::new);
         StringWriter output = new StringWriter();
-        assertThat(org.tallystick.cli.Tallystick.run(output, output, arguments))
+        assertThat(org.tallystick.cli.TallystickCli.run(output, output, arguments))
                 .as(output::toString)
                 .isZero();
     }

@@ -132,7 +132,7 @@ final class CheckProofCommand {
     }
 
     /** Prints what the file proves or why it proves nothing, and returns the exit code. */
-    int run(Tallystick program) {
+    int run(TallystickCli program) {
         try {
             return check(program);
         } catch (LedgerException e) {
@@ -142,12 +142,12 @@ final class CheckProofCommand {
         }
     }
 
-    private static int cannotRun(Tallystick program, String reason) {
+    private static int cannotRun(TallystickCli program, String reason) {
         program.printFailure("CANNOT_RUN", SafeText.line(reason));
         return CANNOT_RUN;
     }
 
-    private int check(Tallystick program) throws IOException {
+    private int check(TallystickCli program) throws IOException {
         Genesis genesis = GenesisFile.load(genesisFile);
         LightClient client = lightClient(genesis, Optional.ofNullable(checkpointFile), recoveries);
         if (trustingDays != null) {
@@ -179,7 +179,7 @@ final class CheckProofCommand {
         return trusted.trustedFor(since, Duration.ofDays(trustingDays));
     }
 
-    private int checkLedgerProof(Tallystick program, Genesis genesis, LightClient client, Bytes content)
+    private int checkLedgerProof(TallystickCli program, Genesis genesis, LightClient client, Bytes content)
             throws IOException, ProofRejectedException {
         AnchoredProof parts;
         try {
@@ -207,7 +207,7 @@ final class CheckProofCommand {
     }
 
     /** If documents are given, the file must be a notary proof, so that an unrelated valid proof cannot appear to cover them. */
-    private int checkNotarized(Tallystick program, Genesis genesis, LightClient client, Bytes content)
+    private int checkNotarized(TallystickCli program, Genesis genesis, LightClient client, Bytes content)
             throws IOException, ProofRejectedException {
         NotaryVerdict verdict = NotaryProof.verify(content, client);
         if (verdict instanceof NotaryVerdict.Unproven unproven) {
@@ -249,7 +249,7 @@ final class CheckProofCommand {
 
     /** Prints the report for a valid proof, the anchor findings and the verdict. */
     private int conclude(
-            Tallystick program,
+            TallystickCli program,
             VerificationResult.Verified verified,
             ProofVerdict ofFacts,
             Optional<AnchorVerdict> anchor,
@@ -280,7 +280,7 @@ final class CheckProofCommand {
         return verdict.exitCode;
     }
 
-    private int reject(Tallystick program, String reason, String message) {
+    private int reject(TallystickCli program, String reason, String message) {
         program.printFailure(
                 "REFUSED", SafeText.line("Rejected. " + file + " proves nothing (" + reason + "): " + message + "."));
         return REFUSED;

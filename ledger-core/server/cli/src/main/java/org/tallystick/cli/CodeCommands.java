@@ -13,9 +13,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.tallystick.api.Health;
 import org.tallystick.api.LedgerGovernance;
-import org.tallystick.cli.Tallystick.Local;
-import org.tallystick.cli.Tallystick.Remote;
-import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.cli.TallystickCli.Local;
+import org.tallystick.cli.TallystickCli.Remote;
+import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.crypto.JdkProvider;
@@ -54,7 +54,7 @@ final class CodeCommands {
         private List<Path> jars;
 
         @Override
-        public Reply run(Tallystick program) throws IOException {
+        public Reply run(TallystickCli program) throws IOException {
             List<ContractCode> packaged = jarOptions.packageAll(jars);
             return Reply.ok(packaged.stream().map(CodeCommands::line).collect(Collectors.joining("\n")))
                     .with("contracts", packaged.stream().map(CodeCommands::json).toList());

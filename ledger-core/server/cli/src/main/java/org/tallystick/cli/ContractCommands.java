@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import org.tallystick.api.LedgerAttachments.DepositDraft;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.cli.Tallystick.Remote;
-import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.cli.TallystickCli.Remote;
+import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.batch.BatchContract;
@@ -251,7 +251,7 @@ final class ContractCommands {
         private RunningNode.SigningOptions signing;
 
         @CommandLine.ParentCommand
-        private Tallystick program;
+        private TallystickCli program;
 
         @Parameters(
                 paramLabel = PARAM_LABEL,

@@ -161,7 +161,7 @@ final class ControlSocket {
             String[] args = ((List<?>) JsonText.valueOf(request.get(2))).toArray(String[]::new);
             StringWriter out = new StringWriter();
             StringWriter err = new StringWriter();
-            Tallystick program = new Tallystick(files, Map.of(), out, err, Optional.of(node));
+            TallystickCli program = new TallystickCli(files, Map.of(), out, err, Optional.of(node));
             int code = withHeartbeat(client, HEARTBEAT_INTERVAL, () -> program.execute(args));
             Channels.newOutputStream(client).write(encode(List.of(code, out, err)));
             client.shutdownOutput();

@@ -16,7 +16,7 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
-import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.store.Content;

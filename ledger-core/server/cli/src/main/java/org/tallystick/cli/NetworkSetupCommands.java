@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
-import org.tallystick.cli.Tallystick.Local;
-import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.cli.TallystickCli.Local;
+import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.crypto.Identity;
@@ -78,7 +78,7 @@ final class NetworkSetupCommands {
         private String listen = Setting.LISTEN.preset();
 
         @Override
-        public Reply run(Tallystick program) throws IOException {
+        public Reply run(TallystickCli program) throws IOException {
             NodeSettings settings = program.wholeNodeAsOwner();
             requireAddresses(Setting.LISTEN, listen);
             Path file = settings.file(MemberCard.FILE);
@@ -90,8 +90,8 @@ final class NetworkSetupCommands {
             Governor governor =
                     new Governor(name, account, settings.recoveryKey(true).publicKey());
             MemberCard card = new MemberCard(settings.validator(name), governor);
-            if (!Files.exists(settings.file(Tallystick.FILE))) {
-                writeText(settings.file(Tallystick.FILE), SettingsTemplate.of(settings, listen));
+            if (!Files.exists(settings.file(TallystickCli.FILE))) {
+                writeText(settings.file(TallystickCli.FILE), SettingsTemplate.of(settings, listen));
             }
             writeText(file, JsonText.print(card.json()));
             String advice = "Send " + file
@@ -151,7 +151,7 @@ final class NetworkSetupCommands {
         private Path out;
 
         @Override
-        public Reply run(Tallystick program) throws IOException {
+        public Reply run(TallystickCli program) throws IOException {
             Genesis.Builder builder = program.settings().genesisBuilderWithApplication(network, List.of());
             jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(builder::contract);
             List<Governor> governors = new ArrayList<>();
@@ -247,7 +247,7 @@ final class NetworkSetupCommands {
         private boolean acceptsOtherKeys;
 
         @Override
-        public Reply run(Tallystick program) throws IOException {
+        public Reply run(TallystickCli program) throws IOException {
             NodeSettings settings = program.wholeNodeAsOwner();
             requireAddresses(Setting.PEERS, peers);
             Genesis genesis = GenesisFile.load(file);
@@ -271,7 +271,7 @@ final class NetworkSetupCommands {
             GenesisFile.save(settings.path(Setting.GENESIS), genesis);
             if (!peers.isEmpty()) {
                 String inOneLine = peers.strip().replaceAll("[,\\s]+", ",");
-                AtomicFiles.appendLine(settings.file(Tallystick.FILE), "\npeers=" + inOneLine);
+                AtomicFiles.appendLine(settings.file(TallystickCli.FILE), "\npeers=" + inOneLine);
             }
             String advice =
                     shared.map(Join::sharedAccountWarning).orElseGet(() -> advice(genesis, isValidator && isGovernor));
@@ -317,7 +317,7 @@ final class NetworkSetupCommands {
         private Path card;
 
         @Override
-        public Reply run(Tallystick program) throws IOException {
+        public Reply run(TallystickCli program) throws IOException {
             NodeSettings settings = program.settings();
             Path home = settings.path(Setting.DIRECTORY);
             if (Stream.of(newKeyFile, card)

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.tallystick.cli.Tallystick.Local;
-import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.cli.TallystickCli.Local;
+import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.internal.code.ClassNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -49,7 +49,7 @@ final class NewProjectCommand implements Local {
     private int javaRelease = 17;
 
     @Override
-    public Reply run(Tallystick program) throws IOException {
+    public Reply run(TallystickCli program) throws IOException {
         validate();
         Map<String, String> variables = variables();
         Map<String, String> templates = templatesByPath();

@@ -12,8 +12,8 @@ import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Preview;
 import org.tallystick.ballot.contract.Poll;
-import org.tallystick.cli.Tallystick.Remote;
-import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.cli.TallystickCli.Remote;
+import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.governance.Change;
@@ -91,7 +91,7 @@ final class ProposeCommand implements Remote {
     private JarOptions jarOptions;
 
     @CommandLine.ParentCommand
-    private Tallystick program;
+    private TallystickCli program;
 
     @Parameters(
             arity = "1..*",
@@ -100,7 +100,7 @@ final class ProposeCommand implements Remote {
     private List<String> changes;
 
     @Override
-    public List<ContractCode> packageJars(Tallystick caller) throws IOException, InterruptedException {
+    public List<ContractCode> packageJars(TallystickCli caller) throws IOException, InterruptedException {
         List<Path> jars = ContractCommands.splitAtPlus(changes).stream()
                 .filter(ProposeCommand::isRelease)
                 .map(args -> caller.file(args.get(1)))

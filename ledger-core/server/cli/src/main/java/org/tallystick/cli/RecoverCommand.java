@@ -12,8 +12,8 @@ import java.util.Set;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.RecoveryResult;
-import org.tallystick.cli.Tallystick.Remote;
-import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.cli.TallystickCli.Remote;
+import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.RecoveryCertificate;
@@ -108,7 +108,7 @@ final class RecoverCommand implements Remote {
     }
 
     @Command(name = "cosign", description = "Sign a recovery that another governor has started, without a node.")
-    static final class Cosign implements Tallystick.Local {
+    static final class Cosign implements TallystickCli.Local {
         @CommandLine.Mixin
         private Signatures given;
 
@@ -134,7 +134,7 @@ final class RecoverCommand implements Remote {
         }
 
         @Override
-        public Reply run(Tallystick program) throws Exception {
+        public Reply run(TallystickCli program) throws Exception {
             RecoveryStatement statement = given.read().statement();
             List<Validator> next = statement.config().validators().validators();
             List<String> inFile = next.stream().map(Validator::name).sorted().toList();

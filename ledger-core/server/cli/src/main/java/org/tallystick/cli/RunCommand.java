@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
-import org.tallystick.cli.Tallystick.Local;
-import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.cli.TallystickCli.Local;
+import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
@@ -37,7 +37,7 @@ final class RunCommand implements Local {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
     @Override
-    public Reply run(Tallystick program) throws Exception {
+    public Reply run(TallystickCli program) throws Exception {
         Logger log = LoggerFactory.getLogger(RunCommand.class);
         CompletableFuture<Reply> end = new CompletableFuture<>();
         program.serveUntil(() -> end.complete(Reply.ok("The node has stopped.")));
@@ -79,7 +79,7 @@ final class RunCommand implements Local {
         return BackgroundTask.builder(RetryPolicy.of(Backoff.fixed(retryDelay), task), Scheduler.of(timer), timer);
     }
 
-    private static Reply runHost(Tallystick program, NodeSettings settings, CompletableFuture<Reply> end, Logger log)
+    private static Reply runHost(TallystickCli program, NodeSettings settings, CompletableFuture<Reply> end, Logger log)
             throws IOException, InterruptedException {
         log.info("Starting the host in {}.", settings.path(Setting.DIRECTORY));
         NodeHost.Builder builder = NodeHost.builder(settings);

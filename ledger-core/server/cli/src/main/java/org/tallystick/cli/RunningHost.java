@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeHost.Tenant;
 import org.tallystick.node.NodeSettings;

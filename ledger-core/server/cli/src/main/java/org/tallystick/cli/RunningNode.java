@@ -203,8 +203,8 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
     }
 
     /** Returns the reply to a call that has succeeded: its block, transaction, fee and events, followed by a text. */
-    Tallystick.Reply finalReply(Receipt receipt, String resultText) {
-        return Tallystick.Reply.ok(summary(receipt) + resultText)
+    TallystickCli.Reply finalReply(Receipt receipt, String resultText) {
+        return TallystickCli.Reply.ok(summary(receipt) + resultText)
                 .with("id", receipt.transactionId())
                 .with("height", Long.toString(receipt.height()))
                 .with("fee", receipt.fee().map(paid -> paid.amount().toString()).orElse(null))

@@ -11,8 +11,8 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
-import org.tallystick.cli.Tallystick.Remote;
-import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.cli.TallystickCli.Remote;
+import org.tallystick.cli.TallystickCli.Reply;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -26,7 +26,7 @@ final class StatusCommand implements Remote {
     private static final long POLL_MS = 100;
 
     @ParentCommand
-    private Tallystick program;
+    private TallystickCli program;
 
     @Option(names = "--wait", description = "First wait until calls can become final and the database has caught up.")
     private boolean waits;

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import org.tallystick.api.RepairReport;
 import org.tallystick.api.StoreReport;
 import org.tallystick.api.bootstrap.LedgerStores;
-import org.tallystick.cli.Tallystick.Local;
-import org.tallystick.cli.Tallystick.Remote;
-import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.cli.TallystickCli.Local;
+import org.tallystick.cli.TallystickCli.Remote;
+import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
@@ -76,7 +76,7 @@ final class StoreCommands {
         private Path file;
 
         @Override
-        public Reply run(Tallystick program) throws IOException, InterruptedException {
+        public Reply run(TallystickCli program) throws IOException, InterruptedException {
             if (program.tenant().isPresent()) { // the running host swaps the store
                 return Reply.ok(program.executeOnNode(
                         List.of("tenant", "restore", program.tenant().get(), file.toString())));
@@ -134,7 +134,7 @@ final class StoreCommands {
     @Command(name = "verify", description = "Check every record in the store of a stopped node.")
     static final class Verify implements Local {
         @Override
-        public Reply run(Tallystick program) throws IOException {
+        public Reply run(TallystickCli program) throws IOException {
             NodeSettings settings = program.settingsAsOwner();
             if (!settings.storage().hasDatabase()) { // verification would create one and mask the missing store
                 throw Exit.USAGE.because(

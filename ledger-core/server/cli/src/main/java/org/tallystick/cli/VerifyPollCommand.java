@@ -82,7 +82,7 @@ final class VerifyPollCommand {
     }
 
     /** Prints what the record shows or why it is rejected, and returns the exit code. */
-    int run(Tallystick program) {
+    int run(TallystickCli program) {
         try {
             return ledger == null ? verify(program, Optional.empty()) : verifyWithProof(program);
         } catch (LedgerException e) {
@@ -96,7 +96,7 @@ final class VerifyPollCommand {
     }
 
     /** Checks the proof first: it takes milliseconds, whereas the record may take minutes. */
-    private int verifyWithProof(Tallystick program) throws IOException {
+    private int verifyWithProof(TallystickCli program) throws IOException {
         LightClient client = CheckProofCommand.lightClient(
                 GenesisFile.load(ledger.genesis), Optional.ofNullable(ledger.checkpoint), ledger.recoveries);
         VerificationResult result = client.verify(CheckProofCommand.read(ledger.proof));
@@ -106,7 +106,7 @@ final class VerifyPollCommand {
         return verify(program, Optional.of((VerificationResult.Verified) result));
     }
 
-    private int verify(Tallystick program, Optional<VerificationResult.Verified> proof) throws IOException {
+    private int verify(TallystickCli program, Optional<VerificationResult.Verified> proof) throws IOException {
         PollVerifier.Verdict verdict = PollVerifier.verify(file);
         if (verdict instanceof PollVerifier.Rejected rejected) {
             String fault = rejected.fault().name();
@@ -137,11 +137,11 @@ final class VerifyPollCommand {
         }
     }
 
-    private static int reject(Tallystick program, String fault, String reason) {
+    private static int reject(TallystickCli program, String fault, String reason) {
         return fail(program, REJECTED, fault, "REJECTED (" + fault + "): " + reason + ".");
     }
 
-    private static int fail(Tallystick program, int exitCode, String kind, String sentence) {
+    private static int fail(TallystickCli program, int exitCode, String kind, String sentence) {
         program.printFailure(kind, SafeText.line(sentence));
         return exitCode;
     }

@@ -9,8 +9,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.tallystick.api.Subscription;
-import org.tallystick.cli.Tallystick.Local;
-import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.cli.TallystickCli.Local;
+import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
 import picocli.CommandLine.Option;
@@ -37,7 +37,7 @@ abstract class WatchCommand implements Local {
 
     @Override
     @SuppressWarnings("unchecked") // the reply comes from pollReply
-    public final Reply run(Tallystick program) throws IOException, InterruptedException, MalformedException {
+    public final Reply run(TallystickCli program) throws IOException, InterruptedException, MalformedException {
         if (count < 1) {
             throw Exit.USAGE.because("--count is at least 1, not " + count);
         }

@@ -125,7 +125,7 @@ class AdmitCommandTest {
     private static String propose(String change, MemberCard card, Exit expected) throws IOException {
         Files.writeString(directory.resolve("card.json"), JsonText.print(card.json()));
         StringWriter output = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
                 .execute(("propose --dry-run " + change + " card.json").split(" ", -1));
         assertThat(Exit.values()[code]).as("%s", output).isEqualTo(expected);
         return output.toString();

@@ -126,7 +126,7 @@ class AnchorCommandsIT {
 
     private static String run(Optional<RunningNode> where, String commandLine, int expected) {
         StringWriter output = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, where)
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, where)
                 .execute(commandLine.split(" "));
         assertThat(code).as("%s: %s", commandLine, output).isEqualTo(expected);
         return output.toString();

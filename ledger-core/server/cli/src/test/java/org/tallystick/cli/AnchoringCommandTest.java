@@ -109,7 +109,7 @@ class AnchoringCommandTest {
 
     private String type(String commandLine, Exit expected) {
         StringWriter output = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
                 .execute(commandLine.split(" "));
         assertThat(code).as("%s", output).isEqualTo(expected.ordinal());
         return output.toString();

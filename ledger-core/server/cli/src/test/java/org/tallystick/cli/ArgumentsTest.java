@@ -66,7 +66,7 @@ class ArgumentsTest extends Terminal {
     @Test
     void settingsInAnotherEncodingAreRejected() throws Exception {
         Files.writeString(
-                Files.createDirectory(directory.resolve("a")).resolve(Tallystick.FILE),
+                Files.createDirectory(directory.resolve("a")).resolve(TallystickCli.FILE),
                 "keys=é.p12",
                 StandardCharsets.ISO_8859_1);
         isRejected(type("a", "status"), "not valid UTF-8");

@@ -70,7 +70,7 @@ class AttachmentCommandsTest {
                 return null;
             });
             new Thread(serving).start();
-            int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.empty())
+            int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, Optional.empty())
                     .execute(("-d . " + commandLine).split(" "));
             assertThat(code).as("%s", output).isEqualTo(expected.ordinal());
         }

@@ -110,8 +110,8 @@ class AuthorityCommandsIT {
     /** Runs a command, checks its exit code and that its output cannot steer a terminal, and returns that output. */
     private static String type(Exit expected, String... words) {
         StringWriter output = new StringWriter();
-        int code =
-                new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node)).execute(words);
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
+                .execute(words);
         assertThat(Exit.values()[code]).as("%s", output).isEqualTo(expected);
         assertThat(output.toString().lines()).allMatch(line -> line.matches("[ -~]*"));
         return output.toString();

@@ -21,7 +21,7 @@ class CallerFilesTest {
 
     private static String outputOf(CallerFiles files, String... words) {
         StringWriter output = new StringWriter();
-        new Tallystick(files, Map.of(), output, output, Optional.empty()).execute(words);
+        new TallystickCli(files, Map.of(), output, output, Optional.empty()).execute(words);
         return output.toString();
     }
 

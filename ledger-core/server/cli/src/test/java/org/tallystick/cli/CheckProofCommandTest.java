@@ -96,7 +96,7 @@ class CheckProofCommandTest {
     private static int checkProof(PrintWriter out, String... arguments) {
         String[] words =
                 Stream.concat(Stream.of("check-proof"), Stream.of(arguments)).toArray(String[]::new);
-        return Tallystick.run(out, out, words);
+        return TallystickCli.run(out, out, words);
     }
 
     /** Checks the exit code, and that the output is plain and has one verdict, on its last line. Returns the output. */

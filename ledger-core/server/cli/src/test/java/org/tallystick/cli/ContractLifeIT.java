@@ -85,7 +85,7 @@ class ContractLifeIT extends Terminal {
     }
 
     private void configure(String node, String... lines) throws IOException {
-        Files.write(directory.resolve(node).resolve(Tallystick.FILE), List.of(lines), StandardOpenOption.APPEND);
+        Files.write(directory.resolve(node).resolve(TallystickCli.FILE), List.of(lines), StandardOpenOption.APPEND);
     }
 
     private String decide(String change, String... voters) throws Exception {
@@ -184,7 +184,7 @@ class ContractLifeIT extends Terminal {
     private Command startCommand(String node, String words) throws IOException {
         commands.add(words);
         String[] all = ("-d " + node + " " + words).split(" ");
-        ProcessBuilder command = java(System.getProperty("java.class.path"), Tallystick.class, all);
+        ProcessBuilder command = java(System.getProperty("java.class.path"), TallystickCli.class, all);
         return new Command(words, command.redirectErrorStream(true).start());
     }
 

@@ -35,7 +35,7 @@ class ForkCommandIT {
         NodeSettings settings = new NodeSettings("", Map.of(Setting.DIRECTORY, directory.toString()));
         Optional<RunningNode> node = Optional.ofNullable(ledger).map(open -> new RunningNode(open, settings));
         StringWriter output = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, node)
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, node)
                 .execute(commandLine.split(" "));
         assertThat(code).as("%s", output).isEqualTo(exitCode);
         return output.toString();

@@ -21,7 +21,7 @@ class NewProjectCommandTest {
     Path directory;
 
     private int create(String options) {
-        return Tallystick.run(
+        return TallystickCli.run(
                 output,
                 output,
                 Stream.concat(Stream.of("new", directory.toString()), Stream.of(options.split(" ")))

@@ -65,7 +65,7 @@ class NotaryCommandsIT {
 
     private String type(String commandLine, int expectedCode) {
         StringWriter output = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.empty())
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, Optional.empty())
                 .execute(commandLine.split(" "));
         assertThat(code).as("%s: %s", commandLine, output).isEqualTo(expectedCode);
         return output.toString();

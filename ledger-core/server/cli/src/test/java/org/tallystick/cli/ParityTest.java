@@ -220,7 +220,7 @@ class ParityTest {
         assertThat(err.toString()).startsWith("tallystick: ASSET_NOT_FOUND: Asset x does not exist. The call had no");
         cli(out, err, "prove", "revert.proof", (String)
                 GatewayCaller.parse(out.toString()).get("id"));
-        new Tallystick(CallerFiles.in(directory), Map.of(), out, err, Optional.empty())
+        new TallystickCli(CallerFiles.in(directory), Map.of(), out, err, Optional.empty())
                 .execute("check-proof", "revert.proof", "--genesis", "genesis.json");
         assertThat(out.toString()).contains("by the contract quirks: ASSET_NOT_FOUND: \"Asset x does not exist\"");
     }
@@ -322,7 +322,7 @@ class ParityTest {
 
     private static Exit cli(StringWriter out, StringWriter err, String... args) {
         return Exit.values()[
-                new Tallystick(CallerFiles.in(directory), Map.of(), out, err, Optional.of(node)).execute(args)];
+                new TallystickCli(CallerFiles.in(directory), Map.of(), out, err, Optional.of(node)).execute(args)];
     }
 
     private static String withoutPlace(Object message) {

@@ -302,8 +302,8 @@ class PollCommandsIT {
 
     private String type(String commandLine, Optional<RunningNode> at, Exit expected) {
         StringWriter output = new StringWriter();
-        int code =
-                new Tallystick(CallerFiles.in(directory), Map.of(), output, output, at).execute(commandLine.split(" "));
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, at)
+                .execute(commandLine.split(" "));
         assertThat(Exit.values()[code]).as("%s: %s", commandLine, output).isEqualTo(expected);
         return output.toString();
     }

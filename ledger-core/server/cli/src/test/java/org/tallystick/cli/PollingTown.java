@@ -115,8 +115,8 @@ final class PollingTown implements AutoCloseable {
         Optional<RunningNode> at = commandLine.startsWith("poll-codes")
                 ? Optional.empty()
                 : Optional.of(new RunningNode(ledger, settings));
-        int code =
-                new Tallystick(CallerFiles.in(directory), Map.of(), output, output, at).execute(commandLine.split(" "));
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, at)
+                .execute(commandLine.split(" "));
         assertThat(Exit.values()[code]).as("%s: %s", commandLine, output).isEqualTo(expected);
         return output.toString();
     }

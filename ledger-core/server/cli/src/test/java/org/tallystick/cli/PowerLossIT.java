@@ -42,7 +42,7 @@ class PowerLossIT extends Terminal {
 
         assertThat(syncedBy("keys --card card.json")).contains(directory);
         assertThat(syncedBy("join genesis.json " + id + " --peers breda.example:30303"))
-                .contains(directory.resolve("a").resolve(Tallystick.FILE));
+                .contains(directory.resolve("a").resolve(TallystickCli.FILE));
     }
 
     @Test

@@ -113,7 +113,7 @@ class ProcessEnvironmentIT extends Terminal {
         assertThat(run("tallystick call notes Echo text=$(printf 'Caf\\351')", Exit.USAGE))
                 .contains("argument 4 is not valid UTF-8");
         assertThat(run(
-                        "$java -cp $classpath " + Tallystick.class.getName() + " call notes Echo text=$cafe",
+                        "$java -cp $classpath " + TallystickCli.class.getName() + " call notes Echo text=$cafe",
                         Exit.USAGE))
                 .contains("Set LC_ALL");
         assertThat(member("height", "a", "status")).isEqualTo(height);

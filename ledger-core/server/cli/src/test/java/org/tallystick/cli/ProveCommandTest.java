@@ -60,7 +60,7 @@ class ProveCommandTest {
     /** Runs a command line in the node or without one, checks its exit code, and returns both of its streams. */
     private static String run(Optional<RunningNode> where, String commandLine, Exit expected) {
         StringWriter output = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, where)
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, where)
                 .execute(commandLine.split(" "));
         assertThat(code).as("%s", output).isEqualTo(expected.ordinal());
         return output.toString();

@@ -32,7 +32,7 @@ class RestoreCommandIT {
 
     private String restore(Path backup) {
         StringWriter output = new StringWriter();
-        new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.empty())
+        new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, Optional.empty())
                 .execute("-d", directory.toString(), "restore", backup.toString());
         return output.toString();
     }
@@ -62,7 +62,7 @@ class RestoreCommandIT {
                 .replace("100 euros", "900 euros")
                 .getBytes(StandardCharsets.ISO_8859_1);
         Sha256.hash(Arrays.copyOf(edited, edited.length - Hash.SIZE)).copyTo(edited, edited.length - Hash.SIZE);
-        Files.writeString(directory.resolve(Tallystick.FILE), "");
+        Files.writeString(directory.resolve(TallystickCli.FILE), "");
 
         assertThat(restore(Files.write(directory.resolve("edited"), edited))).contains("was modified");
         assertThat(AtomicFiles.namesIn(directory)).doesNotContain("store", "restoring");

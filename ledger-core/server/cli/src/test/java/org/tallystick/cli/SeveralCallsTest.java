@@ -100,7 +100,7 @@ class SeveralCallsTest {
     private static String run(String commandLine, int expectedCode) {
         Optional<RunningNode> where = commandLine.startsWith("check-proof") ? Optional.empty() : Optional.of(node);
         StringWriter output = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, where)
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, where)
                 .execute(commandLine.split(" "));
         assertThat(code).as("%s", output).isEqualTo(expectedCode);
         return output.toString();

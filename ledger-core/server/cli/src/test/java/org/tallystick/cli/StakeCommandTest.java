@@ -77,7 +77,7 @@ class StakeCommandTest {
                 .pollDelay(Duration.ZERO)
                 .atMost(Duration.ofMinutes(2))
                 .until(
-                        () -> new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
+                        () -> new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
                                 .execute(("stake " + words).split(" ", -1)),
                         exit -> exit != Exit.NOT_READY.ordinal());
         assertThat(Exit.values()[code]).as("%s", output).isEqualTo(expected);

@@ -85,7 +85,7 @@ class StatusCommandTest {
     private static Exit run(Supplier<Projection.Lag> lag, String... words) {
         DATABASE.lag = lag;
         StringWriter output = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(Path.of("/")), Map.of(), output, output, Optional.of(node))
+        int code = new TallystickCli(CallerFiles.in(Path.of("/")), Map.of(), output, output, Optional.of(node))
                 .execute(words);
         return Exit.values()[code];
     }

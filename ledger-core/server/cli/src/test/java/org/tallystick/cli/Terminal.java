@@ -37,7 +37,7 @@ abstract class Terminal {
     Typed type(String node, String command) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(directory), environment, out, err, Optional.empty())
+        int code = new TallystickCli(CallerFiles.in(directory), environment, out, err, Optional.empty())
                 .execute(("-d " + node + " " + command).split(" "));
         return new Typed(
                 Exit.values()[code], out.toString().strip(), err.toString().strip());
@@ -97,7 +97,7 @@ abstract class Terminal {
     }
 
     Process start(String node) throws IOException {
-        return start(node, java(System.getProperty("java.class.path"), Tallystick.class, "run", "-d", node));
+        return start(node, java(System.getProperty("java.class.path"), TallystickCli.class, "run", "-d", node));
     }
 
     void stop(String node) throws InterruptedException {

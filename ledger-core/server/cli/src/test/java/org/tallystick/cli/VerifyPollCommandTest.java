@@ -33,7 +33,7 @@ class VerifyPollCommandTest {
         String[] words = Stream.concat(
                         Stream.of("verify-poll"), Stream.of(arguments).map(Object::toString))
                 .toArray(String[]::new);
-        assertThat(Tallystick.run(out, out, words)).as("%s", text).isEqualTo(exitCode);
+        assertThat(TallystickCli.run(out, out, words)).as("%s", text).isEqualTo(exitCode);
         return text.toString();
     }
 

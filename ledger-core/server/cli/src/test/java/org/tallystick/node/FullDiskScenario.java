@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Projection;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Genesis;
@@ -124,7 +124,7 @@ final class FullDiskScenario {
 
     private static void assertFailsByDisk(String... words) {
         StringWriter output = new StringWriter();
-        assertThat(Tallystick.run(output, output, words)).as("%s", output).isEqualTo(EXIT_OF_FAILING_DISK);
+        assertThat(TallystickCli.run(output, output, words)).as("%s", output).isEqualTo(EXIT_OF_FAILING_DISK);
         assertThat(output.toString()).contains(NO_SPACE);
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.tallystick.cli.Tallystick;
+import org.tallystick.cli.TallystickCli;
 
 @Timeout(240)
 @Tag("slow")
@@ -24,7 +24,7 @@ class CliTest {
         StringWriter output = new StringWriter();
         String[] words = Stream.concat(Stream.of("-d", directory.toString()), Stream.of(command.split(" ")))
                 .toArray(String[]::new);
-        return Tallystick.run(output, output, words) + " " + output;
+        return TallystickCli.run(output, output, words) + " " + output;
     }
 
     @Test

@@ -41,7 +41,7 @@ import picocli.CommandLine.ScopeType;
         description = "Runs and administers a blockchain node.",
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit codes:%n")
-public final class Tallystick {
+public final class TallystickCli {
     private static final List<Class<?>> COMMANDS = List.of(
             NewProjectCommand.class,
             NetworkSetupCommands.Init.class,
@@ -86,7 +86,7 @@ public final class Tallystick {
             StoreCommands.Repair.class,
             ForkCommand.class,
             NetworkSetupCommands.ShowKeys.class,
-            Tallystick.Completion.class);
+            TallystickCli.Completion.class);
 
     static final String FILE = SettingsFile.NAME;
     private static final String LEDGER_SETTINGS_OPTION = "--ledger-settings";
@@ -138,7 +138,7 @@ public final class Tallystick {
 
     /** A command that runs in the CLI process. */
     interface Local {
-        Reply run(Tallystick program) throws Exception;
+        Reply run(TallystickCli program) throws Exception;
     }
 
     /** A command that runs in the node's process. */
@@ -150,8 +150,8 @@ public final class Tallystick {
             return typed;
         }
 
-        /** Packages the command's jars in the CLI process. The result is available from {@link Tallystick#packagedCode}. */
-        default List<ContractCode> packageJars(Tallystick program) throws IOException, InterruptedException {
+        /** Packages the command's jars in the CLI process. The result is available from {@link TallystickCli#packagedCode}. */
+        default List<ContractCode> packageJars(TallystickCli program) throws IOException, InterruptedException {
             return List.of();
         }
 
@@ -192,7 +192,7 @@ public final class Tallystick {
         }
     }
 
-    Tallystick(
+    TallystickCli(
             CallerFiles files,
             Map<String, String> environment,
             Writer out,
@@ -211,7 +211,7 @@ public final class Tallystick {
         StandardStream err = new StandardStream(new FileOutputStream(FileDescriptor.err));
         System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
         System.setOut(System.err); // keep library and contract output out of the result
-        Tallystick program = new Tallystick(
+        TallystickCli program = new TallystickCli(
                 CallerFiles.in(Path.of("").toAbsolutePath()),
                 System.getenv(),
                 new OutputStreamWriter(out, StandardCharsets.UTF_8),
@@ -235,7 +235,8 @@ public final class Tallystick {
      * @return the exit code
      */
     public static int run(Writer out, Writer err, String... args) {
-        return new Tallystick(CallerFiles.in(Path.of("").toAbsolutePath()), System.getenv(), out, err, Optional.empty())
+        return new TallystickCli(
+                        CallerFiles.in(Path.of("").toAbsolutePath()), System.getenv(), out, err, Optional.empty())
                 .execute(args);
     }
 
@@ -489,7 +490,7 @@ public final class Tallystick {
     @Command(name = "completion", description = "For bash and zsh: source <(tallystick completion)")
     static final class Completion implements Local {
         @Override
-        public Reply run(Tallystick program) {
+        public Reply run(TallystickCli program) {
             String script = AutoComplete.bash("tallystick", program.withCommands());
             return Reply.ok(script).with("script", script);
         }
