@@ -123,26 +123,28 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
         }
     }
 
-    private Ledger openSparse() {
+    private Ledger openSparse(DataSource database) {
         return Town.node(directory)
-                .service(SqlProjection.into(source()).schema("sparse").emptyTablesOnlyFor(List.of("accounts")))
+                .service(SqlProjection.into(database).schema("sparse").emptyTablesOnlyFor(List.of("accounts")))
                 .open();
     }
 
-    private List<String> tablesIn(String schema) throws SQLException {
-        return sql(
+    private static List<String> tablesIn(DataSource database, String schema) throws SQLException {
+        return Town.sql(
+                database,
                 "select lower(TABLE_NAME) from INFORMATION_SCHEMA.TABLES where lower(TABLE_SCHEMA) = '" + schema + "'");
     }
 
     @Test
     void aDeferredTableReadsAsEmptyAndAppearsInTheSchemaWithItsFirstRow() throws Exception {
+        DataSource database = sourceOfTenants(); // whose user may create schemas
         try {
-            try (Ledger ledger = openSparse()) {
+            try (Ledger ledger = openSparse(database)) {
                 Projection lists = inStep(ledger);
-                assertThat(tablesIn("sparse"))
+                assertThat(tablesIn(database, "sparse"))
                         .anyMatch(table -> table.startsWith("ledger_accounts_"))
                         .noneMatch(table -> table.startsWith("ledger_grants_"));
-                assertThat(tablesIn("public")).noneMatch(table -> table.startsWith("ledger_"));
+                assertThat(tablesIn(database, "public")).noneMatch(table -> table.startsWith("ledger_"));
                 assertThat(lists.list(given("value.end", false, Optional.empty()))
                                 .rows())
                         .isEmpty();
@@ -154,16 +156,17 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
                                 .list(given(null, false, Optional.empty()))
                                 .rows())
                         .hasSize(1);
-                assertThat(sql("select note from sparse.ledger_grants_given_events"))
+                assertThat(Town.sql(database, "select note from sparse.ledger_grants_given_events"))
                         .containsExactly("first");
             }
-            try (Ledger ledger = openSparse()) {
+            try (Ledger ledger = openSparse(database)) {
                 call(ledger, new Grants.Withdraw(1));
                 inStep(ledger);
-                assertThat(sql("select 1 from sparse.ledger_grants_given")).isEmpty();
+                assertThat(Town.sql(database, "select 1 from sparse.ledger_grants_given"))
+                        .isEmpty();
             }
         } finally {
-            sql("drop schema if exists sparse cascade");
+            Town.sql(database, "drop schema if exists sparse cascade");
         }
     }
 
