@@ -23,6 +23,12 @@ class RecordReaderTest {
 
     record Cash() implements Payment {}
 
+    record Cheque() implements Payment {}
+
+    sealed interface Delivery {}
+
+    record Post() implements Delivery {}
+
     record Unrelated() {}
 
     record Box<T>(T content) {}
@@ -74,6 +80,11 @@ class RecordReaderTest {
         for (String json : List.of("{}", "{'_type':'Unrelated'}", "{'_type':'" + Unrelated.class.getName() + "'}")) {
             assertRejected(Payment.class, json, "Payment needs a _type that is a Payment");
         }
+    }
+
+    @Test
+    void theOnlyPermittedRecordNeedsNoTypeMemberAsInTheGateway() throws MalformedException {
+        assertThat(BINDER.readStrict(Delivery.class, "{}")).isEqualTo(new Post());
     }
 
     @Test

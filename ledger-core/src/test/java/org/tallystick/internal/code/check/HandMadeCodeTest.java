@@ -67,9 +67,10 @@ class HandMadeCodeTest {
 
     @Test
     void aMemberThatOnlyLaterJdksHaveIsRejectedOnEveryJdk() {
-        assertRejected("List.getFirst", code -> {
+        assertRejected("SortedSet.reversed", code -> {
             code.visitInsn(Opcodes.ACONST_NULL);
-            code.visitMethodInsn(Opcodes.INVOKEINTERFACE, "java/util/List", "getFirst", "()Ljava/lang/Object;", true);
+            String sortedSet = "java/util/SortedSet";
+            code.visitMethodInsn(Opcodes.INVOKEINTERFACE, sortedSet, "reversed", "()L" + sortedSet + ";", true);
         });
         assertRejected("java.util.SequencedCollection", code -> {
             code.visitInsn(Opcodes.ACONST_NULL);
@@ -138,7 +139,7 @@ class HandMadeCodeTest {
         assertThat(problems(bytesOf(newClass(version, NAME, "java/lang/Object"))))
                 .singleElement()
                 .asString()
-                .contains("class file version", "javac --release 17");
+                .contains("class file version", "compile the source with javac");
     }
 
     @Test
