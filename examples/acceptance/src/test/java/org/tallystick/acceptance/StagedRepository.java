@@ -47,6 +47,9 @@ record StagedRepository(Path directory) {
         String name = artifact + "-" + version;
         Files.writeString(folder.resolve(name + ".pom"), pom);
         Path jar = module.resolve("target/" + name + ".jar");
+        if (!Files.exists(jar)) { // a module with a launch script names its jar after its folder
+            jar = module.resolve("target/" + module.getFileName() + ".jar");
+        }
         if (Files.exists(jar)) {
             Files.copy(jar, folder.resolve(name + ".jar"));
         }
