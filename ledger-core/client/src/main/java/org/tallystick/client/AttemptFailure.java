@@ -20,7 +20,7 @@ import org.tallystick.support.Throwables;
 
 /** Why one gateway has not served one request. Never leaves this package. */
 final class AttemptFailure extends Exception {
-    /** A shared port responds with this to a stranger, but also to every reader while the ledger is closed. */
+    /** A shared port responds with this to an unknown caller, but also to every reader while the ledger is closed. */
     static final String UNKNOWN_READER = "UNKNOWN_READER";
 
     private static final long serialVersionUID = 1L;

@@ -37,7 +37,7 @@ import org.tallystick.support.Throwables;
 final class RemoteSigningBackend implements SigningBackend {
     private static final int MAX_KNOWN_LANES = 10_000;
 
-    /** For how long a receipt stands in for a read of its lane. Later, another process may well have used the lane. */
+    /** How long a receipt replaces a read of its lane. Later, another process may well have used the lane. */
     private static final long RECEIPT_LIFETIME_NANOS = 1_000_000_000L;
 
     private final GatewaySession session;

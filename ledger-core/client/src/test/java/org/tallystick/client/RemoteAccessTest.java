@@ -71,9 +71,9 @@ class RemoteAccessTest extends RemoteFixture {
         open(Town.node(directory));
 
         assertThat(refusalOf(() -> connect(first.uri()))).hasMessageContaining("RemoteLedger.Builder.signIn");
-        GatewayException stranger = refusalOf(() -> signIn(first.uri(), FAMILY));
-        assertThat(stranger.reason()).isEqualTo("MissingRole");
-        assertThat(stranger.isRetryable()).isFalse();
+        GatewayException refusal = refusalOf(() -> signIn(first.uri(), FAMILY));
+        assertThat(refusal.reason()).isEqualTo("MissingRole");
+        assertThat(refusal.isRetryable()).isFalse();
         assertThat(signIn(first.uri(), MUNICIPALITY).query(new Grants.WhoAsks()).join())
                 .contains(Town.id(MUNICIPALITY));
     }

@@ -103,7 +103,7 @@ class StoresTest {
     void aConditionalWriteReportsAConflictButFailsOnAnyOtherRevert() {
         assertThat(log.appendAt(0, "first").join()).isTrue();
         assertThat(log.appendAt(0, "again").join()).isFalse();
-        assertReverts(log.as(bob).appendAt(1, "stranger"), "NotAWriter");
+        assertReverts(log.as(bob).appendAt(1, "denied"), "NotAWriter");
 
         assertThat(store.compareAndSet("k", KeyValueStore.ABSENT, "a").join()).isTrue();
         assertThat(store.compareAndSet("k", KeyValueStore.ABSENT, Bytes.EMPTY).join())
