@@ -35,6 +35,8 @@ public enum SigningDomain {
     SPONSOR("tallystick/spons"),
     /** A validator's notice, by its node key, that it has quarantined a transaction. */
     QUARANTINE("tallystick/quara"),
+    /** A backup file, by the key of the node that wrote it: followed by the hash of its content. */
+    BACKUP("tallystick/backp"),
     /** Node authentication on a link between two ports. The link's channel binding replaces the chain id, and nothing follows. */
     LINK("tallystick/link1");
 

@@ -24,7 +24,8 @@ public final class LedgerStores {
      *
      * <p>The file is not trusted: its headers must be certified from the genesis on, and its blocks, indexes and states must match
      * them. After a failure the storage has no data, and opens only after a successful restore. The operator's consent to
-     * code is not taken from the file; the node retains it in the watermark's directory.
+     * code is not taken from the file; the node retains it in the watermark's directory. The history of keys is retained only
+     * by the node that wrote the backup, which verifies its own signature; on any other node it starts after the backup.
      *
      * @param engine the ledger's engine, which verifies the certificates
      * @throws LedgerException if the file is unreadable, corrupt, modified or from another ledger, or the storage is not empty;

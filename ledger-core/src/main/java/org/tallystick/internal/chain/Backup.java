@@ -15,14 +15,21 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.crypto.SignatureCheck;
+import org.tallystick.crypto.Signer;
+import org.tallystick.crypto.SigningDomain;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.SignatureScheme;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.Storage;
@@ -34,6 +41,9 @@ import org.tallystick.spi.storage.WriteBatch;
  * Writes a ledger's records to a single file from a snapshot of a live store, and restores them into any store. Votes are
  * excluded, so that a restored validator cannot mistake stale votes for its latest. The format is specified in
  * {@code ledger-core/docs/reference/formats.md}. Blocks on disk I/O.
+ *
+ * <p>No header commits to the history of keys, so a restore cannot verify it. A node therefore signs its backups, and retains a
+ * restored history only if the signature is its own.
  */
 public final class Backup {
     /** A META key that is never restored. Its absence signals to an attachment custodian that blocks may have been lost. */
@@ -45,15 +55,16 @@ public final class Backup {
     /** The prefix of the META keys of the operator's consent to code. They are never restored. */
     public static final Bytes CODE_CONSENT = Bytes.utf8("consent");
 
-    /** A META key that only a backup file has: its history of keys is incomplete, and is not restored. */
-    private static final byte[] KEY_HISTORY_LOST =
-            Bytes.utf8("key-history-lost").toArray();
+    /** The META key of the node key that signed the restored backup. It exists from the restore until the next start. */
+    private static final byte[] SIGNED_BY = Bytes.utf8("backup-signed-by").toArray();
 
     private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
     private static final byte[] MAGIC = Bytes.utf8("tallystick/saved").toArray();
     private static final int VERSION = 1;
     private static final int RECORD = 1;
     private static final int END = 0;
+    private static final int SIGNED_END = 2;
+    private static final SignatureScheme SCHEME = SignatureScheme.ED25519;
     private static final int BUFFER = 1 << 16;
     static final long BYTES_PER_BATCH = 8 << 20;
 
@@ -90,31 +101,63 @@ public final class Backup {
         return failure.getCause() instanceof Unfinished;
     }
 
+    /** Discards a restored history of keys unless this node wrote it. Call before the node serves reads or writes a backup. */
+    public static void discardForeignKeyHistory(LedgerStore store, PublicKey nodeKey) {
+        byte[] signedBy = store.get(ColumnFamily.META, SIGNED_BY);
+        if (signedBy == null) {
+            return;
+        }
+        if (!Bytes.wrap(signedBy).equals(nodeKey.encoded())) {
+            LOG.warn(
+                    "the history of keys starts after the restored backup, because the node {} wrote that backup; to"
+                            + " retain the history, restore one of this node's own backups",
+                    Bytes.wrap(signedBy).toHex());
+            KeyHistoryStore.clear(store);
+        }
+        store.commit(new WriteBatch().delete(ColumnFamily.META, SIGNED_BY));
+    }
+
     /** Writes a view. {@code cancelled} is polled for every record; true aborts the backup with {@link Cancelled}. */
-    public static void write(ChainView view, int schema, OutputStream target, BooleanSupplier cancelled)
+    public static void write(ChainView view, int schema, Signer nodeKey, OutputStream target, BooleanSupplier cancelled)
             throws IOException {
         MessageDigest digest = Sha256.digest();
         OutputStream buffered = new BufferedOutputStream(target, BUFFER);
         DataOutputStream out = new DataOutputStream(new DigestOutputStream(buffered, digest));
         out.write(MAGIC);
         out.writeByte(VERSION);
-        out.write(view.head().header().chainId().toArray());
+        Hash chainId = view.head().header().chainId();
+        out.write(chainId.toArray());
         out.writeInt(schema);
+        boolean isComplete = true;
         try {
             for (ColumnFamily column : ColumnFamily.values()) {
-                writeColumn(out, view, column, cancelled);
+                isComplete &= writeColumn(out, view, column, cancelled);
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-        out.writeByte(END);
+        out.writeByte(isComplete ? SIGNED_END : END);
+        if (isComplete) {
+            Bytes signature = nodeKey.sign(messageToSign(chainId, digest));
+            out.write(nodeKey.publicKey().encoded().toArray());
+            out.write(signature.toArray());
+        }
         out.flush();
         buffered.write(digest.digest());
         buffered.flush();
     }
 
-    /** No peer can repair the history of keys, so its corruption must not prevent all further backups. */
-    private static void writeColumn(
+    /** Returns the message for the bytes so far. The digest continues, for the file's checksum. */
+    private static byte[] messageToSign(Hash chainId, MessageDigest digest) {
+        try {
+            return SigningDomain.BACKUP.message(chainId, ((MessageDigest) digest.clone()).digest());
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException("the SHA-256 provider cannot copy a digest", e);
+        }
+    }
+
+    /** Returns false if the history of keys is corrupt. No peer can repair it, so it must not prevent all further backups. */
+    private static boolean writeColumn(
             DataOutputStream out, ChainView view, ColumnFamily column, BooleanSupplier cancelled) {
         try {
             view.snapshot().scan(column, new byte[0], null, (key, value) -> {
@@ -124,12 +167,13 @@ public final class Backup {
                 write(out, column, key, value);
                 return true;
             });
+            return true;
         } catch (StorageException e) {
             if (e.kind() != Kind.CORRUPT || !KeyHistoryStore.COLUMNS.contains(column)) {
                 throw e;
             }
             LOG.warn("the history of keys is corrupt; a node restored from this backup starts without it", e);
-            write(out, ColumnFamily.META, KEY_HISTORY_LOST, new byte[] {1});
+            return false;
         }
     }
 
@@ -165,12 +209,13 @@ public final class Backup {
             try (LedgerStore store = storage.open(chainId, schema)) {
                 begin(store);
                 try {
-                    read(in, digest, store);
-                    if (store.get(ColumnFamily.META, KEY_HISTORY_LOST) != null) {
+                    Optional<SignatureCheck> signature = read(in, digest, chainId, store);
+                    if (signature.isEmpty()) {
+                        LOG.warn("the backup is not signed, so the history of keys starts after its last block");
                         KeyHistoryStore.clear(store);
-                        store.commit(new WriteBatch().delete(ColumnFamily.META, KEY_HISTORY_LOST));
                     }
                     verifier.verify(store);
+                    signature.ifPresent(check -> recordSigner(store, check));
                 } catch (IOException | RuntimeException e) {
                     clearAfter(e, store);
                     throw e;
@@ -180,6 +225,12 @@ public final class Backup {
         } catch (EOFException | UTFDataFormatException e) {
             throw new StorageException(Kind.CORRUPT, "the backup is truncated or corrupt", e);
         }
+    }
+
+    private static void recordSigner(LedgerStore store, SignatureCheck check) {
+        BackupVerifier.require(new Ed25519Verifier().allValid(List.of(check)), "its signature is invalid");
+        store.commit(new WriteBatch()
+                .put(ColumnFamily.META, SIGNED_BY, check.key().encoded().toArray()));
     }
 
     private static void checkHeader(DataInputStream in, Hash chainId, int schema) throws IOException {
@@ -249,14 +300,16 @@ public final class Backup {
         return switch (column) {
             case SNAPSHOT, CHANGES -> false;
             case META ->
-                !List.of(USED_BY_CUSTODIAN, FORK_REPORT, Bytes.wrap(Columns.INSTALLING))
+                !List.of(USED_BY_CUSTODIAN, FORK_REPORT, Bytes.wrap(Columns.INSTALLING), Bytes.wrap(SIGNED_BY))
                                 .contains(Bytes.wrap(key))
                         && !CODE_CONSENT.equals(Bytes.wrap(Arrays.copyOf(key, CODE_CONSENT.size())));
             default -> true;
         };
     }
 
-    private static void read(DataInputStream in, MessageDigest digest, LedgerStore store) throws IOException {
+    /** Reads the rest of the file into a store, and returns its signature, which is not verified yet. */
+    private static Optional<SignatureCheck> read(
+            DataInputStream in, MessageDigest digest, Hash chainId, LedgerStore store) throws IOException {
         WriteBatch batch = new WriteBatch();
         int tag = in.readUnsignedByte();
         while (tag == RECORD) {
@@ -268,10 +321,21 @@ public final class Backup {
             tag = in.readUnsignedByte();
         }
         store.commit(batch);
+        Optional<SignatureCheck> signature =
+                tag == SIGNED_END ? Optional.of(readSignature(in, messageToSign(chainId, digest))) : Optional.empty();
         byte[] computed = digest.digest();
-        if (tag != END || !Arrays.equals(in.readNBytes(Hash.SIZE), computed) || in.read() >= 0) {
+        if ((tag != END && tag != SIGNED_END) || !Arrays.equals(in.readNBytes(Hash.SIZE), computed) || in.read() >= 0) {
             throw new StorageException(Kind.CORRUPT, "the backup is corrupt: checksum mismatch");
         }
+        return signature;
+    }
+
+    private static SignatureCheck readSignature(DataInputStream in, byte[] message) throws IOException {
+        byte[] key = new byte[SCHEME.keySize()];
+        byte[] signature = new byte[SCHEME.signatureSize()];
+        in.readFully(key);
+        in.readFully(signature);
+        return new SignatureCheck(new PublicKey(SCHEME, Bytes.wrap(key)), Bytes.wrap(message), Bytes.wrap(signature));
     }
 
     private static void readRecord(DataInputStream in, WriteBatch batch) throws IOException {

@@ -134,12 +134,34 @@ final class KeyHistoryStore {
 
     /** Returns the lowest retained block that has a history, or the block after the head if none has. */
     static long lowest(StoreReader store, long head) {
-        long retainedFrom = Columns.Retained.read(store).from();
-        return Math.min(
-                head + 1,
-                new ChainReader(store)
-                        .first(ColumnFamily.KEY_WRITES, retainedFrom)
-                        .orElse(Long.MAX_VALUE));
+        long low = Columns.Retained.read(store).from();
+        long high = head + 1;
+        try {
+            return Math.min(
+                    high,
+                    new ChainReader(store).first(ColumnFamily.KEY_WRITES, low).orElse(high));
+        } catch (StorageException e) {
+            e.requireCorrupt(); // the histories that do not reach this page remain readable
+        }
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (hasFirstPage(store, middle)) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return high;
+    }
+
+    /** A corrupt page counts as present, so that a read that reaches it fails. */
+    private static boolean hasFirstPage(StoreReader store, long height) {
+        try {
+            return store.get(ColumnFamily.KEY_WRITES, KeyHistoryPage.key(height, 0)) != null;
+        } catch (StorageException e) {
+            e.requireCorrupt();
+            return true;
+        }
     }
 
     /** Adds the deletion of a block's history, and returns its size in bytes. A corrupt page leaves rows that are never read. */

@@ -29,6 +29,7 @@ import org.tallystick.internal.block.ExecutionFailureHandler;
 import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.block.ParallelSignatureVerifier;
 import org.tallystick.internal.block.RejoinPolicy;
+import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.SnapshotStagingArea;
@@ -209,6 +210,7 @@ public final class NodeFactory {
                 runtime.parallel(),
                 runtime.random().nextInt(),
                 supervisor.recent().isEnabled());
+        Backup.discardForeignKeyHistory(store, self.key());
         contracts = supervisor.code().load(store, chain.head(), runtime);
         opened.add(contracts);
         clock = new LedgerClock(runtime, () -> chain.head().header().timestamp());
@@ -558,7 +560,7 @@ public final class NodeFactory {
                 processor,
                 contracts,
                 new QueryService(runtime, chain, contracts, mempool, submissions, repairer::scheduleFullCheck),
-                new BackupService(runtime, lifecycle, chain, repairer::repair),
+                new BackupService(runtime, lifecycle, chain, config.nodeKey(), repairer::repair),
                 health,
                 peers,
                 permissioning,

@@ -15,6 +15,7 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.crypto.Ed25519Verifier;
+import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.BackupVerifier;
 import org.tallystick.internal.chain.ChainView;
@@ -36,15 +37,18 @@ public final class BackupService {
     private final NodeRuntime runtime;
     private final NodeLifecycle lifecycle;
     private final FinalChain chain;
+    private final Signer nodeKey;
     private final Runnable repair;
     private final AtomicBoolean busy = new AtomicBoolean();
     private Executor thread; // guarded by this; created lazily
 
     /** @param repair runs when a backup encounters corruption */
-    public BackupService(NodeRuntime runtime, NodeLifecycle lifecycle, FinalChain chain, Runnable repair) {
+    public BackupService(
+            NodeRuntime runtime, NodeLifecycle lifecycle, FinalChain chain, Signer nodeKey, Runnable repair) {
         this.runtime = runtime;
         this.lifecycle = lifecycle;
         this.chain = chain;
+        this.nodeKey = nodeKey;
         this.repair = repair;
     }
 
@@ -100,7 +104,7 @@ public final class BackupService {
         BooleanSupplier isClosed = () -> lifecycle.phase() instanceof NodeLifecycle.Phase.Closed;
         try (ChainView view = chain.view()) {
             AtomicFiles.createOwnerOnly(
-                    file, draft, out -> Backup.write(view, FinalChain.SCHEMA_VERSION, out, isClosed));
+                    file, draft, out -> Backup.write(view, FinalChain.SCHEMA_VERSION, nodeKey, out, isClosed));
             return view.head().ref();
         }
     }

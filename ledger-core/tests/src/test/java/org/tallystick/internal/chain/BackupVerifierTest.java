@@ -31,6 +31,7 @@ import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.state.HashedKey;
@@ -64,6 +65,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Backups that were edited by an attacker who can recompute every hash, but cannot certify a block. */
 public class BackupVerifierTest {
+    private static final PrivateKey NODE_KEY = PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]);
     private static final MockSigner GOVERNOR = MockSigner.numbered(100);
     private static final MockSigner RECOVERY_KEY = MockSigner.numbered(101);
 
@@ -129,8 +131,11 @@ public class BackupVerifierTest {
     private static void restore(ChainView view, Storage into, BackupVerifier verifier) {
         try {
             ByteArrayOutputStream file = new ByteArrayOutputStream();
-            Backup.write(view, FinalChain.SCHEMA_VERSION, file, () -> false);
+            Backup.write(view, FinalChain.SCHEMA_VERSION, NODE_KEY, file, () -> false);
             Backup.restore(new ByteArrayInputStream(file.toByteArray()), into, verifier, FinalChain.SCHEMA_VERSION);
+            try (LedgerStore store = into.open(view.head().header().chainId(), FinalChain.SCHEMA_VERSION)) {
+                Backup.discardForeignKeyHistory(store, NODE_KEY.publicKey());
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,8 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockState;
@@ -65,6 +69,7 @@ class KeyHistoryTest {
     private static final Genesis GENESIS = new SoloLedger().contract(CELLS).genesis();
     private static final Hash CHAIN_ID = GenesisCodec.chainId(GENESIS);
     private static final ContractSet CONTRACTS = ContractSet.of(List.of(CELLS), new MockVerifier());
+    private static final PrivateKey NODE_KEY = PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]);
     private static final Bytes CERTIFICATE = Bytes.utf8("final");
 
     private final Map<Long, List<KeyChange<Bytes>>> newestFirstByKey = new HashMap<>();
@@ -385,11 +390,31 @@ class KeyHistoryTest {
         assertThatThrownBy(() -> page(1, readable.next(), 1)).hasMessageContaining("key history of block 1");
     }
 
+    @Test
+    void aCorruptFirstPageFailsOnlyTheReadsThatReachIt() {
+        addBlock(write(1, 1));
+        KeyHistoryStore.clear(store);
+        addBlock(write(2, 1));
+        addBlock(write(3, 1));
+        storage.makeUnreadable(ColumnFamily.KEY_WRITES, KeyHistoryPage.key(2, 0));
+
+        assertThat(firstPage(3)).isEqualTo(new KeyHistory<>(expected(3), Optional.empty(), 2));
+        assertThatThrownBy(() -> firstPage(2)).isInstanceOf(StorageException.class);
+    }
+
     private void restoreBackup() throws IOException {
+        restore(backup(NODE_KEY));
+    }
+
+    private byte[] backup(PrivateKey nodeKey) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (ChainView view = chain.view()) {
-            Backup.write(view, FinalChain.SCHEMA_VERSION, file, () -> false);
+            Backup.write(view, FinalChain.SCHEMA_VERSION, nodeKey, file, () -> false);
         }
+        return file.toByteArray();
+    }
+
+    private void restore(byte[] file) throws IOException {
         BackupVerifier verifier = new BackupVerifier(
                 GENESIS,
                 new BackupVerifierTest.EngineOf(chain.reader()),
@@ -397,8 +422,9 @@ class KeyHistoryTest {
                 Checkpoint.of(GENESIS),
                 Set.of());
         storage = new InMemoryStorage();
-        Backup.restore(new ByteArrayInputStream(file.toByteArray()), storage, verifier, FinalChain.SCHEMA_VERSION);
+        Backup.restore(new ByteArrayInputStream(file), storage, verifier, FinalChain.SCHEMA_VERSION);
         reopen(Retention.ALL_BLOCKS);
+        Backup.discardForeignKeyHistory(store, NODE_KEY.publicKey());
     }
 
     @Test
@@ -413,6 +439,45 @@ class KeyHistoryTest {
         restoreBackup();
         assertThat(firstPage(1)).isEqualTo(new KeyHistory<>(List.of(), Optional.empty(), 3));
         assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void anOlderChangeThatWasForgedInABackupIsNeverServed() throws IOException {
+        addBlock(write(1, 1));
+        addBlock(write(1, 2));
+        byte[] genuine = backup(NODE_KEY);
+        WriteBatch forged = new WriteBatch();
+        KeyHistoryStore.put(forged, 1, List.of(new KeyWrite(hashed(1).hash(), Optional.of(Bytes.utf8("forged")), 0)));
+        store.commit(forged);
+        byte[] signedByAttacker = backup(PrivateKey.generate(new SecureRandom()));
+        int keyAndSignature = 32 + 64;
+        int recordsEnd = signedByAttacker.length - Hash.SIZE - keyAndSignature;
+
+        byte[] withGenuineSignature = signedByAttacker.clone();
+        System.arraycopy(
+                genuine,
+                genuine.length - Hash.SIZE - keyAndSignature,
+                withGenuineSignature,
+                recordsEnd,
+                keyAndSignature);
+        assertThatThrownBy(() -> restore(withChecksum(withGenuineSignature)))
+                .hasMessageContaining("signature is invalid");
+
+        byte[] unsigned = Arrays.copyOf(signedByAttacker, recordsEnd + Hash.SIZE);
+        unsigned[recordsEnd - 1] = 0;
+        for (byte[] file : List.of(signedByAttacker, withChecksum(unsigned))) {
+            restore(file);
+            assertThat(firstPage(1)).isEqualTo(new KeyHistory<>(List.of(), Optional.empty(), 3));
+            assertThat(findings()).isEmpty();
+        }
+
+        restore(genuine);
+        assertThat(firstPage(1)).isEqualTo(new KeyHistory<>(expected(1), Optional.empty(), 0));
+    }
+
+    private static byte[] withChecksum(byte[] file) {
+        Sha256.hash(Arrays.copyOf(file, file.length - Hash.SIZE)).copyTo(file, file.length - Hash.SIZE);
+        return file;
     }
 
     @Test

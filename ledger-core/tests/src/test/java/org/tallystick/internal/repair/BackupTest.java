@@ -3,8 +3,10 @@ package org.tallystick.internal.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,8 +23,11 @@ import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.chain.Backup;
+import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -93,6 +98,34 @@ class BackupTest {
             assertThat(ledger.chain().transaction(early.transactionId()).get(10, TimeUnit.SECONDS))
                     .isPresent();
             assertThat(last(issue(ledger, 3)).height()).isGreaterThan(saved.height());
+        }
+    }
+
+    @Test
+    void aNodeRetainsTheKeyHistoryOfItsOwnBackupsOnly() throws Exception {
+        InMemoryStorage original = new InMemoryStorage();
+        Path own;
+        try (Ledger ledger = solo.storage(original).open()) {
+            last(issue(ledger, 2));
+            own = backup(ledger, "own");
+        }
+        Path foreign = directory.resolve("foreign");
+        try (LedgerStore store = original.open(GenesisCodec.chainId(solo.genesis()), FinalChain.SCHEMA_VERSION);
+                ChainView view = FinalChain.open(store, solo.genesis()).view();
+                OutputStream out = Files.newOutputStream(foreign)) {
+            Backup.write(view, FinalChain.SCHEMA_VERSION, PrivateKey.generate(new SecureRandom()), out, () -> false);
+        }
+
+        assertThat(isHistoryTruncatedAfterRestoring(own)).isFalse();
+        assertThat(isHistoryTruncatedAfterRestoring(foreign)).isTrue();
+    }
+
+    private boolean isHistoryTruncatedAfterRestoring(Path file) {
+        InMemoryStorage restored = new InMemoryStorage();
+        restore(file, restored);
+        TokenContract.Holding unused = new TokenContract.Holding(Hash.ZERO, new AccountId(Hash.ZERO));
+        try (Ledger ledger = solo.storage(restored).open()) {
+            return ledger.history(new TokenContract().balances(), unused).join().isTruncated();
         }
     }
 
