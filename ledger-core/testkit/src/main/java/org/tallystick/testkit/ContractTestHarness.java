@@ -67,7 +67,7 @@ import org.tallystick.schema.decoder.SchemaDecoder;
  * <p>A call that terminates under the limiter is executed again with the test's own instances, and must give the same result.
  * This lets coverage tools see the author's classes. Under a debugger the second execution is skipped, so a breakpoint is hit
  * once. Its result is ignored if a contract uses something that plain Java leaves unspecified, such as the order of a
- * {@code HashMap}.
+ * {@code HashMap}, or takes from the machine, such as the locale of {@code String.format}.
  */
 public final class ContractTestHarness {
     /** The chain id used when no genesis is given. */

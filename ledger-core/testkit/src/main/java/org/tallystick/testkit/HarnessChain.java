@@ -272,7 +272,7 @@ final class HarnessChain {
         try {
             query(twins, contract, request, account);
         } catch (ContractRevert | RuntimeException ignored) {
-            // In another iteration order, the query may end differently.
+            // In another iteration order or locale, the query may end differently.
         }
     }
 

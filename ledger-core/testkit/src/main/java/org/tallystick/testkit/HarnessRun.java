@@ -34,10 +34,6 @@ record HarnessRun(Optional<Violation> violation, BlockState.Executed executed, O
                 || receipt().outcome().equals(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES));
     }
 
-    /** Nodes ignore the host's defaults, but the second execution runs the test's own classes. */
-    static final String HOST_DEFAULTS =
-            ". One ran in plain Java; if the code formats, converts case or encodes, pass Locale.ROOT or UTF_8";
-
     /** The named results that must be identical on every node. */
     private Map<String, Object> consensusResults() {
         Map<String, Object> facts = new TreeMap<>();
@@ -76,6 +72,6 @@ record HarnessRun(Optional<Violation> violation, BlockState.Executed executed, O
             }
         }
         throw new AssertionError("the call would split the ledger, as two executions differ: "
-                + String.join("; ", different) + HOST_DEFAULTS);
+                + String.join("; ", different));
     }
 }

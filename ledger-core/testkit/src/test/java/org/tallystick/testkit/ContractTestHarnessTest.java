@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +120,23 @@ class ContractTestHarnessTest {
         }
     }
 
+    /** In a Dutch locale, plain Java prints a decimal comma. */
+    public static final class Formatting extends RecordContract {
+        public record Print() implements Call<String> {}
+
+        public record Show() implements Query<String> {}
+
+        public Formatting() {
+            super("formatting", 1);
+            call(Print.class, (call, context) -> price());
+            query(Show.class, (query, state) -> price());
+        }
+
+        private static String price() {
+            return String.format("%.2f", new BigDecimal("1.5"));
+        }
+    }
+
     private final ContractTestHarness harness = new ContractTestHarness(new Careless());
 
     @ParameterizedTest
@@ -170,6 +189,20 @@ class ContractTestHarnessTest {
 
         assertThat(hashed.call(SENDER, new Hashed.First())).isEqualTo(3);
         assertThat(hashed.query(new Hashed.Peek())).isEqualTo(3);
+    }
+
+    @Test
+    void theLocaleOfTheMachineHasNoEffect() throws ContractRevert {
+        Locale original = Locale.getDefault(Locale.Category.FORMAT);
+        Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("nl-NL"));
+        try {
+            ContractTestHarness formatting = new ContractTestHarness(new Formatting());
+
+            assertThat(formatting.call(SENDER, new Formatting.Print())).isEqualTo("1.50");
+            assertThat(formatting.query(new Formatting.Show())).isEqualTo("1.50");
+        } finally {
+            Locale.setDefault(Locale.Category.FORMAT, original);
+        }
     }
 
     @Test

@@ -1,0 +1,59 @@
+package org.tallystick.internal.code;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+
+/** Lists the methods and constructors that code calls, directly or through a method reference. */
+final class MethodReferences extends ClassVisitor {
+    private final List<Reference> found = new ArrayList<>();
+
+    /**
+     * One call site.
+     *
+     * @param caller the name of the method that contains it
+     * @param previous the name of the method called before it in the caller's code; empty for the first
+     */
+    record Reference(String caller, String previous, String owner, String name, String descriptor) {}
+
+    private MethodReferences() {
+        super(Opcodes.ASM9);
+    }
+
+    /** Returns the call sites of code whose class files are well-formed. */
+    static List<Reference> in(ContractCode code) {
+        MethodReferences references = new MethodReferences();
+        for (Bytes classFile : code.classes().values()) {
+            new ClassReader(classFile.toArray()).accept(references, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        }
+        return references.found;
+    }
+
+    @Override
+    public MethodVisitor visitMethod(int access, String caller, String type, String generic, String[] thrown) {
+        return new MethodVisitor(Opcodes.ASM9) {
+            private String previous = "";
+
+            @Override
+            public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+                found.add(new Reference(caller, previous, owner, name, descriptor));
+                previous = name;
+            }
+
+            @Override
+            public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+                for (Object argument : arguments) {
+                    if (argument instanceof Handle target) {
+                        visitMethodInsn(0, target.getOwner(), target.getName(), target.getDesc(), target.isInterface());
+                    }
+                }
+            }
+        };
+    }
+}
