@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.ClassVisitor;
@@ -21,6 +23,7 @@ import org.tallystick.internal.code.check.Charge;
 import org.tallystick.internal.code.check.MemberResolver;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
 
 /**
  * Instruments all methods of a class with calls to the {@link ExecutionLimiter}. The result depends only on the code, not on
@@ -35,24 +38,35 @@ final class ClassInstrumenter extends ClassVisitor {
     private final List<Bridge> bridges = new ArrayList<>();
     private final String self;
     private final boolean isInterface;
+    private final boolean metersIterators;
     private int instanceFields;
 
     /** A synthetic method that wraps a method reference, like a lambda body. */
     private record Bridge(String name, String descriptor, Handle target, int line) {}
 
-    private ClassInstrumenter(ClassReader reader, ClassWriter out, MemberResolver members) {
+    private ClassInstrumenter(ClassReader reader, ClassWriter out, MemberResolver members, boolean metersIterators) {
         super(Opcodes.ASM9, new TypeSubstitution(out, members));
         this.members = members;
+        this.metersIterators = metersIterators;
         this.self = reader.getClassName();
         this.isInterface = (reader.getAccess() & Opcodes.ACC_INTERFACE) != 0;
     }
 
-    /** Returns the instrumented class file, or throws {@link InvalidCodeException}. */
-    static byte[] instrument(String name, Bytes classFile, MemberResolver members) {
+    /** Returns the instrumented class files of code that has passed the check, or throws {@link InvalidCodeException}. */
+    static SortedMap<String, byte[]> instrument(ContractCode code) {
+        MemberResolver members = new MemberResolver(code);
+        boolean metersIterators = MethodReferences.in(code).stream()
+                .anyMatch(call -> call.name().equals("remove") && call.descriptor().equals("()V"));
+        SortedMap<String, byte[]> classes = new TreeMap<>();
+        code.classes().forEach((name, file) -> classes.put(name, instrument(name, file, members, metersIterators)));
+        return classes;
+    }
+
+    private static byte[] instrument(String name, Bytes classFile, MemberResolver members, boolean metersIterators) {
         try {
             ClassReader reader = new ClassReader(classFile.toArray());
             ClassWriter out = new ClassWriter(0);
-            ClassInstrumenter instrumenter = new ClassInstrumenter(reader, out, members);
+            ClassInstrumenter instrumenter = new ClassInstrumenter(reader, out, members, metersIterators);
             reader.accept(instrumenter.new SizingPass(), ClassReader.SKIP_DEBUG);
             reader.accept(instrumenter, ClassReader.EXPAND_FRAMES);
             return out.toByteArray();
@@ -122,8 +136,11 @@ final class ClassInstrumenter extends ClassVisitor {
         return members.mayExposeIdentity(owner, name, descriptor);
     }
 
+    /** The substitute of {@code iterator} only meters {@code remove}, so code that never calls that keeps the JDK's fast loops. */
     Optional<String> substitute(String owner, String name, String descriptor) {
-        return members.substitute(owner, name, descriptor);
+        return name.equals("iterator") && !metersIterators
+                ? Optional.empty()
+                : members.substitute(owner, name, descriptor);
     }
 
     /** The descriptor of the static method that replaces a member. */

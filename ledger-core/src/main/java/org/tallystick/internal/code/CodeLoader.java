@@ -3,8 +3,6 @@ package org.tallystick.internal.code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import org.tallystick.internal.code.check.MemberResolver;
 import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.ContractCode;
@@ -15,16 +13,13 @@ import org.tallystick.model.ContractCode;
  */
 final class CodeLoader extends ClassLoader {
     private final ContractCode code;
-    private final SortedMap<String, byte[]> undefined = new TreeMap<>();
+    private final SortedMap<String, byte[]> undefined;
 
     /** Instruments code that has passed the check, or throws {@link InvalidCodeException}. */
     CodeLoader(ContractCode code) {
         super(ExecutionLimitError.LOADER_PREFIX + code.id() + "-v" + code.version(), CodeLoader.class.getClassLoader());
         this.code = code;
-        MemberResolver members = new MemberResolver(code);
-        code.classes()
-                .forEach((name, classFile) ->
-                        undefined.put(name, ClassInstrumenter.instrument(name, classFile, members)));
+        this.undefined = ClassInstrumenter.instrument(code);
         clearAssertionStatus(); // -ea is host-specific
         Module core = ExecutionLimiter.class.getModule();
         core.getPackages().stream()

@@ -7,7 +7,6 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 
 /** Lists the methods and constructors that code calls, directly or through a method reference. */
@@ -26,12 +25,16 @@ final class MethodReferences extends ClassVisitor {
         super(Opcodes.ASM9);
     }
 
-    /** Returns the call sites of code whose class files are well-formed. */
+    /** Returns the call sites of all classes, or throws {@link InvalidCodeException}. */
     static List<Reference> in(ContractCode code) {
         MethodReferences references = new MethodReferences();
-        for (Bytes classFile : code.classes().values()) {
-            new ClassReader(classFile.toArray()).accept(references, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-        }
+        code.classes().forEach((name, classFile) -> {
+            try {
+                new ClassReader(classFile.toArray()).accept(references, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+            } catch (RuntimeException | StackOverflowError e) { // ASM does not validate its input
+                throw new InvalidCodeException(name, "the class file of " + name + " cannot be used: " + e.getMessage());
+            }
+        });
         return references.found;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.nio.charset.StandardCharsets;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -27,7 +28,6 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.code.check.MemberResolver;
 import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.Bytes;
@@ -317,11 +317,27 @@ class LoadedCodeTest {
                         "the method shop.Plain.work is too large after instrumentation; split it into smaller ones");
     }
 
+    @Test
+    void anIteratorIsDecoratedOnlyInCodeThatRemovesThroughOne() {
+        String source = "class Shop extends RecordContract { Shop() { super(\"shop\", 1); }"
+                + " static void loop(List<Long> items) { for (long item : items) {} } } ";
+        String removing = source.replace("{}", "{ new Remover(); }")
+                + "class Remover { java.util.function.Consumer<Iterator<?>> remove = Iterator::remove; }";
+
+        assertThat(instrumentedShop(source)).doesNotContain("limiter/Replacements");
+        assertThat(instrumentedShop(removing)).contains("limiter/Replacements");
+    }
+
+    private static String instrumentedShop(String source) {
+        byte[] file = ClassInstrumenter.instrument(Compiled.of(source).code("Shop")).get("shop.Shop");
+        return new String(file, StandardCharsets.ISO_8859_1);
+    }
+
     /** A debugger finds a line by the one table, and the variables that it shows there by the other. */
     @Test
     void linesAndVariablesStayAsTheCompilerWroteThem() {
         Bytes original = PLAIN.classes().get("shop.Plain");
-        byte[] instrumented = ClassInstrumenter.instrument("shop.Plain", original, new MemberResolver(PLAIN));
+        byte[] instrumented = ClassInstrumenter.instrument(PLAIN).get("shop.Plain");
 
         assertThat(debugInformation(instrumented))
                 .isEqualTo(debugInformation(original.toArray()))
