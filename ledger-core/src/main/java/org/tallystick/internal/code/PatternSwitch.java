@@ -17,8 +17,12 @@ import org.objectweb.asm.Type;
  * the selector and the index of the first case to try, which is above 0 after a guard has failed. It returns the index of the
  * first case that matches, the number of cases if none does, and -1 for null.
  *
+ * <p>For Java 25, javac also switches on a record's primitive component. Every label is then the component's own type, so the
+ * first case to try matches.
+ *
  * @param name the name of the method
  * @param descriptor its descriptor, which is that of the call site
+ * @param cases empty for a primitive selector
  * @param line the source line of the switch
  */
 record PatternSwitch(String name, String descriptor, List<Case> cases, int line) {
@@ -37,6 +41,11 @@ record PatternSwitch(String name, String descriptor, List<Case> cases, int line)
             return Optional.empty();
         }
         Type selector = Type.getArgumentTypes(descriptor)[SELECTOR];
+        if (selector.getSort() < Type.ARRAY) {
+            return Arrays.stream(labels).allMatch(label -> isPrimitiveType(label, selector))
+                    ? Optional.of(new PatternSwitch(name, descriptor, List.of(), line))
+                    : Optional.empty();
+        }
         boolean isOfEnum = bootstrap.getName().equals("enumSwitch");
         List<Case> cases = new ArrayList<>();
         for (Object label : labels) {
@@ -54,9 +63,15 @@ record PatternSwitch(String name, String descriptor, List<Case> cases, int line)
                 cases.add(enumConstant(owner, (String) constant.getBootstrapMethodArgument(2)));
             }
         }
-        return cases.size() == labels.length && selector.getSort() >= Type.ARRAY
+        return cases.size() == labels.length
                 ? Optional.of(new PatternSwitch(name, descriptor, cases, line))
                 : Optional.empty();
+    }
+
+    private static boolean isPrimitiveType(Object label, Type type) {
+        return label instanceof ConstantDynamic constant
+                && constant.getBootstrapMethod().getName().equals("primitiveClass")
+                && constant.getName().equals(type.getDescriptor());
     }
 
     private static void testType(MethodVisitor out, String type, Label otherwise) {
@@ -116,13 +131,25 @@ record PatternSwitch(String name, String descriptor, List<Case> cases, int line)
     void writeTo(ClassVisitor type) {
         int access = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
         MethodVisitor out = type.visitMethod(access, name, descriptor, null, null);
-        Label[] tests = new Label[cases.size() + 1];
-        Arrays.setAll(tests, index -> new Label());
+        Type selector = Type.getArgumentTypes(descriptor)[SELECTOR];
         Label start = new Label();
-        Label isNull = new Label();
         out.visitCode();
         out.visitLabel(start);
         out.visitLineNumber(line, start);
+        if (selector.getSort() < Type.ARRAY) {
+            out.visitVarInsn(Opcodes.ILOAD, selector.getSize()); // the first case to try
+            out.visitInsn(Opcodes.IRETURN);
+        } else {
+            writeTests(out);
+        }
+        out.visitMaxs(3, selector.getSize() + 1);
+        out.visitEnd();
+    }
+
+    private void writeTests(MethodVisitor out) {
+        Label[] tests = new Label[cases.size() + 1];
+        Arrays.setAll(tests, index -> new Label());
+        Label isNull = new Label();
         out.visitVarInsn(Opcodes.ALOAD, SELECTOR);
         out.visitJumpInsn(Opcodes.IFNULL, isNull);
         out.visitVarInsn(Opcodes.ILOAD, FIRST_CASE);
@@ -136,8 +163,6 @@ record PatternSwitch(String name, String descriptor, List<Case> cases, int line)
         }
         startBranch(out, isNull);
         returnIndex(out, -1);
-        out.visitMaxs(3, 2);
-        out.visitEnd();
     }
 
     private static void startBranch(MethodVisitor out, Label label) {
