@@ -17,8 +17,8 @@ public final class UnspecifiedResults {
     private static final String UNORDERED = Type.getInternalName(UnorderedCollections.class);
     private static final String HASH_CODES = Type.getInternalName(HashCodes.class);
 
-    /** The allowed members that use a default of the machine. None uses its time zone. */
-    private static final Set<String> USING_DEFAULTS = Set.of(
+    /** The allowed members whose plain result depends on a default of the machine, or on its JDK. None uses the time zone. */
+    private static final Set<String> MACHINE_DEPENDENT = Set.of(
             "java/lang/String.<init>([B)V",
             "java/lang/String.getBytes()[B",
             "java/lang/String.toLowerCase()Ljava/lang/String;",
@@ -26,7 +26,9 @@ public final class UnspecifiedResults {
             "java/lang/String.format(Ljava/lang/String;[Ljava/lang/Object;)Ljava/lang/String;",
             "java/lang/String.format(Ljava/util/Locale;Ljava/lang/String;[Ljava/lang/Object;)Ljava/lang/String;", // %n
             "java/lang/String.formatted([Ljava/lang/Object;)Ljava/lang/String;",
-            "java/lang/System.lineSeparator()Ljava/lang/String;");
+            "java/lang/System.lineSeparator()Ljava/lang/String;",
+            "java/math/BigDecimal.movePointLeft(I)Ljava/math/BigDecimal;",
+            "java/math/BigDecimal.movePointRight(I)Ljava/math/BigDecimal;");
 
     private UnspecifiedResults() {}
 
@@ -47,6 +49,6 @@ public final class UnspecifiedResults {
         return substitute.startsWith(UNORDERED)
                 || (isHashCode && !call.caller().equals("hashCode"))
                 || mayEvaluateOtherElements
-                || USING_DEFAULTS.contains(owner + "." + name + call.descriptor());
+                || MACHINE_DEPENDENT.contains(owner + "." + name + call.descriptor());
     }
 }

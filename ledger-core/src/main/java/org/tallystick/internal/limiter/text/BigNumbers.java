@@ -5,7 +5,10 @@ import java.math.BigInteger;
 import java.math.MathContext;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 
-/** Substitutes for the members of {@link BigDecimal} and {@link BigInteger} whose work the digits of their operands do not bound. */
+/**
+ * Substitutes for the members of {@link BigDecimal} and {@link BigInteger} whose work the digits of their operands do not bound,
+ * or whose results differ between JDKs.
+ */
 public final class BigNumbers {
     /** Keeps every scale on the way within an {@code int}. */
     private static final int MAX_ROUNDED_EXPONENT = 1_000_000;
@@ -89,6 +92,19 @@ public final class BigNumbers {
     private static BigDecimal charged(BigDecimal divisor) {
         Metering.steps((long) divisor.precision() * divisor.precision());
         return divisor;
+    }
+
+    public static BigDecimal movePointLeft(BigDecimal number, int places) {
+        return withoutNegativeScale(number.movePointLeft(places));
+    }
+
+    public static BigDecimal movePointRight(BigDecimal number, int places) {
+        return withoutNegativeScale(number.movePointRight(places));
+    }
+
+    /** Java specifies this for a moved point, but Java 17 omits it for a move by 0 places. */
+    private static BigDecimal withoutNegativeScale(BigDecimal number) {
+        return number.scale() < 0 ? number.setScale(0) : number;
     }
 
     public static BigInteger pow(BigInteger base, int exponent) {

@@ -181,6 +181,9 @@ class TextSubstitutesTest {
             result = ((Method) member).invoke(null, operands);
         } else {
             result = ((Method) member).invoke(operands[0], Arrays.copyOfRange(operands, 1, operands.length));
+            if (member.getName().startsWith("movePoint") && operands[1].equals(0)) { // as specified; Java 17 deviates
+                result = ((BigDecimal) result).setScale(Math.max(0, ((BigDecimal) result).scale()));
+            }
         }
         if (result instanceof Base64.Encoder || result instanceof Base64.Decoder || result instanceof HexFormat) {
             return "an object";
