@@ -5,7 +5,30 @@ package org.tallystick.internal.limiter;
  * Requires an active limiter.
  */
 public final class ExceptionMessages {
+    /** Covered by the fixed price of an exception. The price cannot depend on the length of a message of the JDK. */
+    private static final int MAX_COPIED_CHARACTERS = 200;
+
     private ExceptionMessages() {}
+
+    /** For {@link RuntimeException#RuntimeException(Throwable)}. */
+    public static RuntimeException newRuntimeException(Throwable cause) {
+        return new RuntimeException(summaryOf(cause), cause);
+    }
+
+    /** For {@link IllegalStateException#IllegalStateException(Throwable)}. */
+    public static IllegalStateException newIllegalStateException(Throwable cause) {
+        return new IllegalStateException(summaryOf(cause), cause);
+    }
+
+    /** Plain Java copies the whole message of a cause. Contract code cannot read the result. */
+    private static String summaryOf(Throwable cause) {
+        if (cause == null) {
+            return null;
+        }
+        String message = String.valueOf(cause.getMessage());
+        return cause.getClass().getName() + ": "
+                + message.substring(0, Math.min(message.length(), MAX_COPIED_CHARACTERS));
+    }
 
     /** Called with the message for a new exception. Returns a copy, whose identity no message of the JDK can have. */
     @SuppressWarnings("StringConstructor") // the copy shares the characters

@@ -183,7 +183,9 @@ public final class Replacements {
 
     /** For {@link Collections#unmodifiableList}, which must not wrap a {@link ReversedList}. */
     public static <T> List<T> unmodifiableList(List<T> list) {
-        return list instanceof ReversedList<T> ? list : Collections.unmodifiableList(list);
+        return list instanceof ReversedList<T> view
+                ? new ReversedList<>(Collections.unmodifiableList(view.original()))
+                : Collections.unmodifiableList(list);
     }
 
     /** Replaces {@link List#addAll(Collection)}, whose cost is independent of the target list's size. */

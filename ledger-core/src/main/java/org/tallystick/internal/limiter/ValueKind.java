@@ -111,8 +111,14 @@ record ValueKind(boolean isPlain, boolean isMetered, boolean hasText, boolean ha
         if (loader == null || type.isHidden() || type.isArray()) {
             return false;
         }
-        return String.valueOf(loader.getName()).startsWith(ExecutionLimitError.LOADER_PREFIX)
-                || type.getPackageName().startsWith(ValueKind.class.getPackageName() + ".");
+        return String.valueOf(loader.getName()).startsWith(ExecutionLimitError.LOADER_PREFIX) || isSubstitute(type);
+    }
+
+    /** Excludes the helpers of substitutes, and records, whose generated methods can show the identity of a field. */
+    private static boolean isSubstitute(Class<?> type) {
+        return type.getPackageName().startsWith(ValueKind.class.getPackageName() + ".")
+                && Modifier.isPublic(type.getModifiers())
+                && !type.isRecord();
     }
 
     /** A hand-made class can declare a private or static method of the same name, which a virtual call would skip. */

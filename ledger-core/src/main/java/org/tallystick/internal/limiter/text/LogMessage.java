@@ -120,7 +120,7 @@ final class LogMessage {
                     nesting);
             append(optional.isEmpty() ? "" : "]");
         } else if (value instanceof Map.Entry<?, ?> entry) {
-            appendValue(entry.getKey(), nesting);
+            appendValue(entry.getKey(), nesting + 1);
             append("=").appendValue(entry.getValue(), nesting + 1);
         } else {
             appendContainer(value, nesting);
