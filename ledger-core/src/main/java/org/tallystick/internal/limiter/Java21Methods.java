@@ -1,16 +1,21 @@
 package org.tallystick.internal.limiter;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.NoSuchElementException;
 import java.util.SortedSet;
+import org.tallystick.internal.limiter.OrderedMap.End;
 
 /**
  * Substitutes for methods that Java 17 lacks, so that a contract compiled for a later release runs on every node. Each has the
  * name and semantics of the method in Java 21, and takes the receiver as its first argument.
  */
+@SuppressWarnings("NonApiType") // a substitute takes the type that declares the method
 public final class Java21Methods {
     private Java21Methods() {}
 
@@ -95,6 +100,82 @@ public final class Java21Methods {
         T last = set.last();
         set.pollLast();
         return last;
+    }
+
+    /** For {@code LinkedHashMap.firstEntry}. */
+    public static <K, V> Map.Entry<K, V> firstEntry(LinkedHashMap<K, V> map) {
+        return ordered(map).peekAt(End.FIRST);
+    }
+
+    /** For {@code LinkedHashMap.pollFirstEntry}. */
+    public static <K, V> Map.Entry<K, V> pollFirstEntry(LinkedHashMap<K, V> map) {
+        return ordered(map).pollAt(End.FIRST);
+    }
+
+    /** For {@code LinkedHashMap.putFirst}. */
+    public static <K, V> V putFirst(LinkedHashMap<K, V> map, K key, V value) {
+        return ordered(map).putAt(End.FIRST, key, value);
+    }
+
+    /** For {@code LinkedHashSet.getFirst}. */
+    public static <T> T getFirst(LinkedHashSet<T> set) {
+        return keyOf(ordered(set).peekAt(End.FIRST));
+    }
+
+    /** For {@code LinkedHashSet.removeFirst}. */
+    public static <T> T removeFirst(LinkedHashSet<T> set) {
+        return keyOf(ordered(set).pollAt(End.FIRST));
+    }
+
+    /** For {@code LinkedHashSet.addFirst}. */
+    public static <T> void addFirst(LinkedHashSet<T> set, T item) {
+        ordered(set).putAt(End.FIRST, item, true);
+    }
+
+    /** For {@code LinkedHashMap.lastEntry}. */
+    public static <K, V> Map.Entry<K, V> lastEntry(LinkedHashMap<K, V> map) {
+        return ordered(map).peekAt(End.LAST);
+    }
+
+    /** For {@code LinkedHashMap.pollLastEntry}. */
+    public static <K, V> Map.Entry<K, V> pollLastEntry(LinkedHashMap<K, V> map) {
+        return ordered(map).pollAt(End.LAST);
+    }
+
+    /** For {@code LinkedHashMap.putLast}. */
+    public static <K, V> V putLast(LinkedHashMap<K, V> map, K key, V value) {
+        return ordered(map).putAt(End.LAST, key, value);
+    }
+
+    /** For {@code LinkedHashSet.getLast}. */
+    public static <T> T getLast(LinkedHashSet<T> set) {
+        return keyOf(ordered(set).peekAt(End.LAST));
+    }
+
+    /** For {@code LinkedHashSet.removeLast}. */
+    public static <T> T removeLast(LinkedHashSet<T> set) {
+        return keyOf(ordered(set).pollAt(End.LAST));
+    }
+
+    /** For {@code LinkedHashSet.addLast}. */
+    public static <T> void addLast(LinkedHashSet<T> set, T item) {
+        ordered(set).putAt(End.LAST, item, true);
+    }
+
+    /** Contract code can obtain no other {@link LinkedHashMap}. */
+    private static <K, V> OrderedMap<K, V> ordered(LinkedHashMap<K, V> map) {
+        return (OrderedMap<K, V>) map;
+    }
+
+    private static <T> OrderedMap<T, Boolean> ordered(LinkedHashSet<T> set) {
+        return ((OrderedSet<T>) set).map();
+    }
+
+    private static <T> T keyOf(Map.Entry<T, ?> entry) {
+        if (entry == null) {
+            throw new NoSuchElementException();
+        }
+        return entry.getKey();
     }
 
     /** For {@code Duration.isPositive}. */

@@ -1,6 +1,7 @@
 package org.tallystick.internal.limiter;
 
 import java.util.AbstractCollection;
+import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Collection;
 import java.util.ConcurrentModificationException;
@@ -40,6 +41,12 @@ final class OrderedMap<K, V> extends LinkedHashMap<K, V> {
     private Map<Bucket, Node<K, V>> newestByBucket = new HashMap<>();
     private int size;
     private int changes;
+
+    /** An end of the iteration order. */
+    enum End {
+        FIRST,
+        LAST
+    }
 
     /**
      * The keys that a lookup must compare. A string, number or similar value has a bucket of its own, so colliding hash codes
@@ -170,12 +177,51 @@ final class OrderedMap<K, V> extends LinkedHashMap<K, V> {
         ExecutionLimiter.current().allocate(BYTES_PER_ENTRY);
         Node<K, V> node = new Node<>(bucket, key, value);
         node.olderInBucket = newestByBucket.put(bucket, node);
-        node.previous = ends.previous;
-        node.next = ends;
-        ends.previous.next = node;
-        ends.previous = node;
+        insertAfter(ends.previous, node);
         size++;
+    }
+
+    private void insertAfter(Node<K, V> previous, Node<K, V> node) {
+        node.previous = previous;
+        node.next = previous.next;
+        previous.next.previous = node;
+        previous.next = node;
         changes++;
+    }
+
+    /** Returns a read-only copy of the first or last entry; null if the map is empty. */
+    Map.Entry<K, V> peekAt(End end) {
+        return isEmpty() ? null : new AbstractMap.SimpleImmutableEntry<>(nodeAt(end));
+    }
+
+    /** Like {@link #peekAt}, and removes the entry. */
+    Map.Entry<K, V> pollAt(End end) {
+        Map.Entry<K, V> entry = peekAt(end);
+        if (entry != null) {
+            unlink(nodeAt(end));
+        }
+        return entry;
+    }
+
+    /** Like {@link #put}, and makes the entry the first or last, also if the key was present. */
+    V putAt(End end, K key, V value) {
+        checked(value);
+        Bucket bucket = Bucket.of(checked(key));
+        Node<K, V> node = find(bucket, key);
+        if (node == null) {
+            append(bucket, key, null);
+            node = ends.previous;
+        }
+        if (node != nodeAt(end)) {
+            node.previous.next = node.next;
+            node.next.previous = node.previous;
+            insertAfter(end == End.FIRST ? ends : ends.previous, node);
+        }
+        return node.setValue(value);
+    }
+
+    private Node<K, V> nodeAt(End end) {
+        return end == End.FIRST ? ends.next : ends.previous;
     }
 
     private void unlink(Node<K, V> node) {

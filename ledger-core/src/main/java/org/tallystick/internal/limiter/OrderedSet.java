@@ -24,6 +24,10 @@ final class OrderedSet<T> extends LinkedHashSet<T> {
         keys = map.keySet();
     }
 
+    OrderedMap<T, Boolean> map() {
+        return map;
+    }
+
     @Override
     public int size() {
         return map.size();

@@ -53,6 +53,25 @@ class ClassDowngraderIT {
         assertThat(CodePackager.ofJar(jar(), Map.of())).containsExactly(code);
     }
 
+    /** {@code Patterns} executes the remedy. */
+    @Test
+    void aViewThatJava17LacksIsRejectedWithARemedy() throws Exception {
+        compile("Shop", """
+                package shop;
+                public class Shop extends org.tallystick.contract.RecordContract {
+                    public Shop() { super("shop", 1); }
+                    static Object of(java.util.LinkedHashSet<String> set) { return set.reversed(); }
+                    static Object of(java.util.LinkedHashMap<String, Long> map) { return map.reversed(); }
+                    static Object of(java.util.SequencedCollection<String> items) { return items.getFirst(); }
+                }""", "--release=21");
+
+        assertThatThrownBy(() -> CodePackager.ofJar(jar(), Map.of()))
+                .hasMessageContainingAll(
+                        "Shop.java:4: LinkedHashSet.reversed: copy it into an ArrayList",
+                        "Shop.java:5: LinkedHashMap.reversed: copy its entrySet() into an ArrayList",
+                        "declare it as a List, LinkedHashSet or LinkedHashMap");
+    }
+
     @Test
     void previewFeaturesAreRejectedWithARemedy() throws Exception {
         compile("Shop", """
