@@ -1,5 +1,7 @@
 package org.tallystick.internal.limiter;
 
+import java.util.Objects;
+
 /**
  * Lets contract code read the messages that it gave to exceptions, but not those of the JDK, which differ between versions.
  * Requires an active limiter.
@@ -39,6 +41,15 @@ public final class ExceptionMessages {
         String copy = new String(message);
         ExecutionLimiter.current().ownMessages().add(copy);
         return copy;
+    }
+
+    /**
+     * For {@link Throwable#addSuppressed}, whose effect contract code cannot read. The JDK's method throws if both are one object,
+     * which depends on the JIT compiler for the exceptions that the JVM creates.
+     */
+    public static void addSuppressed(Throwable thrown, Throwable suppressed) {
+        Objects.requireNonNull(thrown);
+        Objects.requireNonNull(suppressed);
     }
 
     /** For {@link Throwable#getMessage}. */

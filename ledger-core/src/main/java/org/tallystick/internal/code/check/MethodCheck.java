@@ -1,6 +1,8 @@
 package org.tallystick.internal.code.check;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +16,17 @@ import org.tallystick.internal.code.check.AllowList.Trait;
 import org.tallystick.internal.code.check.CallRules.Invocation;
 import org.tallystick.internal.code.check.MemberResolver.Target;
 import org.tallystick.internal.code.check.Operand.Origin;
+import org.tallystick.internal.code.check.Problems.SourceLocation;
 
 /** Checks the instructions of one method. Each rule looks at the operands before the instruction is applied to them. */
 final class MethodCheck extends MethodVisitor {
     static final String THREAD_ADVICE = Advice.insteadOf("java/lang/Thread");
 
+    private static final String ERROR_ADVICE =
+            "catch ContractRevert or RuntimeException, or use finally; an Error occurs at a different point on each node";
+    private static final String THROWABLE = "java/lang/Throwable";
     private static final Set<String> MAY_BE_A_REVERT =
-            Set.of("java/lang/Throwable", "java/lang/Exception", "org/tallystick/contract/ContractRevert");
+            Set.of(THROWABLE, "java/lang/Exception", "org/tallystick/contract/ContractRevert");
 
     private final CheckSite site;
     private final MemberResolver members;
@@ -31,6 +37,9 @@ final class MethodCheck extends MethodVisitor {
     private final Map<String, Integer> lines;
     private final Map<Label, String> forbiddenHandlers = new HashMap<>();
     private String forbiddenCatch;
+
+    /** The handlers for {@code Throwable} so far that are not known to belong to a try-with-resources statement. */
+    private final Deque<SourceLocation> throwableHandlers = new ArrayDeque<>();
 
     /**
      * Creates a checker for one method.
@@ -74,12 +83,14 @@ final class MethodCheck extends MethodVisitor {
     /** A frame follows the label and the line number of its instruction, so a handler is reported here. */
     @Override
     public void visitFrame(int kind, int localCount, Object[] localTypes, int stackCount, Object[] stackTypes) {
-        if (forbiddenCatch != null) {
+        if (THROWABLE.equals(forbiddenCatch)) {
+            throwableHandlers.push(site.location());
+        } else if (forbiddenCatch != null) {
             site.reject(
                     "catching " + Problems.simpleName(forbiddenCatch),
                     forbiddenCatch.endsWith("Exception")
                             ? "test for the case beforehand, or catch RuntimeException; JDKs differ in what they throw"
-                            : "catch ContractRevert or RuntimeException, or use finally; an Error occurs at a different point on each node");
+                            : ERROR_ADVICE);
         } else {
             requireKnown(stackCount, stackTypes);
         }
@@ -223,11 +234,23 @@ final class MethodCheck extends MethodVisitor {
             operands.add(stack.peek(depth));
         }
         calls.check(node, new Invocation(kind, owner, name, descriptor, operands));
+        if (owner.equals(THROWABLE) && name.equals("addSuppressed")) {
+            acceptResourceHandlers();
+        }
         if (owner.startsWith("[")) {
             site.requireKnown(owner);
             stack.setOrigin(0, Origin.ANY); // the call is clone(), which is safe even for a compiler-generated array
         }
         super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+    }
+
+    /**
+     * For each resource, javac writes two handlers and then calls {@code addSuppressed}. Safety does not depend on recognising
+     * them: the execution limiter lets no handler see an {@link Error}.
+     */
+    private void acceptResourceHandlers() {
+        throwableHandlers.poll();
+        throwableHandlers.poll();
     }
 
     @Override
@@ -256,6 +279,10 @@ final class MethodCheck extends MethodVisitor {
         }
         if (!forbiddenHandlers.isEmpty()) {
             site.rejectBytecode("a handler in the middle of an instruction");
+        }
+        for (SourceLocation handler : throwableHandlers) {
+            site.atLine(handler.line());
+            site.reject("catching Throwable", ERROR_ADVICE);
         }
     }
 }
