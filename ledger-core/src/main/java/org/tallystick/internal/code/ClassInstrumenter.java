@@ -56,7 +56,8 @@ final class ClassInstrumenter extends ClassVisitor {
     static SortedMap<String, byte[]> instrument(ContractCode code) {
         MemberResolver members = new MemberResolver(code);
         boolean metersIterators = MethodReferences.in(code).stream()
-                .anyMatch(call -> call.name().equals("remove") && call.descriptor().equals("()V"));
+                .anyMatch(call ->
+                        call.name().equals("remove") && call.descriptor().equals("()V"));
         SortedMap<String, byte[]> classes = new TreeMap<>();
         code.classes().forEach((name, file) -> classes.put(name, instrument(name, file, members, metersIterators)));
         return classes;

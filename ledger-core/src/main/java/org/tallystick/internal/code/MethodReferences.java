@@ -30,9 +30,11 @@ final class MethodReferences extends ClassVisitor {
         MethodReferences references = new MethodReferences();
         code.classes().forEach((name, classFile) -> {
             try {
-                new ClassReader(classFile.toArray()).accept(references, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+                new ClassReader(classFile.toArray())
+                        .accept(references, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
             } catch (RuntimeException | StackOverflowError e) { // ASM does not validate its input
-                throw new InvalidCodeException(name, "the class file of " + name + " cannot be used: " + e.getMessage());
+                throw new InvalidCodeException(
+                        name, "the class file of " + name + " cannot be used: " + e.getMessage());
             }
         });
         return references.found;

@@ -45,7 +45,8 @@ public final class UnspecifiedResults {
         boolean isHashCode = substitute.equals(HASH_CODES)
                 || (name.equals("hashCode") && members.mayExposeIdentity(owner, name, call.descriptor()));
         boolean mayEvaluateOtherElements = owner.startsWith("java/util/stream/")
-                && (name.startsWith("flatMap") || (name.equals("count") && !call.previous().equals("filter")));
+                && (name.startsWith("flatMap")
+                        || (name.equals("count") && !call.previous().equals("filter")));
         return substitute.startsWith(UNORDERED)
                 || (isHashCode && !call.caller().equals("hashCode"))
                 || mayEvaluateOtherElements

@@ -71,7 +71,7 @@ record HarnessRun(Optional<Violation> violation, BlockState.Executed executed, O
                         fact + " is " + here.get(fact) + " on one node and " + elsewhere.get(fact) + " on another");
             }
         }
-        throw new AssertionError("the call would split the ledger, as two executions differ: "
-                + String.join("; ", different));
+        throw new AssertionError(
+                "the call would split the ledger, as two executions differ: " + String.join("; ", different));
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import java.nio.charset.StandardCharsets;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -329,7 +329,8 @@ class LoadedCodeTest {
     }
 
     private static String instrumentedShop(String source) {
-        byte[] file = ClassInstrumenter.instrument(Compiled.of(source).code("Shop")).get("shop.Shop");
+        byte[] file =
+                ClassInstrumenter.instrument(Compiled.of(source).code("Shop")).get("shop.Shop");
         return new String(file, StandardCharsets.ISO_8859_1);
     }
 
