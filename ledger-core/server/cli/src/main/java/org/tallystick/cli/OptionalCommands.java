@@ -22,6 +22,9 @@ final class OptionalCommands {
             parser.addSubcommand(new CommandLine(command));
         } catch (NoClassDefFoundError | CommandLine.InitializationException e) {
             NoClassDefFoundError missing = missingClassIn(e);
+            if (String.valueOf(missing.getMessage()).startsWith("java")) {
+                throw missing; // a module of the JDK, which the user must add before any node can run the command
+            }
             Remote failing = node -> {
                 throw missing;
             };
