@@ -67,6 +67,12 @@ public final class CollectionSubstitutes {
         }
     }
 
+    /** For {@link List#copyOf}. Some JDKs first call {@code isEmpty}, which runs the comparator of a range view. */
+    @SuppressWarnings("unchecked")
+    public static <T> List<T> copyOf(Collection<T> items) {
+        return items instanceof List<T> ? List.copyOf(items) : List.of((T[]) items.toArray());
+    }
+
     /** For {@link Collections#singleton}. */
     public static <T> Set<T> singleton(T item) {
         return Collections.unmodifiableSet(newLinkedHashSet(Collections.singletonList(item)));
