@@ -1,5 +1,6 @@
 package org.tallystick.internal.limiter;
 
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class ExecutionLimiter {
     private long bytesLeft;
     private int depth;
     private int maxDepth;
+    private long maxDigits;
     private StreamPipelines pipelines; // created lazily
     private Set<String> ownMessages; // created lazily
     private boolean isPrinting;
@@ -289,7 +291,17 @@ public final class ExecutionLimiter {
             Stream.of(several).forEach(this::computed);
         } else if (Sizes.hasTooManyDigits(result)) {
             throw tooManyDigits();
+        } else if (result instanceof BigDecimal) {
+            maxDigits = Math.max(maxDigits, Sizes.digits(result));
         }
+    }
+
+    /**
+     * Charges for comparing a {@link BigDecimal} with an element of a collection. It is scaled to that element, which may be the
+     * longest number that the call has computed.
+     */
+    void beforeComparingDecimal() {
+        scan(Sizes.ELEMENT * maxDigits);
     }
 
     /** Aborts the call for a number that is too large, and returns the error to throw. */

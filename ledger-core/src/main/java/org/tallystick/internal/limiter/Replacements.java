@@ -1,5 +1,6 @@
 package org.tallystick.internal.limiter;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -42,7 +43,11 @@ public final class Replacements {
     /** Charges for comparing a value. A contract-defined {@code compareTo} is metered as it runs. */
     static <T> T compared(T value) {
         if (value instanceof CharSequence || value instanceof Bytes || value instanceof Number) {
-            ExecutionLimiter.current().scan(Sizes.shallow(value));
+            ExecutionLimiter limiter = ExecutionLimiter.current();
+            limiter.scan(Sizes.shallow(value));
+            if (value instanceof BigDecimal) {
+                limiter.beforeComparingDecimal();
+            }
         }
         return value;
     }

@@ -7,6 +7,7 @@ import java.math.MathContext;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,8 @@ public final class Sizes {
             return (long) ELEMENT * items.size();
         } else if (value instanceof Map<?, ?> map) {
             return 2L * BOXED_ELEMENT * map.size();
+        } else if (value instanceof HexFormat format) {
+            return format.delimiter().length();
         } else if (value instanceof byte[] bytes) {
             return bytes.length;
         } else if (value instanceof Class<?> type && type.isEnum()) { // an EnumMap has a slot for each constant
@@ -102,6 +105,9 @@ public final class Sizes {
     /** Charges for each part, so it terminates even for cyclic or heavily shared structures. */
     static long deep(Object value, ExecutionLimiter limiter, int nesting, Use use) {
         long size = shallow(value);
+        if (value instanceof BigDecimal) {
+            limiter.beforeComparingDecimal();
+        }
         if (value == null || value instanceof String || value instanceof Bytes || isSmall(value)) {
             return size;
         }

@@ -94,6 +94,25 @@ public final class BigNumbers {
         return divisor;
     }
 
+    /** For {@link Number#intValue}, through which the charge of {@link BigDecimal#intValue} would be missed. */
+    public static int intValue(Number number) {
+        chargeConversion(number);
+        return number.intValue();
+    }
+
+    /** For {@link Number#longValue}. */
+    public static long longValue(Number number) {
+        chargeConversion(number);
+        return number.longValue();
+    }
+
+    private static void chargeConversion(Number number) {
+        if (number instanceof BigDecimal) {
+            ExecutionLimiter limiter = ExecutionLimiter.current();
+            limiter.arithmetic(limiter.digits(number));
+        }
+    }
+
     public static BigDecimal movePointLeft(BigDecimal number, int places) {
         return withoutNegativeScale(number.movePointLeft(places));
     }

@@ -72,6 +72,7 @@ public final class JulLogger {
 
     @Override
     public boolean equals(Object other) {
+        Metering.steps(String.valueOf(name).length());
         return other instanceof JulLogger logger && Objects.equals(name, logger.name);
     }
 

@@ -141,6 +141,7 @@ public final class Slf4jLogger {
 
     @Override
     public boolean equals(Object other) {
+        Metering.steps(String.valueOf(name).length());
         return other instanceof Slf4jLogger logger && Objects.equals(name, logger.name);
     }
 
