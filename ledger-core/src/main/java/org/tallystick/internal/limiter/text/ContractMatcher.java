@@ -1,11 +1,12 @@
 package org.tallystick.internal.limiter.text;
 
-import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
-import java.util.List;
 import java.util.Objects;
+import java.util.Spliterators;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.tallystick.internal.limiter.Sizes;
 
 /** Takes the place of {@link java.util.regex.Matcher}. Not thread-safe. */
@@ -135,11 +136,26 @@ public final class ContractMatcher extends ContractMatchResult {
 
     /** Finds all matches at once. */
     public Stream<ContractMatchResult> results() {
-        List<ContractMatchResult> results = new ArrayList<>();
-        while (find()) {
-            results.add(toMatchResult());
+        return StreamSupport.stream(new Results(), false);
+    }
+
+    /** Finds each match when the stream needs it. */
+    private final class Results extends Spliterators.AbstractSpliterator<ContractMatchResult> {
+        private boolean isDone;
+
+        Results() {
+            super(Long.MAX_VALUE, ORDERED | NONNULL);
         }
-        return Strings.streamOf(results);
+
+        @Override
+        public boolean tryAdvance(Consumer<? super ContractMatchResult> action) {
+            if (isDone || !find()) {
+                isDone = true;
+                return false;
+            }
+            action.accept(toMatchResult());
+            return true;
+        }
     }
 
     public String replaceAll(String replacement) {
