@@ -87,9 +87,12 @@ final class SourceFile {
         addAtLine(lineByClass.getOrDefault(simpleName, 0L), text);
     }
 
-    /** Prints the errors in source order. Those of one line are joined, as javac prints only one error for a position. */
+    /**
+     * Prints the errors in source order. Those of one line are joined into one line of text: javac prints only one error for a
+     * position, and puts its further lines below the source, where they are easily missed.
+     */
     void printErrors() {
         errorsByLine.forEach((line, texts) ->
-                trees.printMessage(Diagnostic.Kind.ERROR, String.join("\n", texts), treeByLine.get(line), unit));
+                trees.printMessage(Diagnostic.Kind.ERROR, String.join(". Also: ", texts), treeByLine.get(line), unit));
     }
 }

@@ -88,6 +88,20 @@ class ContractProcessorTest {
     }
 
     @Test
+    void allFindingsOfALineAreInTheFirstLineOfItsError() throws Exception {
+        write("Shop", """
+                public class Shop extends RecordContract {
+                    public Shop() { super("shop", 1); }
+                    static Object order() { return List.of(UUID.randomUUID(), java.time.Instant.now()); }
+                }""");
+
+        assertThat(compile())
+                .singleElement()
+                .satisfies(error ->
+                        assertThat(error.lines().findFirst().orElseThrow()).contains("UUID.randomUUID", "Instant.now"));
+    }
+
+    @Test
     void everyFieldThatCannotBeEncodedIsReported() throws Exception {
         write("Shop", """
                 public class Shop extends RecordContract {
