@@ -47,6 +47,11 @@ final class ReversedList<T> extends AbstractList<T> implements RandomAccess {
             public T next() {
                 return backwards.previous();
             }
+
+            @Override
+            public void remove() {
+                throw readOnly();
+            }
         };
     }
 
@@ -72,7 +77,9 @@ final class ReversedList<T> extends AbstractList<T> implements RandomAccess {
         throw readOnly();
     }
 
-    private static UnsupportedOperationException readOnly() {
-        return new UnsupportedOperationException("in a contract, reversed() is read-only; change the original list");
+    /** Aborts the call, since a handler for an exception would run where plain Java changes the list. */
+    private static ExecutionLimitError readOnly() {
+        return ExecutionLimiter.current()
+                .unsupported("changes the read-only view that reversed() returns; change the original list, or a copy");
     }
 }

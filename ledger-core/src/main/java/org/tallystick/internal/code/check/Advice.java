@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /** Suggested replacements for types and members that are not on the allow list, from {@code advice.txt}. */
 final class Advice {
-    static final String GENERAL = "use what docs/reference/contract-code.md lists, or write it in the contract's own classes";
+    static final String GENERAL =
+            "use what docs/reference/contract-code.md lists, or write it in the contract's own classes";
     static final String STATE = "keep what changes in a table or a value of the contract";
     static final String CONSTANTS = "use List.of, Set.of, Map.of or their copyOf for constants, and " + STATE;
 

@@ -252,7 +252,9 @@ public final class JdkConformance {
         TreeMap<Key, Key> map = new TreeMap<>();
         items.forEach(item -> map.put(item, new Key(item.number)));
         if (variant == 2 && (type == Collection.class || type == Map.class)) { // even its isEmpty compares
-            return type == Map.class ? map.headMap(key, true) : map.navigableKeySet().headSet(key, true);
+            return type == Map.class
+                    ? map.headMap(key, true)
+                    : map.navigableKeySet().headSet(key, true);
         }
         return Stream.<Object>of(
                         new ArrayList<>(items),
