@@ -59,11 +59,12 @@ final class ActiveSchemas {
             }
         }
         throw unknownName(
+                "call or query",
                 name,
                 operations.stream().map(operation -> operation.type().name()).toList());
     }
 
-    static HttpProblem unknownName(String name, List<String> known) {
-        return HttpProblem.notFound(name + " here; there are " + known);
+    static HttpProblem unknownName(String kind, String name, List<String> known) {
+        return HttpProblem.notFound(kind + " named " + name + " in this contract; there are " + known);
     }
 }

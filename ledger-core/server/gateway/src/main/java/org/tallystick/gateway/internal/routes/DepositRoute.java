@@ -146,6 +146,7 @@ public final class DepositRoute {
         String name = parameters.get("name");
         return schema.personalRecord(name)
                 .orElseThrow(() -> ActiveSchemas.unknownName(
+                        "personal record",
                         name,
                         schema.personal().stream()
                                 .map(record -> record.type().name())

@@ -85,7 +85,7 @@ public final class HistoryRoute {
     static Table requireTable(SchemaDecoder decoder, String name) {
         List<String> names = decoder.schema().tables().stream().map(Table::name).toList();
         if (!names.contains(name)) {
-            throw ActiveSchemas.unknownName(name, names);
+            throw ActiveSchemas.unknownName("table", name, names);
         }
         return decoder.table(name);
     }

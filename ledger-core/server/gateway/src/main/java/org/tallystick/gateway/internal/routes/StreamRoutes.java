@@ -143,7 +143,10 @@ public final class StreamRoutes {
                 ? schema.tables().stream().map(ContractSchema.Table::name).toList()
                 : schema.events().stream().map(RecordType::name).toList();
         if (stream.name().isPresent() && !names.contains(stream.name().get())) {
-            throw ActiveSchemas.unknownName(stream.name().get(), names);
+            throw ActiveSchemas.unknownName(
+                    stream.kind() == StreamKind.ROWS ? "table" : "event",
+                    stream.name().get(),
+                    names);
         }
     }
 
