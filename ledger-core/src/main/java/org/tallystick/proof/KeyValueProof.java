@@ -65,6 +65,16 @@ public final class KeyValueProof {
         return ProvenRows.verify(verifier, proof, CONTRACT, query);
     }
 
+    /** The name of the key's store. If the proof was received as JSON, its sender has chosen it. */
+    public String store() {
+        return query.store();
+    }
+
+    /** The key whose value or absence is proven. If the proof was received as JSON, its sender has chosen it. */
+    public String key() {
+        return query.key();
+    }
+
     /** The underlying proof. */
     public Proof proof() {
         return proof;

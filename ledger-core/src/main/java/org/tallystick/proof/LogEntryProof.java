@@ -67,6 +67,16 @@ public final class LogEntryProof {
         return ProvenRows.verify(verifier, proof, CONTRACT, query).orElseThrow();
     }
 
+    /** The name of the entry's log. If the proof was received as JSON, its sender has chosen it. */
+    public String log() {
+        return query.log();
+    }
+
+    /** The entry's index. If the proof was received as JSON, its sender has chosen it. */
+    public long index() {
+        return query.index();
+    }
+
     /** The underlying proof. */
     public Proof proof() {
         return proof;

@@ -18,6 +18,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.internal.binding.RecordBinder;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.proof.KeyValueProof;
 import org.tallystick.proof.LogEntryProof;
@@ -41,8 +42,8 @@ final class JsonForms {
             .parsing(NodeId.class, text -> ValueJson.parse(NodeId.class, text))
             .parsing(Proof.class, JsonForms::parseProof)
             .writing(Proof.class, proof -> proof.toBytes().toHex())
-            .writing(KeyValueProof.class, proof -> proof.toBytes().toHex())
-            .writing(LogEntryProof.class, proof -> proof.toBytes().toHex());
+            .writing(KeyValueProof.class, this::plainProof)
+            .writing(LogEntryProof.class, this::plainProof);
 
     private final RecordBinder ofApi = ofContracts
             .writing(ContractId.class, ValueJson::scalar)
@@ -52,6 +53,10 @@ final class JsonForms {
 
     private final LedgerTypes types;
     private final Map<Class<?>, ContractCodec> codecs = new HashMap<>();
+
+    private record KeyValueProofDocument(String store, String key, Proof proof) {}
+
+    private record LogEntryProofDocument(String log, long index, Proof proof) {}
 
     /** A type whose arguments Jackson has resolved. */
     private record Generic(Class<?> raw, List<Type> arguments) implements ParameterizedType {
@@ -113,8 +118,32 @@ final class JsonForms {
         return Map.of("deposit", ofContracts.toPlain(attachment.deposit()));
     }
 
+    private Object plainProof(KeyValueProof proof) {
+        return ofContracts.toPlain(new KeyValueProofDocument(proof.store(), proof.key(), proof.proof()));
+    }
+
+    private Object plainProof(LogEntryProof proof) {
+        return ofContracts.toPlain(new LogEntryProofDocument(proof.log(), proof.index(), proof.proof()));
+    }
+
+    private Object proofFromPlain(Type type, Object plain) throws MalformedException {
+        try {
+            if (type == KeyValueProof.class) {
+                var document = (KeyValueProofDocument) ofApi.fromPlain(KeyValueProofDocument.class, plain);
+                return KeyValueProof.of(document.store(), document.key(), document.proof());
+            }
+            var document = (LogEntryProofDocument) ofApi.fromPlain(LogEntryProofDocument.class, plain);
+            return LogEntryProof.of(document.log(), document.index(), document.proof());
+        } catch (LedgerException | IllegalArgumentException e) {
+            throw new MalformedException(e.getMessage(), e);
+        }
+    }
+
     /** Reads a value, and checks that a call or query of a known contract can be encoded. */
     Object fromPlain(Type type, Object plain) throws MalformedException {
+        if (type == KeyValueProof.class || type == LogEntryProof.class) {
+            return proofFromPlain(type, plain);
+        }
         Object value = ofApi.fromPlain(type, plain);
         ContractCodec codec = codecs.get(value.getClass());
         try {

@@ -25,7 +25,9 @@ import org.tallystick.schema.ValueJson;
  */
 record LedgerTypes(Set<Class<?>> declared) {
     /** Types that cannot be constructed from their JSON form alone. */
-    static final Set<Class<?>> WRITE_ONLY = Set.of(CallResult.class, KeyValueProof.class, LogEntryProof.class);
+    static final Set<Class<?>> WRITE_ONLY = Set.of(CallResult.class);
+
+    private static final Set<Class<?>> CLASSES = Set.of(Attachment.class, KeyValueProof.class, LogEntryProof.class);
 
     private static final List<Class<?>> KINDS =
             List.of(Call.class, Query.class, Event.class, Reason.class, Statement.class);
@@ -34,7 +36,7 @@ record LedgerTypes(Set<Class<?>> declared) {
     private static final Pattern JACKSON_PACKAGES = Pattern.compile("(com\\.fasterxml|tools)\\.jackson\\..*");
 
     boolean contains(Class<?> type) {
-        if (ValueJson.TEXT_TYPES.contains(type) || WRITE_ONLY.contains(type) || type == Attachment.class) {
+        if (ValueJson.TEXT_TYPES.contains(type) || WRITE_ONLY.contains(type) || CLASSES.contains(type)) {
             return true;
         } else if (type.isRecord()) {
             return (isOfApi(type) || isOfContract(type)) && !isMappedByApplication(type);

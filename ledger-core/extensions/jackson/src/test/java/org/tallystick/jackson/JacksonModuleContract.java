@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.CallResult;
+import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.contract.Attachment;
@@ -30,6 +32,8 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Signed;
+import org.tallystick.contract.store.KeyValueContract;
+import org.tallystick.contract.store.LogContract;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
 import org.tallystick.internal.codec.JsonText;
@@ -45,6 +49,8 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
+import org.tallystick.proof.KeyValueProof;
+import org.tallystick.proof.LogEntryProof;
 import org.tallystick.proof.Proof;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.ValueJson;
@@ -240,6 +246,31 @@ abstract class JacksonModuleContract {
                 new Outcome.Reverted(new ContractId("shop"), "SoldOut", Bytes.EMPTY, OptionalInt.of(1)))) {
             assertThat(typing.read(typing.write(new Untyped(value)), Untyped.class))
                     .isEqualTo(new Untyped(value));
+        }
+    }
+
+    record Evidence(LogEntryProof entry, List<KeyValueProof> values) {}
+
+    @Test
+    @Tag("slow")
+    void proofsOfEntriesAndKeysAreReadBackAndVerified(@TempDir Path directory) throws Exception {
+        try (Ledger ledger = Town.node(directory, genesis -> genesis.contract(LogContract.ID, 1).contract(KeyValueContract.ID, 1)).open()) {
+            AppendOnlyLog log = ledger.log("audit").as(ledger.account(Town.FAMILY));
+            KeyValueStore store = ledger.keyValueStore("prices").as(ledger.account(Town.FAMILY));
+            log.append("first").join();
+            store.put("lamp", "20").join();
+            LogEntryProof entry = log.prove(0).join();
+            String json = mapper.write(new Evidence(entry, List.of(store.prove("lamp").join(), store.prove("desk").join())));
+            Evidence read = mapper.read(json, Evidence.class);
+
+            assertThat(mapper.write(entry)).isEqualTo("{\"log\":\"audit\",\"index\":\"0\",\"proof\":\"" + entry.toBytes().toHex() + "\"}");
+            assertThat(read.entry().verify(ledger.lightClient())).isEqualTo(entry.verify(ledger.lightClient()));
+            assertThat(read.values()).extracting(KeyValueProof::key).containsExactly("lamp", "desk");
+            assertThat(read.values().get(0).verify(ledger.lightClient())).isEqualTo(store.get("lamp").join());
+            assertThat(read.values().get(1).verify(ledger.lightClient())).isEmpty();
+            Map.of("\"audit\"", "\"other\"", "\"lamp\"", "\"sofa\"", "\"prices\"", "\"\"", "\"proof\":\"", "\"proof\":\"00")
+                    .forEach((valid, invalid) -> assertThatThrownBy(() -> mapper.read(json.replace(valid, invalid), Evidence.class))
+                            .isInstanceOf(invalidInput()));
         }
     }
 
