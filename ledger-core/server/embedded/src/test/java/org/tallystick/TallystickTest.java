@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -29,6 +32,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.SettingException;
+import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.support.AtomicFiles;
 
@@ -79,6 +83,34 @@ class TallystickTest {
                 Ledger ledger = standalone.builder(List.of()).open()) {
             assertThat(standalone.client(ledger).id()).isEqualTo(owner);
             assertThat(ledger.head().height()).isPositive();
+        }
+    }
+
+    /** Tries to open a directory for each line of its input, and responds with the outcome. */
+    static final class SecondProcessMain {
+        public static void main(String[] arguments) throws IOException {
+            BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            for (String directory = input.readLine(); directory != null; directory = input.readLine()) {
+                try {
+                    Tallystick.open(Path.of(directory)).close();
+                    System.out.println("opened");
+                } catch (StorageException e) {
+                    System.out.println(e.getMessage());
+                }
+            }
+        }
+    }
+
+    /** With POSIX locks, a failed attempt within the owning process could release its lock. */
+    @Test
+    void aSecondProcessIsToldThatTheDirectoryIsInUse() throws IOException {
+        try (ChildJvm other = ChildJvm.command(SecondProcessMain.class).start()) {
+            try (Tallystick ledger = Tallystick.open(home())) {
+                assertThatThrownBy(() -> Tallystick.open(home())).isInstanceOf(StorageException.class);
+                assertThat(other.ask(home().toString())).contains(home().toString(), "another process");
+                issue(ledger, "EUR");
+            }
+            assertThat(other.ask(home().toString())).isEqualTo("opened");
         }
     }
 

@@ -1,0 +1,63 @@
+package org.tallystick.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.fixtures.Town.FAMILY;
+
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.FinalEvent;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.consensus.poa.PoaEngine;
+import org.tallystick.consensus.poa.PoaSettings;
+import org.tallystick.consensus.pow.PowEngine;
+import org.tallystick.consensus.pow.PowSettings;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
+import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.spi.consensus.ConsensusEngine;
+
+/** The client on ledgers with another consensus engine than BFT. */
+class RemoteEnginesTest extends RemoteFixture {
+    private RemoteLedger connectTo(ConsensusEngine engine, Bytes settings) {
+        Parameters parameters = Parameters.DEFAULT.toBuilder().engineSettings(settings).build();
+        LocalCluster cluster = keep(LocalCluster.in(directory)
+                .validators(1)
+                .engine(engine)
+                .contract(new Grants())
+                .genesis(genesis -> genesis.parameters(parameters))
+                .found());
+        node = cluster.start(0, builder -> builder.service(first.publicScope("")));
+        node.ready().join();
+        return connect(first.uri());
+    }
+
+    /** Makes a call, checks that a query and a subscription see it, and returns its transaction id. */
+    private Hash callQueryAndSubscribe(RemoteLedger client) {
+        CompletableFuture<FinalEvent<Grants.Given>> event = new CompletableFuture<>();
+        keep(client.subscribe(Grants.Given.class, FinalEvent.Position.START, event::complete));
+        Hash id = client.account(FAMILY).call(grant(1)).join().receiptOrThrow().transactionId();
+
+        assertThat(client.query(new Grants.Find(1)).join()).isPresent();
+        assertThat(event.join().receipt().transactionId()).isEqualTo(id);
+        return id;
+    }
+
+    @Test
+    void proofOfAuthoritySupportsEverything() {
+        RemoteLedger client = connectTo(new PoaEngine(), new PoaSettings(5, 300).encode());
+        Hash id = callQueryAndSubscribe(client);
+
+        assertThat(client.proveAndVerify(ProofRequest.transaction(id)).join().subject()).isNotNull();
+    }
+
+    @Test
+    void proofOfWorkSupportsAllButProofs() {
+        RemoteLedger client = connectTo(new PowEngine(), PowSettings.of(1, 300, 10_000, 1_000).encode());
+        Hash id = callQueryAndSubscribe(client);
+
+        assertThatThrownBy(client.proveAndVerify(ProofRequest.transaction(id))::join).hasMessageContaining("consensus engine does not support light clients");
+    }
+}
