@@ -23,6 +23,8 @@ final class AttemptFailure extends Exception {
     /** A shared port responds with this to an unknown caller, but also to every reader while the ledger is closed. */
     static final String UNKNOWN_READER = "UNKNOWN_READER";
 
+    static final String BEHIND = "BEHIND";
+
     private static final long serialVersionUID = 1L;
 
     private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(1);
@@ -98,7 +100,7 @@ final class AttemptFailure extends Exception {
         String detail = textOf(problem, "detail").orElse("the response does not come from a gateway");
         boolean isGatewayFault = status >= 500 && !reason.equals(QueryFailedException.CODE); // else the contract's
         boolean isRetryable = isGatewayFault || RETRYABLE_STATUSES.contains(status) || reason.equals(UNKNOWN_READER);
-        boolean isUnprocessed = (status >= 400 && status < 500 && status != 408) || reason.equals("BEHIND");
+        boolean isUnprocessed = (status >= 400 && status < 500 && status != 408) || reason.equals(BEHIND);
         return new AttemptFailure(
                 isRetryable ? Kind.UNAVAILABLE : Kind.REFUSED,
                 reason,
@@ -112,7 +114,6 @@ final class AttemptFailure extends Exception {
         return switch (reason) {
             case "NO_STATEMENT" -> "; see RemoteLedger.Builder.signIn";
             case "BAD_SIGNATURE" -> "; check the chain id and the address";
-            case "BEHIND" -> ", and only a new client can use it";
             default -> "";
         };
     }

@@ -31,6 +31,13 @@ record GatewayCall<T>(
     /** A request body. */
     record Payload(String mediaType, Bytes bytes) {}
 
+    /**
+     * The origin of a response.
+     *
+     * @param minHeight the height that the request has required of the gateway
+     */
+    record ResponseContext(GatewayEndpoint gateway, long minHeight, WireCodec.Envelope envelope) {}
+
     /** Decodes a body with the status 200. */
     interface ResponseDecoder<T> {
         /** @param checkEnvelope must be given the envelope, if the body has one */
@@ -39,12 +46,12 @@ record GatewayCall<T>(
 
     /** Rejects a response from another ledger, or from a node that is behind. */
     interface EnvelopeCheck {
-        void accept(WireCodec.Envelope envelope) throws AttemptFailure;
+        ResponseContext accept(WireCodec.Envelope envelope) throws AttemptFailure;
     }
 
     /** Decodes what follows the envelope. */
     interface ContentDecoder<T> {
-        T decode(CanonicalReader in, WireCodec.Envelope envelope) throws MalformedException, AttemptFailure;
+        T decode(CanonicalReader in, ResponseContext context) throws MalformedException, AttemptFailure;
     }
 
     /** A GET request below {@code /v1/encoded/}. */
@@ -60,9 +67,7 @@ record GatewayCall<T>(
     private static <T> GatewayCall<T> encoded(String path, Optional<Payload> content, ContentDecoder<T> decoder) {
         ResponseDecoder<T> whole = (body, checkEnvelope) -> {
             CanonicalReader in = CanonicalReader.of(body);
-            WireCodec.Envelope envelope = WireCodec.readEnvelope(in);
-            checkEnvelope.accept(envelope);
-            T value = decoder.decode(in, envelope);
+            T value = decoder.decode(in, checkEnvelope.accept(WireCodec.readEnvelope(in)));
             in.end("the response");
             return value;
         };

@@ -13,28 +13,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.client.GatewayCall.ResponseContext;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Backoff;
 import org.tallystick.support.Scheduler;
 
 /**
- * Sends requests to the current gateway, and fails over to the others. Every request requires the highest block that the client
- * has seen, so no response is older than an earlier one. Thread-safe and non-blocking.
+ * Sends requests to the current gateway, and fails over to the others. Every request requires the blocks that the client has
+ * seen (see {@link ReportedHeights}), so no response is older than an earlier one. Thread-safe and non-blocking.
  */
 final class GatewayPool {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayPool.class);
+    private static final Backoff CATCH_UP_BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofMillis(500));
 
     private final ClientSettings settings;
     private final NodeRuntime runtime;
     private final Executor executor;
     private final HttpTransport transport;
     private final List<GatewayEndpoint> endpoints;
-    private final AtomicLong seenHeight = new AtomicLong();
-    private volatile long revision;
+    private final ReportedHeights heights;
+    private volatile ResponseContext lastResponse;
     private volatile GatewayEndpoint current;
 
     GatewayPool(ClientSettings settings, NodeRuntime runtime, Executor executor, HttpTransport transport) {
@@ -45,6 +47,7 @@ final class GatewayPool {
         this.endpoints = settings.gateways().stream()
                 .map(address -> new GatewayEndpoint(address, settings, runtime))
                 .toList();
+        this.heights = new ReportedHeights(settings.timeout());
         this.current = endpoints.get(0);
     }
 
@@ -63,17 +66,22 @@ final class GatewayPool {
         return runtime.schedule(delay, () -> executor.execute(task));
     }
 
-    long seenHeight() {
-        return seenHeight.get();
+    GatewayEndpoint current() {
+        return current;
     }
 
-    void observeHeight(long height) {
-        seenHeight.accumulateAndGet(height, Math::max);
+    /** The height that the gateway of the latest result has reported, which may be false. */
+    long reportedHeight() {
+        return heights.reportedBy(lastResponse.gateway());
     }
 
-    /** The {@linkplain WireCodec.Envelope#revision revision} in the latest response. */
-    long revision() {
-        return revision;
+    void recordHeight(GatewayEndpoint reporter, long height) {
+        heights.record(reporter, height, runtime.nanoTime());
+    }
+
+    /** The origin of the latest result that had an envelope. There is one once the client has connected. */
+    ResponseContext lastResponse() {
+        return lastResponse;
     }
 
     /** Returns all gateways in the order of failover, starting with the current one. */
@@ -91,17 +99,28 @@ final class GatewayPool {
         if (gateway.onFailure(startedAtNanos, failure.retryAfter())) {
             LOG.info("backing off from the gateway {}: {}, {}", gateway, failure.reason(), failure.getMessage());
         }
-        synchronized (this) {
-            if (current == gateway) {
-                current = endpoints.get((endpoints.indexOf(gateway) + 1) % endpoints.size());
-            }
+        failOverFrom(gateway);
+    }
+
+    /** Makes the next gateway the current one, unless that has happened already. */
+    synchronized void failOverFrom(GatewayEndpoint gateway) {
+        if (current == gateway) {
+            current = endpoints.get((endpoints.indexOf(gateway) + 1) % endpoints.size());
         }
     }
+
+    /**
+     * A decoded response.
+     *
+     * @param context empty if the response has no envelope
+     */
+    private record DecodedResponse<T>(T value, Optional<ResponseContext> context) {}
 
     /** The attempts at one request. One runs at a time. */
     private final class Attempts<T> {
         private final CompletableFuture<T> result = new CompletableFuture<>();
         private final GatewayCall<T> call;
+        private final List<ReportedHeights.HeightReport> reports = heights.snapshot();
         private final long deadlineNanos =
                 runtime.nanoTime() + settings.timeout().toNanos();
         private final Map<GatewayEndpoint, AttemptFailure> failures = new LinkedHashMap<>();
@@ -109,7 +128,9 @@ final class GatewayPool {
         private final Set<GatewayEndpoint> signedInAgain = new HashSet<>();
 
         /** The first inconclusive result. Once there is one, each other gateway that is available is asked once. */
-        private Optional<T> fallback = Optional.empty();
+        private Optional<DecodedResponse<T>> fallback = Optional.empty();
+
+        private int pauses;
 
         Attempts(GatewayCall<T> call) {
             this.call = call;
@@ -123,7 +144,7 @@ final class GatewayPool {
                 long wait = best.map(GatewayEndpoint::backoffNanos).orElse(0L);
                 long left = deadlineNanos - runtime.nanoTime();
                 if (fallback.isPresent() && (best.isEmpty() || wait > 0 || left <= 0)) {
-                    result.complete(fallback.get());
+                    complete(fallback.get());
                 } else if (best.isEmpty()) {
                     result.completeExceptionally(
                             AttemptFailure.summarize("every gateway has refused the request", failures, false));
@@ -142,7 +163,7 @@ final class GatewayPool {
         }
 
         private void send(GatewayEndpoint gateway) {
-            long required = seenHeight();
+            long required = heights.requiredOf(gateway, reports);
             Optional<String> instance = gateway.instance();
             HttpRequest.Builder request =
                     gateway.request(call.path()).header("ledger-min-height", Long.toString(required));
@@ -157,9 +178,15 @@ final class GatewayPool {
                     if (thrown != null) {
                         throw AttemptFailure.of(thrown);
                     } else if (!(gateway.needsNewToken(reply, instance) && signedInAgain.add(gateway))) {
-                        onResult(gateway, decode(reply, required));
+                        onResult(gateway, decode(gateway, reply, required));
                     }
                 } catch (AttemptFailure failure) {
+                    if (thrown == null && isCatchingUp(gateway, reply, startedAt, required)) {
+                        call.onFailure().accept(failure);
+                        failures.put(gateway, failure);
+                        schedule(CATCH_UP_BACKOFF.jitteredDelay(++pauses, runtime.random()), this::next);
+                        return;
+                    }
                     onFailure(gateway, startedAt, failure);
                 }
                 if (!result.isDone()) {
@@ -168,42 +195,60 @@ final class GatewayPool {
             });
         }
 
-        private T decode(HttpTransport.Reply reply, long required) throws AttemptFailure {
+        /** Such a gateway keeps its turn. Otherwise a gateway that reports false heights would get all requests back. */
+        private boolean isCatchingUp(
+                GatewayEndpoint gateway, HttpTransport.Reply reply, long startedAtNanos, long required) {
+            return reply.syncedHeight()
+                    .filter(height -> height < required)
+                    .map(height -> heights.onBehind(gateway, height, startedAtNanos, reports))
+                    .orElse(false);
+        }
+
+        private DecodedResponse<T> decode(GatewayEndpoint gateway, HttpTransport.Reply reply, long required)
+                throws AttemptFailure {
             if (reply.status() != 200) {
                 throw AttemptFailure.of(reply);
             }
-            List<WireCodec.Envelope> checked = new ArrayList<>(1);
+            List<ResponseContext> checked = new ArrayList<>(1);
             try {
-                T value = call.decoder().decode(reply.body(), envelope -> checked.add(check(envelope, required)));
-                for (WireCodec.Envelope envelope : checked) { // only now is the whole response known to be valid
-                    observeHeight(envelope.head().height());
-                    revision = envelope.revision();
-                }
-                return value;
+                T value = call.decoder().decode(reply.body(), envelope -> {
+                    check(envelope, required);
+                    checked.add(new ResponseContext(gateway, required, envelope));
+                    return checked.get(0);
+                });
+                return new DecodedResponse<>(value, checked.stream().findFirst());
             } catch (MalformedException | RuntimeException | StackOverflowError e) {
                 throw AttemptFailure.invalid("the response cannot be read: " + e.getMessage());
             }
         }
 
-        private WireCodec.Envelope check(WireCodec.Envelope envelope, long required) throws AttemptFailure {
+        private void check(WireCodec.Envelope envelope, long required) throws AttemptFailure {
             if (!envelope.chainId().equals(settings.chainId())) {
                 throw AttemptFailure.wrongChain(envelope.chainId(), settings.chainId());
             } else if (envelope.head().height() < required) {
                 throw AttemptFailure.unfinished(
-                        "BEHIND",
+                        AttemptFailure.BEHIND,
                         "it is at block " + envelope.head().height() + ", and the client has seen " + required);
             }
-            return envelope;
         }
 
-        private void onResult(GatewayEndpoint gateway, T value) {
+        private void onResult(GatewayEndpoint gateway, DecodedResponse<T> response) {
             gateway.onSuccess();
-            if (call.isConclusive().test(value)) {
-                result.complete(value);
+            if (call.isConclusive().test(response.value())) {
+                complete(response);
             } else {
                 excluded.add(gateway);
-                fallback = fallback.or(() -> Optional.of(value));
+                fallback = fallback.or(() -> Optional.of(response));
             }
+        }
+
+        /** Only a response that is valid as a whole, and is used, affects later requests. */
+        private void complete(DecodedResponse<T> response) {
+            response.context().ifPresent(context -> {
+                recordHeight(context.gateway(), context.envelope().head().height());
+                lastResponse = context;
+            });
+            result.complete(response.value());
         }
 
         private void onFailure(GatewayEndpoint gateway, long startedAtNanos, AttemptFailure failure) {

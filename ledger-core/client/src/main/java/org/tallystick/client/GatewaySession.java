@@ -3,12 +3,14 @@ package org.tallystick.client;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.client.GatewayCall.ResponseContext;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
@@ -38,12 +40,14 @@ final class GatewaySession implements AutoCloseable {
     private final GatewayPool pool;
     private final RequestLimiter reads;
     private final RequestLimiter submissions;
+    private final Map<GatewayEndpoint, Description> descriptions = new ConcurrentHashMap<>();
     private volatile Description description;
     private volatile boolean isClosed;
-    private CompletableFuture<?> refresh = CompletableFuture.completedFuture(null); // guarded by this
+    private CompletableFuture<Void> refresh = CompletableFuture.completedFuture(null); // guarded by this
 
-    /** The ledger as of one revision. */
-    record Description(long revision, Genesis genesis, LedgerConfig config, CheckedSchemas schemas) {}
+    /** The ledger as of one revision, according to one gateway. Only the genesis is verified. */
+    record Description(
+            GatewayEndpoint gateway, long revision, Genesis genesis, LedgerConfig config, CheckedSchemas schemas) {}
 
     /** The latest block of a gateway's node, and the first that it retains. */
     record ChainRange(long firstRetained, BlockRef head) {}
@@ -68,10 +72,13 @@ final class GatewaySession implements AutoCloseable {
     /** Fetches the ledger's description. Must have completed before any other use. */
     CompletableFuture<Void> describe() {
         return pool.execute(GatewayCall.get("ledger", this::readDescription).large(), reads)
-                .thenAccept(fetched -> description = fetched);
+                .thenAccept(fetched -> {
+                    descriptions.put(fetched.gateway(), fetched);
+                    description = fetched;
+                });
     }
 
-    private Description readDescription(CanonicalReader in, WireCodec.Envelope envelope)
+    private Description readDescription(CanonicalReader in, ResponseContext context)
             throws MalformedException, AttemptFailure {
         WireCodec.LedgerDescription ledger = WireCodec.readDescription(in);
         Hash actual = GenesisCodec.chainId(ledger.genesis());
@@ -80,7 +87,12 @@ final class GatewaySession implements AutoCloseable {
         }
         Map<String, SchemaDecoder> decoders = new HashMap<>();
         ledger.schemas().forEach(schema -> decoders.put(schema.contract().name(), new SchemaDecoder(schema)));
-        return new Description(envelope.revision(), ledger.genesis(), ledger.config(), new CheckedSchemas(decoders));
+        return new Description(
+                context.gateway(),
+                context.envelope().revision(),
+                ledger.genesis(),
+                ledger.config(),
+                new CheckedSchemas(decoders));
     }
 
     Description description() {
@@ -98,20 +110,37 @@ final class GatewaySession implements AutoCloseable {
     }
 
     CompletableFuture<ChainRange> range() {
-        return read(GatewayCall.get("head", (in, envelope) -> new ChainRange(in.u64("first block"), envelope.head())));
+        return read(GatewayCall.get(
+                "head",
+                (in, context) ->
+                        new ChainRange(in.u64("first block"), context.envelope().head())));
     }
 
-    /** Holds a result back until the client has the parameters and schemas that go with it, or has failed to get them. */
+    /**
+     * Holds a result back until the client has the parameters and schemas that go with it, or has failed to get them. A
+     * gateway's description is used only as long as that gateway is, so a false one does not outlast a failover.
+     */
     private <T> CompletableFuture<T> afterRefresh(T value) {
-        if (pool.revision() == description.revision()) {
-            return CompletableFuture.completedFuture(value);
+        ResponseContext response = pool.lastResponse();
+        Description known = descriptions.get(response.gateway());
+        if (known == null || known.revision() != response.envelope().revision()) {
+            return refresh().thenApply(done -> value);
         }
-        synchronized (this) {
-            if (refresh.isDone()) {
-                refresh = describe();
-            }
-            return refresh.handle((done, failure) -> value);
+        description = known;
+        return CompletableFuture.completedFuture(value);
+    }
+
+    /** Asks the next gateway for the description, since the application's records do not match this one. Never fails. */
+    CompletableFuture<Void> replaceDescription() {
+        pool.failOverFrom(description.gateway());
+        return refresh();
+    }
+
+    private synchronized CompletableFuture<Void> refresh() {
+        if (refresh.isDone() && !isClosed) {
+            refresh = describe().exceptionally(unavailable -> null);
         }
+        return refresh;
     }
 
     /** Returns a future that completes on a thread which the application may block, and fails when the client closes. */

@@ -18,6 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import javax.net.ssl.SSLContext;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -38,7 +39,14 @@ final class HttpTransport implements AutoCloseable {
     private boolean isClosed; // guarded by this
 
     /** A complete response. */
-    record Reply(int status, HttpHeaders headers, Bytes body) {}
+    record Reply(int status, HttpHeaders headers, Bytes body) {
+        /** Returns the height of a node that lacks the required block, although it is in sync with its peers. */
+        Optional<Long> syncedHeight() {
+            return headers.firstValue(WireCodec.SYNCED_HEIGHT_HEADER)
+                    .filter(value -> status == 503 && value.matches("[0-9]{1,18}"))
+                    .map(Long::valueOf);
+        }
+    }
 
     HttpTransport(NodeRuntime runtime, Executor executor, Optional<SSLContext> tls, Duration connectTimeout) {
         this.runtime = runtime;

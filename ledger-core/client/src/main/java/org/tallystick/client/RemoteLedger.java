@@ -83,7 +83,7 @@ public final class RemoteLedger implements LedgerClient {
     private RemoteLedger(GatewaySession session) {
         this.session = session;
         this.codecs = new DiscoveredCodecs(
-                session.settings().contracts(), () -> session.description().schemas());
+                session.settings().contracts(), () -> session.description().schemas(), session::replaceDescription);
         this.proofs = new RemoteProofs(session);
         this.signing = new RemoteSigningBackend(session, proofs, codecs);
     }
@@ -136,7 +136,7 @@ public final class RemoteLedger implements LedgerClient {
     @Override
     public CompletableFuture<TransactionStatus> status(Hash transactionId) {
         return read(GatewayCall.get(
-                        "transactions/" + transactionId, (in, envelope) -> WireCodec.readStatus(in, transactionId))
+                        "transactions/" + transactionId, (in, context) -> WireCodec.readStatus(in, transactionId))
                 .conclusiveIf(status -> !(status instanceof TransactionStatus.Unknown)));
     }
 
@@ -154,7 +154,7 @@ public final class RemoteLedger implements LedgerClient {
     public <R> CompletableFuture<R> query(Query<R> query) {
         ContractCodec codec = codecs.codec(query.getClass());
         String path = "queries/" + codec.id() + "/" + query.getClass().getSimpleName();
-        return read(GatewayCall.post(path, codec.encode(query), (in, envelope) -> WireCodec.readQueryResult(in))
+        return read(GatewayCall.post(path, codec.encode(query), (in, context) -> WireCodec.readQueryResult(in))
                         .large()
                         .conclusiveIf(RemoteLedger::isConclusive))
                 .thenApply(result -> result.answerTo(query, codecs));
@@ -170,7 +170,7 @@ public final class RemoteLedger implements LedgerClient {
     public <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
         String path = "history/" + query.contract() + "/" + URLEncoder.encode(query.table(), StandardCharsets.UTF_8);
         Bytes body = WireCodec.encode(out -> WireCodec.write(query, out));
-        return read(GatewayCall.post(path, body, (in, envelope) -> WireCodec.readHistoryAnswer(in))
+        return read(GatewayCall.post(path, body, (in, context) -> WireCodec.readHistoryAnswer(in))
                         .large()
                         .conclusiveIf(answer -> answer.page()
                                 .filter(page -> page.next().isPresent() || !page.isTruncated())
@@ -379,7 +379,8 @@ public final class RemoteLedger implements LedgerClient {
 
         /**
          * Sets how long a request is retried. One gateway has a third of this time to respond, and a stream without a new block
-         * moves to the next gateway after half of it. A submitted transaction is followed until it expires.
+         * moves to the next gateway after half of it. After two thirds of it, a gateway that is in sync need not have a block
+         * that another has reported. A submitted transaction is followed until it expires.
          *
          * @param limit from 100 ms to one day. Default: 30 seconds
          */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -75,7 +76,7 @@ final class RemoteProofs {
     }
 
     static GatewayCall<ProofResult> unverified(String path, Bytes body) {
-        return GatewayCall.post(path, body, (in, envelope) -> WireCodec.readProofResult(in))
+        return GatewayCall.post(path, body, (in, context) -> WireCodec.readProofResult(in))
                 .large()
                 .conclusiveIf(ProofResult.Created.class::isInstance);
     }
@@ -89,17 +90,16 @@ final class RemoteProofs {
     }
 
     CompletableFuture<Verified> proveAndVerify(ProofRequest request) {
-        long seenHeight = session.pool().seenHeight();
         return fetch(
                         pathOf(request),
                         trusted -> encode(request.continuing(trusted)),
-                        proof -> shows(proof, request.subject(), seenHeight))
+                        (proof, minHeight) -> shows(proof, request.subject(), minHeight))
                 .thenApply(checked ->
                         checked.verified().orElseThrow(() -> new LedgerException("no proof: " + checked.result())));
     }
 
     /** A valid proof of something else, or of an older state than the client has seen, is no answer. */
-    private static boolean shows(Proof proof, Subject subject, long seenHeight) {
+    private static boolean shows(Proof proof, Subject subject, long minHeight) {
         long height = proof.subject().height();
         if (subject instanceof Subject.BlockAt block) {
             return height == block.height();
@@ -112,14 +112,14 @@ final class RemoteProofs {
         } else if (subject instanceof Subject.ReceiptOf receipt) {
             return receiptIn(proof, receipt.id()).isPresent();
         } else if (subject instanceof Subject.ValueOf value) {
-            return height >= seenHeight
+            return height >= minHeight
                     && claims(proof, Claim.Held.class)
                             .anyMatch(held -> held.space().equals(value.space())
                                     && held.key().equals(value.key()));
         } else if (subject instanceof Subject.HistoryOf history) {
             return claims(proof, Claim.Continues.class).anyMatch(claim -> claim.size() == history.height());
         }
-        return subject instanceof Subject.Epochs || height >= seenHeight;
+        return subject instanceof Subject.Epochs || height >= minHeight;
     }
 
     static <C extends Claim> Stream<C> claims(Proof proof, Class<C> type) {
@@ -137,14 +137,19 @@ final class RemoteProofs {
      * Fetches and verifies a proof. Fails with {@link GatewayException} if no gateway has given an answer or a valid proof.
      *
      * @param body encodes the request for a proof that continues a checkpoint
+     * @param isWanted is given the proof, and the height that the request has required of its gateway
      */
-    CompletableFuture<CheckedProof> fetch(String path, Function<Checkpoint, Bytes> body, Predicate<Proof> isWanted) {
+    CompletableFuture<CheckedProof> fetch(
+            String path, Function<Checkpoint, Bytes> body, BiPredicate<Proof, Long> isWanted) {
         CompletableFuture<CheckedProof> result = new CompletableFuture<>();
         Runnable start = () -> CompletableFuture.completedFuture(advanced)
                 .thenCompose(client -> session.read(GatewayCall.post(
                                 path,
                                 body.apply(client.trusted()),
-                                (in, envelope) -> check(WireCodec.readProofResult(in), client, isWanted))
+                                (in, context) -> check(
+                                        WireCodec.readProofResult(in),
+                                        client,
+                                        proof -> isWanted.test(proof, context.minHeight())))
                         .large()
                         .conclusiveIf(checked -> checked.verified().isPresent())))
                 .whenComplete((checked, failure) -> {

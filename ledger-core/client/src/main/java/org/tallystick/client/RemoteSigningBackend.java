@@ -52,8 +52,11 @@ final class RemoteSigningBackend implements SigningBackend {
 
     private record LaneId(AccountId account, int lane) {}
 
-    /** @param receiptAtNanos present if the position comes from a receipt, and no call has used it yet */
-    private record KnownLane(WireCodec.LanePosition position, OptionalLong receiptAtNanos) {}
+    /**
+     * @param gateway the gateway from which the lane was last read
+     * @param receiptAtNanos present if the position comes from a receipt, and no call has used it yet
+     */
+    private record KnownLane(GatewayEndpoint gateway, WireCodec.LanePosition position, OptionalLong receiptAtNanos) {}
 
     RemoteSigningBackend(GatewaySession session, RemoteProofs proofs, ContractCodecs codecs) {
         this.session = session;
@@ -114,7 +117,7 @@ final class RemoteSigningBackend implements SigningBackend {
                 || session.runtime().nanoTime() - lane.receiptAtNanos().getAsLong() > RECEIPT_LIFETIME_NANOS) {
             return Optional.empty();
         }
-        remember(id, lane.position(), OptionalLong.empty());
+        remember(id, new KnownLane(lane.gateway(), lane.position(), OptionalLong.empty()));
         return Optional.of(lane.position().sequence());
     }
 
@@ -127,16 +130,19 @@ final class RemoteSigningBackend implements SigningBackend {
         CompletableFuture<Long> sequence = new CompletableFuture<>();
         reads.put(id, sequence);
         String path = "lanes/" + id.account() + "/" + id.lane();
-        session.read(GatewayCall.get(path, (in, envelope) -> WireCodec.readLane(in)))
-                .whenComplete((position, failure) -> {
+        session.read(GatewayCall.get(
+                        path,
+                        (in, context) ->
+                                new KnownLane(context.gateway(), WireCodec.readLane(in), OptionalLong.empty())))
+                .whenComplete((lane, failure) -> {
                     synchronized (this) {
                         reads.remove(id);
                         if (failure == null) {
-                            remember(id, position, OptionalLong.empty());
+                            remember(id, lane);
                         }
                     }
                     if (failure == null) {
-                        sequence.complete(position.sequence());
+                        sequence.complete(lane.position().sequence());
                     } else {
                         sequence.completeExceptionally(beforeSigning(failure));
                     }
@@ -153,9 +159,9 @@ final class RemoteSigningBackend implements SigningBackend {
                         : failure);
     }
 
-    private synchronized void remember(LaneId id, WireCodec.LanePosition position, OptionalLong receiptAtNanos) {
+    private synchronized void remember(LaneId id, KnownLane lane) {
         known.remove(id);
-        known.put(id, new KnownLane(position, receiptAtNanos));
+        known.put(id, lane);
         if (known.size() > MAX_KNOWN_LANES) {
             known.remove(known.keySet().iterator().next());
         }
@@ -170,7 +176,7 @@ final class RemoteSigningBackend implements SigningBackend {
     public CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call) {
         Bytes body = WireCodec.encode(out -> WireCodec.write(new WireCodec.QuotedCall(sender, contract, call), out));
         return session.forApplication(
-                        () -> session.read(GatewayCall.post("quotes", body, (in, envelope) -> WireCodec.readQuote(in))))
+                        () -> session.read(GatewayCall.post("quotes", body, (in, context) -> WireCodec.readQuote(in))))
                 .exceptionally(failure -> {
                     throw beforeSigning(failure);
                 });
@@ -200,12 +206,21 @@ final class RemoteSigningBackend implements SigningBackend {
         LaneId id = new LaneId(body.sender(), body.lane());
         RemoteSubmission submission =
                 new RemoteSubmission(session, proofs, transaction, searchStart(id, body), onConflict);
+        GatewayEndpoint source = sourceOf(id);
         return lanes.watch(body, submission.start().thenApply(result -> {
             if (result instanceof SubmitResult.Final done) {
                 onReceipt(id, new WireCodec.LanePosition(done.receipt().height(), body.sequence() + 1));
+            } else {
+                session.pool().failOverFrom(source); // its sequence number, quote or parameters may have been false
             }
             return result;
         }));
+    }
+
+    /** Returns the gateway on whose responses a transaction in a lane is based. */
+    private synchronized GatewayEndpoint sourceOf(LaneId id) {
+        KnownLane lane = known.get(id);
+        return lane == null ? session.pool().current() : lane.gateway();
     }
 
     /** Returns the first block that can have used a sequence number; a recent one if the client has not read the lane. */
@@ -213,14 +228,19 @@ final class RemoteSigningBackend implements SigningBackend {
         KnownLane lane = known.get(id);
         return lane != null && lane.position().sequence() <= body.sequence()
                 ? lane.position().height()
-                : Math.max(0, session.pool().seenHeight() - WireCodec.BLOCKS_PER_SEARCH / 2);
+                : Math.max(0, session.pool().reportedHeight() - WireCodec.BLOCKS_PER_SEARCH / 2);
     }
 
     /** The receipts of pipelined calls, or of an old transaction that was submitted again, arrive out of order. */
     private synchronized void onReceipt(LaneId id, WireCodec.LanePosition next) {
         KnownLane lane = known.get(id);
         if (lane != null && lane.position().sequence() < next.sequence()) {
-            remember(id, next, OptionalLong.of(session.runtime().nanoTime()));
+            remember(
+                    id,
+                    new KnownLane(
+                            lane.gateway(),
+                            next,
+                            OptionalLong.of(session.runtime().nanoTime())));
         }
     }
 

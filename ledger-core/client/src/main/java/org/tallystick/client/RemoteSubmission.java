@@ -88,14 +88,16 @@ final class RemoteSubmission {
         });
     }
 
-    private SubmitResult readResult(CanonicalReader in, WireCodec.Envelope envelope)
+    private SubmitResult readResult(CanonicalReader in, GatewayCall.ResponseContext context)
             throws MalformedException, AttemptFailure {
         SubmitResult answer = WireCodec.readSubmitResult(in, id);
         if (answer instanceof SubmitResult.Indeterminate unknown) {
             throw AttemptFailure.unfinished("INDETERMINATE", unknown.reason());
         } else if (answer instanceof SubmitResult.Final done
-                && done.receipt().height() > envelope.head().height()) {
+                && done.receipt().height() > context.envelope().head().height()) {
             throw AttemptFailure.invalid("the receipt is for a block that the node does not have");
+        } else if (isConflict(answer)) {
+            session.pool().failOverFrom(context.gateway()); // if it is false, the next attempt must go elsewhere
         }
         return answer;
     }
@@ -165,7 +167,7 @@ final class RemoteSubmission {
                 result.complete(outcomeIn(created.proof()).orElseThrow());
             } else if (answer instanceof ProofResult.Unknown
                     && searchFrom + WireCodec.BLOCKS_PER_SEARCH
-                            <= session.pool().seenHeight()
+                            <= session.pool().reportedHeight()
                     && !hasExpired()) {
                 searchFrom += WireCodec.BLOCKS_PER_SEARCH;
                 settle();
@@ -192,7 +194,7 @@ final class RemoteSubmission {
             return proofs.fetch(
                             path,
                             trusted -> encodeSearch(anyRequest().continuing(trusted)),
-                            proof -> outcomeIn(proof).isPresent())
+                            (proof, minHeight) -> outcomeIn(proof).isPresent())
                     .thenApply(RemoteProofs.CheckedProof::result);
         }
         long epoch = session.description().config().epoch();

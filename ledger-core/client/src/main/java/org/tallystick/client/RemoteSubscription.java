@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,10 @@ import org.tallystick.support.Backoff;
  *
  * <p>All steps run in order on callback threads. The socket is read only between listener calls, so a slow listener causes
  * backpressure. A stream without a new block moves on to the next gateway, since its node may be cut off from the others.
+ *
+ * <p>Between events, a gateway's progress markers advance the position. They are unproven, so a gateway that does not accept the
+ * position resumes from its own last marker, or else from the last event. It takes two gateways, or the only one, to end the
+ * subscription.
  */
 final class RemoteSubscription<E extends Event> implements Subscription {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteSubscription.class);
@@ -68,6 +74,10 @@ final class RemoteSubscription<E extends Event> implements Subscription {
     private final Map<GatewayEndpoint, AttemptFailure> refusals =
             new LinkedHashMap<>(); // since a stream was last accepted
     private long firstRefusalNanos;
+    private final Set<GatewayEndpoint> withUnreadableEvent = new HashSet<>(); // since an event was last delivered
+    private final Map<GatewayEndpoint, Position> markers = new HashMap<>();
+    private final Map<GatewayEndpoint, Long> behindSinceNanos = new HashMap<>();
+    private Position afterLastEvent;
     private Position position;
     private int gatewayIndex;
     private int failures;
@@ -96,6 +106,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
         this.contract = codecs.codec(type).id();
         this.type = type;
         this.position = Objects.requireNonNull(from, "from");
+        this.afterLastEvent = from;
         this.listener = Objects.requireNonNull(listener, "listener");
         this.gateways = session.pool().inOrder();
         this.ended = session.forApplication(() -> result);
@@ -150,9 +161,23 @@ final class RemoteSubscription<E extends Event> implements Subscription {
     }
 
     private void connect(StreamMode mode, boolean maySignInAgain) {
-        StreamConnection opened = new StreamConnection(gateways.get(gatewayIndex), mode, maySignInAgain);
+        GatewayEndpoint gateway = gateways.get(gatewayIndex);
+        position = later(position, markers.getOrDefault(gateway, position));
+        StreamConnection opened = new StreamConnection(gateway, mode, maySignInAgain);
         connection = Optional.of(opened);
         opened.open();
+    }
+
+    private static Position later(Position one, Position other) {
+        return one.isBefore(other) ? other : one;
+    }
+
+    /** Takes back a position that comes from a marker, and returns whether it did. */
+    private boolean rewindFor(GatewayEndpoint gateway) {
+        Position refused = position;
+        markers.remove(gateway, refused);
+        position = later(afterLastEvent, markers.getOrDefault(gateway, afterLastEvent));
+        return position.isBefore(refused);
     }
 
     /** Moves to the next gateway that the client is not backing off from, or else waits for the first that will be. */
@@ -169,18 +194,20 @@ final class RemoteSubscription<E extends Event> implements Subscription {
                         () -> step(() -> connect(StreamMode.RECEIPTS, true)));
     }
 
-    /** One gateway may be wrong, or may have pruned more. So a refusal counts only if no other accepts the position in time. */
+    /** One gateway may be wrong, or may have pruned more. So refusals count only if no other accepts the position in time. */
     private void onFailure(GatewayEndpoint gateway, AttemptFailure failure) {
         long now = session.runtime().nanoTime();
         if (failure.kind() != AttemptFailure.Kind.UNAVAILABLE) {
             firstRefusalNanos = refusals.isEmpty() ? now : firstRefusalNanos;
-            refusals.put(gateway, failure);
+            if (refusals.put(gateway, failure) == null) {
+                LOG.info("the gateway {} refuses the subscription at {}: {}", gateway, position, failure.getMessage());
+            }
         }
         Set<String> reasons =
                 refusals.values().stream().map(AttemptFailure::reason).collect(Collectors.toSet());
         boolean isRefusedByAll = refusals.size() == gateways.size();
-        boolean isOverdue =
-                now - firstRefusalNanos > session.settings().timeout().toNanos();
+        boolean isOverdue = refusals.size() > 1
+                && now - firstRefusalNanos > session.settings().timeout().toNanos();
         if (reasons.contains("LOST_HISTORY") && (isRefusedByAll || isOverdue)) {
             throw new HistoryMismatchException(position.height());
         } else if (reasons.contains("PRUNED") && (isRefusedByAll || isOverdue)) {
@@ -195,7 +222,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
         }
     }
 
-    private void deliver(Receipt receipt, int firstEvent, Hash block) {
+    private void deliver(GatewayEndpoint gateway, Receipt receipt, int firstEvent, Hash block) throws AttemptFailure {
         int index = firstEvent;
         for (ContractEvent event : receipt.events()) {
             Position at = new Position(receipt.height(), index++, Optional.of(block));
@@ -203,10 +230,29 @@ final class RemoteSubscription<E extends Event> implements Subscription {
                     && event.name().equals(type.getSimpleName())
                     && !at.isBefore(position)
                     && !isOver()) {
-                session.pool().observeHeight(at.height());
-                listener.accept(new FinalEvent<>(decode(event), at, receipt));
+                E decoded = decodeFrom(gateway, event);
+                session.pool().recordHeight(gateway, at.height());
+                listener.accept(new FinalEvent<>(decoded, at, receipt));
                 position = at.next();
+                afterLastEvent = position;
+                withUnreadableEvent.clear();
             }
+        }
+    }
+
+    /** The event or the schema may be forged, so a second gateway must confirm that the application cannot read it. */
+    private E decodeFrom(GatewayEndpoint gateway, ContractEvent event) throws AttemptFailure {
+        try {
+            return decode(event);
+        } catch (LedgerException e) {
+            withUnreadableEvent.add(gateway);
+            if (withUnreadableEvent.size() >= Math.min(2, gateways.size())) {
+                throw e;
+            }
+            session.forApplication(session::replaceDescription)
+                    .exceptionally(closed -> null)
+                    .join();
+            throw AttemptFailure.unfinished("INVALID_RESPONSE", e.getMessage());
         }
     }
 
@@ -315,14 +361,34 @@ final class RemoteSubscription<E extends Event> implements Subscription {
                 connect(StreamMode.PROBE, maySignInAgain);
             } else if (mode.hasReceipts() && (failure.status() == 401 || failure.status() == 403)) {
                 connect(StreamMode.EVENTS, maySignInAgain);
+            } else if (lacksPosition(failure) && rewindFor(gateway)) {
+                connect(mode, maySignInAgain);
             } else {
                 report(failure);
             }
         }
 
+        /** A node is often a block behind, so that counts only once it persists. */
+        private boolean lacksPosition(AttemptFailure failure) {
+            if (!failure.reason().equals(AttemptFailure.BEHIND)) {
+                return failure.reason().equals("LOST_HISTORY");
+            }
+            long since = behindSinceNanos.computeIfAbsent(gateway, unused -> startedAtNanos);
+            if (startedAtNanos - since < session.settings().timeout().toNanos() / 2) {
+                return false;
+            }
+            behindSinceNanos.remove(gateway);
+            LOG.warn(
+                    "the gateway {} has not reached the subscription's position {}; check that its node is in sync."
+                            + " If it is, the position is forged, or lost in a restore",
+                    gateway,
+                    position);
+            return true;
+        }
+
         /** A position in the future says nothing about the gateway, so other requests go on using it. */
         private void report(AttemptFailure failure) {
-            if (!failure.reason().equals("BEHIND")) {
+            if (!failure.reason().equals(AttemptFailure.BEHIND)) {
                 session.pool().report(gateway, startedAtNanos, failure);
             }
             onFailure(gateway, failure);
@@ -411,10 +477,12 @@ final class RemoteSubscription<E extends Event> implements Subscription {
                 throw AttemptFailure.invalid("the stream has another block at height " + at.height());
             }
             refusals.clear();
+            behindSinceNanos.remove(gateway);
             if (at.index() != Position.END_OF_BLOCK) {
                 messageId = Optional.of(at);
             } else if (position.isBefore(at)) {
                 position = at;
+                markers.put(gateway, at);
             }
         }
 
@@ -433,7 +501,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
                     || firstEvent >= Position.END_OF_BLOCK - Receipt.MAX_EVENTS) {
                 throw AttemptFailure.invalid("a message of the stream does not match its id");
             }
-            deliver(receipt, firstEvent, block.block().orElseThrow());
+            deliver(gateway, receipt, firstEvent, block.block().orElseThrow());
         }
     }
 }

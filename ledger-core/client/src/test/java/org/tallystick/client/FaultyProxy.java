@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class FaultyProxy implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** Applies a fault to the paths that start with this, after {@code /v1/encoded/}. */
+    /** Applies a fault to the paths that start with this, after {@code /v1/encoded/}. The longest match wins. */
     void on(String path, Fault fault) {
         faults.put(path, fault);
     }
@@ -70,8 +71,8 @@ final class FaultyProxy implements AutoCloseable {
         paths.add(path);
         Fault fault = faults.entrySet().stream()
                 .filter(entry -> path.startsWith(entry.getKey()))
+                .max(Comparator.comparingInt(entry -> entry.getKey().length()))
                 .map(Map.Entry::getValue)
-                .findFirst()
                 .orElse(ProxiedRequest::pass);
         try (exchange) {
             fault.handle(new ProxiedRequest(exchange, exchange.getRequestBody().readAllBytes()));
@@ -120,7 +121,9 @@ final class FaultyProxy implements AutoCloseable {
         /** Forwards the request to another path, and breaks off the response after a number of bytes. */
         void pass(String pathAndQuery, long maxBytes) throws IOException {
             HttpResponse<InputStream> response = open(pathAndQuery);
-            response.headers().firstValue("retry-after").ifPresent(delay -> header("retry-after", delay));
+            for (String name : List.of("retry-after", WireCodec.SYNCED_HEIGHT_HEADER)) {
+                response.headers().firstValue(name).ifPresent(value -> header(name, value));
+            }
             exchange.sendResponseHeaders(response.statusCode(), 0);
             try (InputStream in = response.body()) {
                 byte[] buffer = new byte[4_096];

@@ -22,7 +22,8 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 /** The client on ledgers with another consensus engine than BFT. */
 class RemoteEnginesTest extends RemoteFixture {
     private RemoteLedger connectTo(ConsensusEngine engine, Bytes settings) {
-        Parameters parameters = Parameters.DEFAULT.toBuilder().engineSettings(settings).build();
+        Parameters parameters =
+                Parameters.DEFAULT.toBuilder().engineSettings(settings).build();
         LocalCluster cluster = keep(LocalCluster.in(directory)
                 .validators(1)
                 .engine(engine)
@@ -50,14 +51,17 @@ class RemoteEnginesTest extends RemoteFixture {
         RemoteLedger client = connectTo(new PoaEngine(), new PoaSettings(5, 300).encode());
         Hash id = callQueryAndSubscribe(client);
 
-        assertThat(client.proveAndVerify(ProofRequest.transaction(id)).join().subject()).isNotNull();
+        assertThat(client.proveAndVerify(ProofRequest.transaction(id)).join().subject())
+                .isNotNull();
     }
 
     @Test
     void proofOfWorkSupportsAllButProofs() {
-        RemoteLedger client = connectTo(new PowEngine(), PowSettings.of(1, 300, 10_000, 1_000).encode());
+        RemoteLedger client =
+                connectTo(new PowEngine(), PowSettings.of(1, 300, 10_000, 1_000).encode());
         Hash id = callQueryAndSubscribe(client);
 
-        assertThatThrownBy(client.proveAndVerify(ProofRequest.transaction(id))::join).hasMessageContaining("consensus engine does not support light clients");
+        assertThatThrownBy(client.proveAndVerify(ProofRequest.transaction(id))::join)
+                .hasMessageContaining("consensus engine does not support light clients");
     }
 }

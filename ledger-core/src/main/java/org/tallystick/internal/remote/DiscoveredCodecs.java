@@ -16,6 +16,7 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.query.CheckedSchemas;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.LedgerException;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
@@ -26,10 +27,15 @@ public final class DiscoveredCodecs implements ContractCodecs {
     private final Map<Class<?>, ContractCodec> byRecord = new ConcurrentHashMap<>();
     private final Map<ContractId, ContractCodec> newest = new ConcurrentHashMap<>();
     private final Supplier<CheckedSchemas> schemas;
+    private final Runnable onConflict;
 
-    /** @param schemas supplies the ledger's current schemas */
-    public DiscoveredCodecs(List<RecordContract> registered, Supplier<CheckedSchemas> schemas) {
+    /**
+     * @param schemas supplies the ledger's current schemas
+     * @param onConflict runs before a record is rejected as incompatible with those schemas; must not block
+     */
+    public DiscoveredCodecs(List<RecordContract> registered, Supplier<CheckedSchemas> schemas, Runnable onConflict) {
         this.schemas = schemas;
+        this.onConflict = onConflict;
         registered.stream()
                 .sorted(Comparator.comparingInt(RecordContract::version))
                 .forEach(this::add);
@@ -49,7 +55,13 @@ public final class DiscoveredCodecs implements ContractCodecs {
     @Override
     public ContractCodec codec(Class<?> type) {
         ContractCodec known = byRecord.get(type);
-        return schemas.get().requireCompatible(known == null ? discover(type) : known);
+        ContractCodec own = known == null ? discover(type) : known;
+        try {
+            return schemas.get().requireCompatible(own);
+        } catch (LedgerException conflict) {
+            onConflict.run();
+            throw conflict;
+        }
     }
 
     @Override

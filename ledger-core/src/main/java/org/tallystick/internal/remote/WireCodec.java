@@ -51,6 +51,9 @@ public final class WireCodec {
     /** The maximum size of a response: a proof with the most epoch transitions and the largest transaction fits. */
     public static final int MAX_RESPONSE_BYTES = 64 << 20;
 
+    /** The header of a {@code BEHIND} response that has the node's height, if the node is in sync with its peers. */
+    public static final String SYNCED_HEIGHT_HEADER = "ledger-synced-height";
+
     private static final int VERSION = 1;
     private static final int MAX_NAME = 64;
     private static final int MAX_MESSAGE_CHARS = 4_096;

@@ -254,22 +254,39 @@ abstract class JacksonModuleContract {
     @Test
     @Tag("slow")
     void proofsOfEntriesAndKeysAreReadBackAndVerified(@TempDir Path directory) throws Exception {
-        try (Ledger ledger = Town.node(directory, genesis -> genesis.contract(LogContract.ID, 1).contract(KeyValueContract.ID, 1)).open()) {
+        try (Ledger ledger = Town.node(
+                        directory,
+                        genesis -> genesis.contract(LogContract.ID, 1).contract(KeyValueContract.ID, 1))
+                .open()) {
             AppendOnlyLog log = ledger.log("audit").as(ledger.account(Town.FAMILY));
             KeyValueStore store = ledger.keyValueStore("prices").as(ledger.account(Town.FAMILY));
             log.append("first").join();
             store.put("lamp", "20").join();
             LogEntryProof entry = log.prove(0).join();
-            String json = mapper.write(new Evidence(entry, List.of(store.prove("lamp").join(), store.prove("desk").join())));
+            String json = mapper.write(new Evidence(
+                    entry,
+                    List.of(store.prove("lamp").join(), store.prove("desk").join())));
             Evidence read = mapper.read(json, Evidence.class);
 
-            assertThat(mapper.write(entry)).isEqualTo("{\"log\":\"audit\",\"index\":\"0\",\"proof\":\"" + entry.toBytes().toHex() + "\"}");
+            assertThat(mapper.write(entry))
+                    .isEqualTo("{\"log\":\"audit\",\"index\":\"0\",\"proof\":\""
+                            + entry.toBytes().toHex() + "\"}");
             assertThat(read.entry().verify(ledger.lightClient())).isEqualTo(entry.verify(ledger.lightClient()));
             assertThat(read.values()).extracting(KeyValueProof::key).containsExactly("lamp", "desk");
-            assertThat(read.values().get(0).verify(ledger.lightClient())).isEqualTo(store.get("lamp").join());
+            assertThat(read.values().get(0).verify(ledger.lightClient()))
+                    .isEqualTo(store.get("lamp").join());
             assertThat(read.values().get(1).verify(ledger.lightClient())).isEmpty();
-            Map.of("\"audit\"", "\"other\"", "\"lamp\"", "\"sofa\"", "\"prices\"", "\"\"", "\"proof\":\"", "\"proof\":\"00")
-                    .forEach((valid, invalid) -> assertThatThrownBy(() -> mapper.read(json.replace(valid, invalid), Evidence.class))
+            Map.of(
+                            "\"audit\"",
+                            "\"other\"",
+                            "\"lamp\"",
+                            "\"sofa\"",
+                            "\"prices\"",
+                            "\"\"",
+                            "\"proof\":\"",
+                            "\"proof\":\"00")
+                    .forEach((valid, invalid) -> assertThatThrownBy(
+                                    () -> mapper.read(json.replace(valid, invalid), Evidence.class))
                             .isInstanceOf(invalidInput()));
         }
     }

@@ -7,14 +7,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.access.RequestAuthorizer;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
-import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.gateway.internal.response.Download;
 import org.tallystick.gateway.internal.response.GatewayReply;
 import org.tallystick.gateway.internal.response.HttpProblem;
@@ -47,7 +46,7 @@ final class Dispatcher {
     private final WorkBudgets budgets;
     private final RequestCharges charges;
     private final ThrottledErrorLog errorLog;
-    private final LongSupplier headHeight;
+    private final LongConsumer minHeightCheck;
     private final Map<RouteWorker, JobQueue> workers = new EnumMap<>(RouteWorker.class);
     private final Map<String, JobQueue> workersByProvider = new HashMap<>();
 
@@ -62,12 +61,12 @@ final class Dispatcher {
         }
     }
 
-    /** @param headHeight the height of the node's last block */
+    /** @param minHeightCheck throws an {@link HttpProblem} if the node has not reached a height */
     Dispatcher(
             RouteTable routes,
             RequestAuthorizer authorizer,
             WorkBudgets budgets,
-            LongSupplier headHeight,
+            LongConsumer minHeightCheck,
             NodeRuntime runtime) {
         this.routes = routes;
         this.authorizer = authorizer;
@@ -75,7 +74,7 @@ final class Dispatcher {
         this.budgets = budgets;
         this.charges = new RequestCharges(budgets);
         this.errorLog = ThrottledErrorLog.of(Dispatcher.class, runtime::nanoTime);
-        this.headHeight = headHeight;
+        this.minHeightCheck = minHeightCheck;
         workers.put(RouteWorker.INLINE, new FairWorker("bodies", runtime, budgets)); // only for large bodies
         workers.put(RouteWorker.BLOCKS, new FairWorker("blocks", runtime, budgets));
         workers.put(RouteWorker.QUERIES, new FairWorker("queries", runtime, budgets));
@@ -205,7 +204,7 @@ final class Dispatcher {
     private CompletableFuture<? extends GatewayReply> handle(AdmittedRequest admitted) {
         try {
             requireBudget(admitted); // check again: the payer's earlier requests have been charged by now
-            requireMinHeight(admitted);
+            minHeightCheck.accept(numberInHeader(admitted, MIN_HEIGHT_HEADER));
             return admitted.route().handler().handle(admitted.request());
         } catch (Exception e) {
             HttpProblem problem = problemOf(e);
@@ -213,14 +212,6 @@ final class Dispatcher {
                 charges.chargeFailedQuery(admitted.request().payer(), problem);
             }
             throw problem;
-        }
-    }
-
-    private void requireMinHeight(AdmittedRequest admitted) {
-        long seenByClient = numberInHeader(admitted, MIN_HEIGHT_HEADER);
-        long height = headHeight.getAsLong();
-        if (seenByClient > height) {
-            throw ChainPosition.behind("this node", height, seenByClient);
         }
     }
 

@@ -2,7 +2,7 @@ package org.tallystick.gateway.internal.http;
 
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongSupplier;
+import java.util.function.LongConsumer;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.internal.access.HiddenLedgerFilter;
 import org.tallystick.gateway.internal.response.HttpProblem;
@@ -19,7 +19,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
  */
 final class PortSites {
     /** These sites have no blocks, so none of them is behind. */
-    private static final LongSupplier NEVER_BEHIND = () -> Long.MAX_VALUE;
+    private static final LongConsumer NEVER_BEHIND = minHeight -> {};
 
     private final HiddenLedgerFilter hiddenLedgerFilter;
     private final GatewaySite root;

@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
+import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.model.Hash;
 
 /**
@@ -60,6 +61,20 @@ public record ChainPosition(long height, int index, Optional<Hash> seen) {
                 "BEHIND",
                 subject + " is at block " + height + ", and the client has seen block " + seenByClient
                         + "; if this persists, the ledger was restored and has lost that block");
+    }
+
+    /**
+     * Throws BEHIND unless the node has reached a height. A node that is in sync says so in a header, from which the remote
+     * client can tell a lagging node from a false height.
+     */
+    public static void requireHeight(Ledger ledger, long seenByClient) {
+        long height = ledger.head().height();
+        if (seenByClient > height) {
+            HttpProblem problem = behind("this node", height, seenByClient);
+            throw ledger.health().isRunning()
+                    ? problem.withHeader(WireCodec.SYNCED_HEIGHT_HEADER, Long.toString(height))
+                    : problem;
+        }
     }
 
     /** The height of the block whose hash is {@link #seen}. */

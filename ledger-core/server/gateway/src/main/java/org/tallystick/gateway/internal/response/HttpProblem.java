@@ -147,6 +147,11 @@ public final class HttpProblem extends RuntimeException {
         return new HttpProblem(HttpStatus.INTERNAL_SERVER_ERROR, "INTERNAL", "internal error; see the node's log");
     }
 
+    /** Returns a copy whose only additional response header is this one. */
+    HttpProblem withHeader(String name, String value) {
+        return new HttpProblem(status, reason, getMessage(), revert, Map.of(name, value));
+    }
+
     public HttpStatus status() {
         return status;
     }

@@ -19,6 +19,7 @@ import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteAccess;
@@ -60,7 +61,11 @@ class DispatcherTest {
                     CacheShares.ofDedicatedPort(),
                     SignatureProvider.PORTABLE.verifier()), // no test signs in
             budgets,
-            () -> HEAD_HEIGHT,
+            minHeight -> {
+                if (minHeight > HEAD_HEIGHT) {
+                    throw ChainPosition.behind("this node", HEAD_HEIGHT, minHeight);
+                }
+            },
             runtime);
 
     private Route route(Route.RouteBuilder builder, RouteAccess access, RouteWorker worker) {

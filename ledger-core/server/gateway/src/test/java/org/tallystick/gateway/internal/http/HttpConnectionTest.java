@@ -85,7 +85,7 @@ class HttpConnectionTest {
                         false,
                         List.of(new RouteGroup("/relay", List.of(), 36 << 10, true, List.of(), true))),
                 budgets,
-                new Dispatcher(table, readers, budgets, () -> 0, runtime),
+                new Dispatcher(table, readers, budgets, minHeight -> {}, runtime),
                 Optional.empty(),
                 Optional.empty());
         HeadReader heads = new HeadReader(new TrustedProxies(List.of()));
