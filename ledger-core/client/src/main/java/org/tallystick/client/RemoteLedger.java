@@ -202,7 +202,8 @@ public final class RemoteLedger implements LedgerClient {
     /**
      * {@inheritDoc}
      *
-     * <p>The subscription outlasts any outage of the gateways. Without the right to read the whole ledger, an event's receipt has
+     * <p>The subscription outlasts any outage of the gateways. If those that respond lack its position for ten timeouts, it ends
+     * with a retryable {@link GatewayException}. Without the right to read the whole ledger, an event's receipt has
      * only the transaction id, its place in the chain, and that event.
      */
     @Override

@@ -1,6 +1,7 @@
 package org.tallystick.client;
 
 import java.io.ByteArrayOutputStream;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
@@ -57,6 +59,10 @@ final class RemoteSubscription<E extends Event> implements Subscription {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteSubscription.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5));
     private static final int MAX_LINE_BYTES = 2 * ReceiptCodec.MAX_BYTES + 64;
+
+    /** After this many timeouts without an accepted stream, one gateway that lacks the position ends the subscription. */
+    private static final int TIMEOUTS_FOR_ONE_REFUSAL = 10;
+
     private static final Pattern ID = Pattern.compile("id: ([0-9]{1,18})\\.([0-9]{1,9})\\.([0-9a-f]{64})");
 
     private final CompletableFuture<Void> result = new CompletableFuture<>();
@@ -77,6 +83,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
     private final Set<GatewayEndpoint> withUnreadableEvent = new HashSet<>(); // since an event was last delivered
     private final Map<GatewayEndpoint, Position> markers = new HashMap<>();
     private final Map<GatewayEndpoint, Long> behindSinceNanos = new HashMap<>();
+    private OptionalLong unservedSinceNanos = OptionalLong.empty();
     private Position afterLastEvent;
     private Position position;
     private int gatewayIndex;
@@ -302,9 +309,11 @@ final class RemoteSubscription<E extends Event> implements Subscription {
             String path =
                     "encoded/" + (mode.hasReceipts() ? "receipts/" : "events/") + contract + "/" + type.getSimpleName()
                             + "?from=" + from() + "&chain=" + session.settings().chainId();
+            long minHeight = position.block().isPresent() ? position.height() : 0;
+            HttpRequest.Builder request = gateway.request(path).header("ledger-min-height", Long.toString(minHeight));
             CompletableFuture<HttpResponse<Bytes>> started = session.transport()
                     .start(
-                            gateway.request(path).build(),
+                            request.build(),
                             head -> head.statusCode() == 200
                                     ? HttpResponse.BodySubscribers.fromSubscriber(this, self -> Bytes.EMPTY)
                                     : new HttpTransport.BoundedBuffer(HttpTransport.MAX_PROBLEM_BYTES));
@@ -364,7 +373,23 @@ final class RemoteSubscription<E extends Event> implements Subscription {
             } else if (lacksPosition(failure) && rewindFor(gateway)) {
                 connect(mode, maySignInAgain);
             } else {
+                if (reply.syncedHeight().isPresent() || Set.of("LOST_HISTORY", "PRUNED").contains(failure.reason())) {
+                    endIfUnserved(failure);
+                }
                 report(failure);
+            }
+        }
+
+        /** The source of a forged position may be gone, and waiting for it would stall the subscription without an error. */
+        private void endIfUnserved(AttemptFailure failure) {
+            long since = unservedSinceNanos.orElse(startedAtNanos);
+            unservedSinceNanos = OptionalLong.of(since);
+            if (startedAtNanos - since > TIMEOUTS_FOR_ONE_REFUSAL * session.settings().timeout().toNanos()) {
+                throw AttemptFailure.summarize(
+                        "no gateway serves the position " + position
+                                + "; subscribe again once all are available, or from an earlier position",
+                        Map.of(gateway, failure),
+                        true);
             }
         }
 
@@ -477,6 +502,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
                 throw AttemptFailure.invalid("the stream has another block at height " + at.height());
             }
             refusals.clear();
+            unservedSinceNanos = OptionalLong.empty();
             behindSinceNanos.remove(gateway);
             if (at.index() != Position.END_OF_BLOCK) {
                 messageId = Optional.of(at);

@@ -79,10 +79,11 @@ final class ReportedHeights {
     synchronized boolean onBehind(GatewayEndpoint gateway, long height, long askedAtNanos, List<HeightReport> reports) {
         boolean isBehindItself = false;
         for (HeightReport report : reports) {
-            boolean isOwn = report.reporter() == gateway;
             if (report.height() <= height) {
                 continue;
-            } else if (askedAtNanos - report.atNanos() <= (isOwn ? ownGraceNanos : graceNanos)) {
+            }
+            boolean isOwn = report.reporter() == gateway;
+            if (askedAtNanos - report.atNanos() <= (isOwn ? ownGraceNanos : graceNanos)) {
                 isBehindItself |= isOwn;
             } else if (disputedHeights.putIfAbsent(new Dispute(gateway, report.reporter()), report.height()) == null) {
                 LOG.warn(

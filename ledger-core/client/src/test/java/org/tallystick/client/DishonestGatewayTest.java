@@ -7,6 +7,7 @@ import static org.tallystick.fixtures.Town.FAMILY;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.awaitility.Awaitility;
@@ -167,6 +168,18 @@ class DishonestGatewayTest extends RemoteFixture {
                 request -> request.respond(200, Bytes.utf8("id: 1.1." + Hash.ZERO + "\ndata: 0 " + forged + "\n\n")));
         subscribe(connect(liar.uri(), second.uri()));
 
+        assertThat(notes.take()).isEqualTo("0");
+    }
+
+    @Test
+    void aForgedPositionEndsASubscriptionInsteadOfStallingIt() throws InterruptedException {
+        RemoteLedger.Builder builder = builder(liar.uri(), second.uri()).timeout(Duration.ofMillis(500));
+        RemoteLedger client = keep(Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(builder::connect, Objects::nonNull));
+        liar.on("", request -> {});
+        Subscription forged = client.subscribe(Grants.Given.class, Position.after(FALSE_HEIGHT, Hash.ZERO), event -> {});
+
+        assertThat(refusalOf(forged.ended()::join)).hasMessageContainingAll("BEHIND", "from an earlier position");
+        subscribe(connect(second.uri()));
         assertThat(notes.take()).isEqualTo("0");
     }
 
