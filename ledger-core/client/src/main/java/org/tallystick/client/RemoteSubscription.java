@@ -373,7 +373,8 @@ final class RemoteSubscription<E extends Event> implements Subscription {
             } else if (lacksPosition(failure) && rewindFor(gateway)) {
                 connect(mode, maySignInAgain);
             } else {
-                if (reply.syncedHeight().isPresent() || Set.of("LOST_HISTORY", "PRUNED").contains(failure.reason())) {
+                if (reply.syncedHeight().isPresent()
+                        || Set.of("LOST_HISTORY", "PRUNED").contains(failure.reason())) {
                     endIfUnserved(failure);
                 }
                 report(failure);
@@ -384,7 +385,8 @@ final class RemoteSubscription<E extends Event> implements Subscription {
         private void endIfUnserved(AttemptFailure failure) {
             long since = unservedSinceNanos.orElse(startedAtNanos);
             unservedSinceNanos = OptionalLong.of(since);
-            if (startedAtNanos - since > TIMEOUTS_FOR_ONE_REFUSAL * session.settings().timeout().toNanos()) {
+            if (startedAtNanos - since
+                    > TIMEOUTS_FOR_ONE_REFUSAL * session.settings().timeout().toNanos()) {
                 throw AttemptFailure.summarize(
                         "no gateway serves the position " + position
                                 + "; subscribe again once all are available, or from an earlier position",

@@ -174,9 +174,13 @@ class DishonestGatewayTest extends RemoteFixture {
     @Test
     void aForgedPositionEndsASubscriptionInsteadOfStallingIt() throws InterruptedException {
         RemoteLedger.Builder builder = builder(liar.uri(), second.uri()).timeout(Duration.ofMillis(500));
-        RemoteLedger client = keep(Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(builder::connect, Objects::nonNull));
+        RemoteLedger client = keep(Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(builder::connect, Objects::nonNull));
         liar.on("", request -> {});
-        Subscription forged = client.subscribe(Grants.Given.class, Position.after(FALSE_HEIGHT, Hash.ZERO), event -> {});
+        Subscription forged =
+                client.subscribe(Grants.Given.class, Position.after(FALSE_HEIGHT, Hash.ZERO), event -> {});
 
         assertThat(refusalOf(forged.ended()::join)).hasMessageContainingAll("BEHIND", "from an earlier position");
         subscribe(connect(second.uri()));

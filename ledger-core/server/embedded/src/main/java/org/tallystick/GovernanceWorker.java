@@ -14,6 +14,7 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.ReadinessAnnouncer;
+import org.tallystick.node.internal.ReleaseErrors;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
@@ -97,7 +98,7 @@ final class GovernanceWorker implements AutoCloseable {
                 finish(result, () -> result.complete(null));
             }
         } catch (IllegalStateException e) {
-            fail(result, new LedgerException(e.getMessage(), e));
+            fail(result, ReleaseErrors.of(e));
         } catch (RuntimeException e) {
             fail(result, Throwables.unwrap(e));
         }

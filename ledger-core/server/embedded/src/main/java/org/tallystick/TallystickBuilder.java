@@ -365,7 +365,7 @@ public final class TallystickBuilder {
         } catch (LedgerException e) {
             throw new LedgerException(
                     "development mode cannot release the edited contracts: " + e.getMessage()
-                            + "\nThe ledger is unchanged. Fix this, or for a new, empty ledger delete the whole"
+                            + ". The ledger is unchanged. Fix this, or for a new, empty ledger delete the whole"
                             + " directory " + directory,
                     e);
         }

@@ -75,7 +75,8 @@ class EditedContractTest {
             assertThat(count(ledger, edited)).isEqualTo(2);
             assertThatThrownBy(ledger.release(edited)::join).hasMessageContaining("version in Counter to 2");
             assertThatThrownBy(ledger.release(builds.compile(INCOMPATIBLE.replace("\", 1)", "\", 2)")))::join)
-                    .hasMessageContainingAll("cannot be released", "total");
+                    .hasMessageContainingAll("cannot be released", "total")
+                    .hasMessageNotContaining("u000a");
 
             ledger.release(builds.counter(2, 10)).join();
             assertThat(count(ledger, edited)).isEqualTo(12);
@@ -100,7 +101,8 @@ class EditedContractTest {
         Contract<?> incompatible = builds.compile(INCOMPATIBLE);
         assertThatThrownBy(() -> open(true, incompatible))
                 .isInstanceOf(LedgerException.class)
-                .hasMessageContainingAll("total", "delete the whole directory");
+                .hasMessageContainingAll("total", "delete the whole directory")
+                .hasMessageNotContaining("u000a");
         try (Tallystick ledger = open(false, edited)) {
             assertThat(ledger.health().describe()).doesNotContain("Counter");
             ledger.release(edited).join();

@@ -88,8 +88,8 @@ final class NodeCode {
     private static void warnIfEdited(Contract<?> copy, ContractCode activeCode) {
         if (copy.version() == activeCode.version() && CodePackager.isEdited(copy, activeCode)) {
             LOG.warn(
-                    "the application's classes or settings for {} differ from the ledger's active code {}; to"
-                            + " change the rules, release the contract with a higher version number",
+                    "the application's classes or settings for {} differ from the ledger's active code {}, which"
+                            + " runs until the edit is released: by development mode, or with a higher version number",
                     activeCode,
                     activeCode.hash());
         }

@@ -85,8 +85,7 @@ public final class DevelopmentReleases {
                 LoggerFactory.getLogger(DevelopmentReleases.class).info("development mode has released {}", changed);
             }
         } catch (CompletionException | IllegalArgumentException | IllegalStateException e) {
-            Throwable cause = Throwables.unwrap(e);
-            throw new LedgerException(cause.getMessage() == null ? cause.toString() : cause.getMessage(), cause);
+            throw ReleaseErrors.of(Throwables.unwrap(e));
         }
     }
 
