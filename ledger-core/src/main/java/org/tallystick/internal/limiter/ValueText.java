@@ -28,7 +28,9 @@ public final class ValueText {
      * a string, number or other plain value. Returns null if the object's own {@code toString} does.
      */
     public static String of(Object value) {
-        if (value instanceof Number) { // a large one takes longer to convert than to copy
+        // A large number takes longer to convert than to copy. A builder is copied even if the caller keeps only a
+        // part.
+        if (value instanceof Number || value instanceof StringBuilder) {
             ExecutionLimiter.current().scan(Sizes.shallow(value));
         }
         if (isLeaf(value)) {
