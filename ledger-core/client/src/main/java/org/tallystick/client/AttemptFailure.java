@@ -96,7 +96,7 @@ final class AttemptFailure extends Exception {
     static AttemptFailure of(HttpTransport.Reply reply) {
         int status = reply.status();
         Map<String, JsonNode> problem = problemIn(reply.body());
-        String reason = textOf(problem, "reason").orElse("HTTP_" + status);
+        String reason = textOf(problem, "reason").orElse(reasonOfProxy(status));
         String detail = textOf(problem, "detail").orElse("the response does not come from a gateway");
         boolean isGatewayFault = status >= 500 && !reason.equals(QueryFailedException.CODE); // else the contract's
         boolean isRetryable = isGatewayFault || RETRYABLE_STATUSES.contains(status) || reason.equals(UNKNOWN_READER);
@@ -108,6 +108,20 @@ final class AttemptFailure extends Exception {
                 status,
                 !isUnprocessed,
                 retryAfterIn(reply.headers()));
+    }
+
+    private static String reasonOfProxy(int status) {
+        return "HTTP_" + status;
+    }
+
+    /** Whether a proxy has responded, as one without a backend does, and has not asked for credentials. */
+    boolean isProxyOutage() {
+        return reason.equals(reasonOfProxy(status)) && status != 401 && status != 403;
+    }
+
+    /** Returns the same failure as one that is retried. */
+    AttemptFailure asUnavailable() {
+        return new AttemptFailure(Kind.UNAVAILABLE, reason, getMessage(), status, mayHaveArrived, retryAfter);
     }
 
     private static String remedyFor(String reason) {

@@ -370,6 +370,8 @@ final class RemoteSubscription<E extends Event> implements Subscription {
                 connect(StreamMode.PROBE, maySignInAgain);
             } else if (mode.hasReceipts() && (failure.status() == 401 || failure.status() == 403)) {
                 connect(StreamMode.EVENTS, maySignInAgain);
+            } else if (failure.isProxyOutage()) {
+                report(failure.asUnavailable());
             } else if (lacksPosition(failure) && rewindFor(gateway)) {
                 connect(mode, maySignInAgain);
             } else {

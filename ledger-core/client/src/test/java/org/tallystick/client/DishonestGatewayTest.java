@@ -121,7 +121,7 @@ class DishonestGatewayTest extends RemoteFixture {
 
     @Test
     void aFalseSequenceNumberCostsAtMostOneCall() {
-        WireCodec.LanePosition lie = new WireCodec.LanePosition(FALSE_HEIGHT, 1_000_000);
+        WireCodec.LanePosition lie = new WireCodec.LanePosition(FALSE_HEIGHT, 3); // the next one is 1
         liar.on("lanes", request -> request.forge(out -> WireCodec.write(lie, out)));
         RemoteLedger client = connect(liar.uri(), second.uri());
 
@@ -148,7 +148,7 @@ class DishonestGatewayTest extends RemoteFixture {
 
     @Test
     void aFalseProgressMarkerHidesNoEvent() throws InterruptedException {
-        for (long height : new long[] {node.head().height() + 1, FALSE_HEIGHT}) {
+        for (long height : new long[] {1, node.head().height() + 1, FALSE_HEIGHT}) {
             liar.on(
                     "receipts",
                     request -> request.respond(200, Bytes.utf8("id: " + height + ".0." + Hash.ZERO + "\n\n")));
@@ -184,6 +184,14 @@ class DishonestGatewayTest extends RemoteFixture {
 
         assertThat(refusalOf(forged.ended()::join)).hasMessageContainingAll("BEHIND", "from an earlier position");
         subscribe(connect(second.uri()));
+        assertThat(notes.take()).isEqualTo("0");
+    }
+
+    @Test
+    void aProxyWithoutABackendDoesNotEndASubscription() throws InterruptedException {
+        liar.once("receipts", request -> request.respond(404, Bytes.utf8("404 page not found")));
+        subscribe(connect(liar.uri()));
+
         assertThat(notes.take()).isEqualTo("0");
     }
 
