@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,7 +25,7 @@ record StagedRepository(Path directory) {
         String version = valuesOf("version", parent).get(0);
         StagedRepository repository = new StagedRepository(directory);
         repository.stage(CHECKOUT, version);
-        for (String module : valuesOf("module", parent)) {
+        for (String module : Set.copyOf(valuesOf("module", parent))) { // profiles can repeat a module
             repository.stage(CHECKOUT.resolve(module), version);
         }
         return repository;
