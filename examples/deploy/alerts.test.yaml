@@ -1,5 +1,5 @@
 # promtool test rules alerts.test.yaml: the metrics are healthy for ten minutes, then the alerts fire.
-rule_files: [alerts.yaml]
+rule_files: [../../ledger-core/server/cli/src/main/resources/org/tallystick/cli/monitoring/alerts.yaml]
 tests:
   - interval: 1m
     input_series:

@@ -36,6 +36,8 @@ import org.yaml.snakeyaml.Yaml;
 /** The files of {@code examples/deploy}, as far as they can be checked without an engine or a cluster. */
 class DeployFilesIT {
     private static final Path DEPLOY = Path.of("../deploy");
+    private static final Path MONITORING =
+            Path.of("../../ledger-core/server/cli/src/main/resources/org/tallystick/cli/monitoring");
 
     /** The model of Kubernetes, without the place in which it keeps unknown fields. */
     private static HasMetadata strictly(String yaml) throws IOException {
@@ -146,7 +148,7 @@ class DeployFilesIT {
                 .open()) {
             real = ledger.operations().metrics().series();
         }
-        String rules = Files.readString(DEPLOY.resolve("alerts.yaml"));
+        String rules = Files.readString(MONITORING.resolve("alerts.yaml"));
         assertThat(real.stream().map(Metrics.Series::family))
                 .containsAll(Pattern.compile("tallystick_\\w+")
                         .matcher(rules)
@@ -171,7 +173,7 @@ class DeployFilesIT {
                                         .collect(Collectors.joining("", "{instance='$node'", "}"))))
                 .toList();
         List<?> queries = new ObjectMapper()
-                .readTree(DEPLOY.resolve("dashboard.json").toFile()).findValuesAsText("expr").stream()
+                .readTree(MONITORING.resolve("dashboard.json").toFile()).findValuesAsText("expr").stream()
                         .map(query ->
                                 Map.of("expr", "absent(" + query + ")", "eval_time", "8m", "exp_samples", List.of()))
                         .toList();
