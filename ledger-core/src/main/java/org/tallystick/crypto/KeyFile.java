@@ -37,6 +37,7 @@ public final class KeyFile {
     public static final int MAX_KEYS = 10_000;
 
     private static final int MAX_BYTES = 16 << 20;
+    private static final int MIN_RANDOM_PASSPHRASE_LENGTH = 32;
 
     // Lower case only, because other PKCS #12 readers are case-insensitive.
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
@@ -60,6 +61,27 @@ public final class KeyFile {
      * @throws KeyFileException of kind EXISTS, PERMISSIONS or IO
      */
     public static void create(Path file, Map<String, PrivateKey> keys, char[] passphrase) {
+        create(file, keys, passphrase, Pkcs12.KEY_ITERATIONS, Pkcs12.MAC_ITERATIONS);
+    }
+
+    /**
+     * Writes a new file without key stretching, so that writing and opening it take a hundredth of the usual time. This is safe
+     * only if the passphrase has at least 128 bits from a secure random generator. Never pass one that a person has chosen.
+     *
+     * @throws IllegalArgumentException if the passphrase has fewer than 32 characters
+     * @throws KeyFileException of kind EXISTS, PERMISSIONS or IO
+     */
+    public static void createWithoutStretching(Path file, Map<String, PrivateKey> keys, char[] randomPassphrase) {
+        if (randomPassphrase.length < MIN_RANDOM_PASSPHRASE_LENGTH) {
+            throw new IllegalArgumentException(
+                    "a key file without key stretching needs a random passphrase of at least "
+                            + MIN_RANDOM_PASSPHRASE_LENGTH + " characters; otherwise use KeyFile.create");
+        }
+        create(file, keys, randomPassphrase, Pkcs12.MIN_ITERATIONS, Pkcs12.MIN_ITERATIONS);
+    }
+
+    private static void create(
+            Path file, Map<String, PrivateKey> keys, char[] passphrase, int keyIterations, int macIterations) {
         checkPassphrase(passphrase);
         SortedMap<String, PrivateKey> sorted = new TreeMap<>(keys);
         sorted.keySet().forEach(KeyFile::checkName);
@@ -67,7 +89,7 @@ public final class KeyFile {
             throw new IllegalArgumentException("a key file has from 1 to " + MAX_KEYS + " keys, not " + sorted.size());
         }
         SecureRandom random = JdkProvider.random();
-        byte[] content = Pkcs12.write(sorted, passphrase, random);
+        byte[] content = Pkcs12.write(sorted, passphrase, keyIterations, macIterations, random);
         try {
             AtomicFiles.createOwnerOnly(file, content, random);
         } catch (FileAlreadyExistsException e) {

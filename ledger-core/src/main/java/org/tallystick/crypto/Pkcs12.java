@@ -53,6 +53,9 @@ final class Pkcs12 {
     /** Maximum iteration count accepted when reading, which bounds the CPU time for a crafted file. */
     static final int MAX_ITERATIONS = 5_000_000;
 
+    /** Iterations for a random passphrase, which needs no key stretching: the minimum of NIST SP 800-132. */
+    static final int MIN_ITERATIONS = 1_000;
+
     private static final int SALT_BYTES = 16;
     private static final AlgorithmIdentifier ED25519 = new AlgorithmIdentifier(EdECObjectIdentifiers.id_Ed25519);
     private static final AlgorithmIdentifier SHA256 =
@@ -62,6 +65,16 @@ final class Pkcs12 {
 
     /** Encodes a file containing the given named keys. */
     static byte[] write(SortedMap<String, PrivateKey> keys, char[] passphrase, SecureRandom random) {
+        return write(keys, passphrase, KEY_ITERATIONS, MAC_ITERATIONS, random);
+    }
+
+    /** Encodes a file with the given costs of key derivation. */
+    static byte[] write(
+            SortedMap<String, PrivateKey> keys,
+            char[] passphrase,
+            int keyIterations,
+            int macIterations,
+            SecureRandom random) {
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
         PassphraseCipher cipher = new PassphraseCipher(passphrase);
@@ -71,7 +84,7 @@ final class Pkcs12 {
                 PrivateKey key = entry.getValue();
                 ASN1Set attributes = attributes(entry.getKey(), key);
                 byte[] plain = encode(key);
-                EncryptedPrivateKeyInfo shrouded = cipher.encrypt(plain, salt, KEY_ITERATIONS, random);
+                EncryptedPrivateKeyInfo shrouded = cipher.encrypt(plain, salt, keyIterations, random);
                 Arrays.fill(plain, (byte) 0);
                 builder.addData(bag(PKCSObjectIdentifiers.pkcs8ShroudedKeyBag, shrouded, attributes));
                 CertBag certificate = new CertBag(
@@ -81,7 +94,7 @@ final class Pkcs12 {
                 builder.addData(bag(PKCSObjectIdentifiers.certBag, certificate, attributes));
             }
             BcPKCS12MacCalculatorBuilder mac = new BcPKCS12MacCalculatorBuilder(new JdkSha256Digest(), SHA256);
-            return builder.build(mac.setIterationCount(MAC_ITERATIONS), passphrase)
+            return builder.build(mac.setIterationCount(macIterations), passphrase)
                     .getEncoded();
         } catch (IOException | PKCSException | GeneralSecurityException e) {
             throw new IllegalStateException("cannot encode the keys", e);

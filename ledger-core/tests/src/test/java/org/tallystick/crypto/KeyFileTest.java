@@ -53,6 +53,21 @@ class KeyFileTest {
     }
 
     @Test
+    void onlyALongPassphraseMayGoWithoutKeyStretching() throws Exception {
+        Path file = directory.resolve("account.p12");
+        char[] random = "kV3x9QmZ0aT7uLw2RbN8cYh5JdE1sPf6".toCharArray();
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> KeyFile.createWithoutStretching(file, Map.of("alice", key), PASSPHRASE));
+
+        KeyFile.createWithoutStretching(file, Map.of("alice", key), random);
+
+        assertThat(KeyFile.open(file, "alice", random).publicKey()).isEqualTo(key.publicKey());
+        assertThat(KeyStore.getInstance(file.toFile(), random).getKey("alice", random))
+                .isNotNull();
+        assertThatExceptionOfType(KeyFileException.class).isThrownBy(() -> KeyFile.open(file, "alice", PASSPHRASE));
+    }
+
+    @Test
     void manyKeysShareAFile() {
         Path file = directory.resolve("accounts.p12");
         PrivateKey other = PrivateKey.fromSeed("another seed of thirty-two bytes".getBytes(StandardCharsets.US_ASCII));

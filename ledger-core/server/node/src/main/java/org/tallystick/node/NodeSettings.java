@@ -436,7 +436,12 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Returns a genesis builder with the BFT engine, the built-in contracts, and the code of the given contracts. */
     public static Genesis.Builder genesisBuilder(String network, List<Contract<?>> contracts) {
-        Genesis.Builder genesis = Genesis.builder(network, BftEngine.NAME, SystemRuntime.CLOCK.instant());
+        return genesisBuilder(network, BftEngine.NAME, contracts);
+    }
+
+    /** As {@link #genesisBuilder(String, List)}, with the engine of the given name. */
+    public static Genesis.Builder genesisBuilder(String network, String engine, List<Contract<?>> contracts) {
+        Genesis.Builder genesis = Genesis.builder(network, engine, SystemRuntime.CLOCK.instant());
         for (ContractId builtIn : List.of(
                 TokenContract.ID,
                 AccessContract.ID,

@@ -1,0 +1,210 @@
+package org.tallystick.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.consensus.poa.PoaEngine;
+import org.tallystick.consensus.poa.PoaSettings;
+import org.tallystick.consensus.pow.PowEngine;
+import org.tallystick.consensus.pow.PowSettings;
+import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.KeyFile;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Parameters;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.internal.BuiltInEngines;
+import org.tallystick.node.internal.MemberCard;
+import org.tallystick.support.AtomicFiles;
+
+/**
+ * Writes a network in which one party holds all keys: the genesis, and for each node the directory that {@code init} and
+ * {@code join} would produce. It starts nothing, and ignores the environment. Not thread-safe.
+ */
+final class TestNetworkWriter {
+    /** The names that {@link #engine} accepts. */
+    static final List<String> ENGINES = List.of(BftEngine.NAME, PoaEngine.NAME, PowEngine.NAME);
+
+    /** The name of the genesis file, in the network's directory and in each node's. */
+    static final String GENESIS_FILE = Setting.GENESIS.preset();
+
+    private static final int PASSPHRASE_BYTES = 24;
+
+    /** The backup delay is long enough for a busy machine. */
+    private static final PoaSettings POA_SETTINGS = new PoaSettings(10, 500);
+
+    /** Final after six confirmations of about half a second each, with little CPU time. */
+    private static final PowSettings POW_SETTINGS = PowSettings.of(6, 500, 30_000, 200_000);
+
+    private final Path directory;
+    private final String network;
+    private String engine = BftEngine.NAME;
+    private Consumer<Genesis.Builder> genesisChanges = builder -> {};
+    private Optional<String> sharedPassphrase = Optional.empty();
+
+    /**
+     * A node to write.
+     *
+     * @param name of its directory and its organisation
+     * @param isValidator whether it is a validator and a governor; otherwise the genesis lists it as an observer
+     * @param settings the values for its settings file
+     */
+    record Node(String name, boolean isValidator, Map<Setting, String> settings) {
+        /** A validator. */
+        Node(String name, Map<Setting, String> settings) {
+            this(name, true, settings);
+        }
+    }
+
+    TestNetworkWriter(Path directory, String network) {
+        this.directory = directory;
+        this.network = network;
+    }
+
+    /** Sets the consensus engine. Default: {@code bft}. The others cannot change their validators, and get no governors. */
+    TestNetworkWriter engine(String name) {
+        if (!ENGINES.contains(name)) {
+            throw Exit.USAGE.because("--engine is one of " + String.join(", ", ENGINES) + ", not " + name);
+        }
+        engine = name;
+        return this;
+    }
+
+    /** Adds a genesis customiser. By default only the listed nodes may connect, and any account may call. */
+    TestNetworkWriter genesis(Consumer<Genesis.Builder> change) {
+        genesisChanges = genesisChanges.andThen(change);
+        return this;
+    }
+
+    /** Gives all nodes one {@linkplain #newPassphrase random passphrase}, so that each can open the others' key files. */
+    TestNetworkWriter sharedPassphrase(String passphrase) {
+        sharedPassphrase = Optional.of(passphrase);
+        return this;
+    }
+
+    /** Whether a network with this engine has governors. */
+    static boolean hasGovernors(String engine) {
+        return BuiltInEngines.named(engine).orElseThrow().supportsReconfiguration();
+    }
+
+    /** Writes the nodes, and the network's own genesis file last. The nodes' directories must not exist. */
+    Genesis write(List<Node> nodes) throws IOException {
+        nodes.forEach(this::requireAbsent);
+        if (!Files.isDirectory(directory)) {
+            AtomicFiles.createOwnerOnlyDirectory(directory);
+        }
+        Genesis.Builder builder = genesisBuilder(nodes.get(0));
+        List<Governor> governors = new ArrayList<>();
+        for (Node node : nodes) {
+            MemberCard card = writeNode(node);
+            if (node.isValidator()) {
+                builder.validator(card.validator());
+                governors.add(card.governor());
+            } else {
+                builder.node(card.validator().node());
+            }
+        }
+        if (hasGovernors(engine)) {
+            governors.sort(Comparator.comparing(Governor::account));
+            int majority = governors.size() / 2 + 1;
+            builder.governance(new Governance(governors, majority, majority));
+        }
+        genesisChanges.accept(builder);
+        Genesis genesis = builder.build();
+        for (Node node : nodes) {
+            GenesisFile.save(directory.resolve(node.name()).resolve(GENESIS_FILE), genesis);
+        }
+        GenesisFile.save(directory.resolve(GENESIS_FILE), genesis);
+        return genesis;
+    }
+
+    private Genesis.Builder genesisBuilder(Node first) {
+        Parameters.Builder parameters = Parameters.DEFAULT.toBuilder();
+        if (engine.equals(PoaEngine.NAME)) {
+            parameters.engineSettings(POA_SETTINGS.encode());
+        } else if (engine.equals(PowEngine.NAME)) {
+            parameters.engineSettings(POW_SETTINGS.encode());
+        }
+        try (NodeSettings settings = settingsOf(first)) {
+            return NodeSettings.genesisBuilder(network, engine, settings.withConfiguredContracts(List.of()))
+                    .parameters(parameters.build());
+        }
+    }
+
+    /** Writes one node's directory, with the network's genesis if that exists already. The card is written last. */
+    MemberCard writeNode(Node node) throws IOException {
+        requireAbsent(node);
+        try (NodeSettings settings = settingsOf(node)) {
+            AtomicFiles.createOwnerOnlyDirectory(settings.path(Setting.DIRECTORY));
+            writeText(settings.file(TallystickCli.FILE), SettingsTemplate.of(settings, node.settings()));
+            if (Files.exists(directory.resolve(GENESIS_FILE))) {
+                AtomicFileWriter.write(
+                        settings.file(GENESIS_FILE), Files.readAllBytes(directory.resolve(GENESIS_FILE)));
+            }
+            MemberCard card = writeKeys(node.name(), settings);
+            writeText(settings.file(MemberCard.FILE), JsonText.print(card.json()));
+            return card;
+        }
+    }
+
+    private MemberCard writeKeys(String name, NodeSettings settings) throws IOException {
+        String passphrase = sharedPassphrase.orElseGet(TestNetworkWriter::newPassphrase);
+        writeText(settings.path(Setting.PASSPHRASE_FILE), passphrase);
+        PrivateKey node = PrivateKey.generate(JdkProvider.random());
+        PrivateKey voting = PrivateKey.generate(JdkProvider.random());
+        KeyFile.createWithoutStretching(
+                settings.path(Setting.KEYS), Map.of("node", node, "validator", voting), passphrase.toCharArray());
+        PrivateKey account = writeNewKey(settings.path(Setting.ACCOUNT), NodeSettings.ACCOUNT_KEY, passphrase);
+        PrivateKey recovery = writeNewKey(settings.path(Setting.RECOVERY_KEY), NodeSettings.RECOVERY_KEY, passphrase);
+        return new MemberCard(
+                Identity.of(node, Optional.of(voting)).validator(name),
+                new Governor(name, AccountCodec.idOf(account.publicKey()), recovery.publicKey()));
+    }
+
+    /** Generates a key, and writes it to a new file under a {@linkplain #newPassphrase random passphrase}. */
+    static PrivateKey writeNewKey(Path file, String name, String passphrase) {
+        PrivateKey key = PrivateKey.generate(JdkProvider.random());
+        KeyFile.createWithoutStretching(file, Map.of(name, key), passphrase.toCharArray());
+        return key;
+    }
+
+    /** Returns 192 random bits as text. */
+    static String newPassphrase() {
+        byte[] random = new byte[PASSPHRASE_BYTES];
+        JdkProvider.random().nextBytes(random);
+        return Base64.getUrlEncoder().encodeToString(random);
+    }
+
+    private void requireAbsent(Node node) {
+        if (Files.exists(directory.resolve(node.name()))) {
+            throw Exit.USAGE.because(directory.resolve(node.name()) + " exists already; choose a new directory");
+        }
+    }
+
+    private NodeSettings settingsOf(Node node) {
+        Map<Setting, String> values = new HashMap<>(node.settings());
+        values.put(Setting.DIRECTORY, directory.resolve(node.name()).toString());
+        return new NodeSettings("the setting ", values);
+    }
+
+    private static void writeText(Path file, String text) throws IOException {
+        AtomicFileWriter.write(file, Bytes.utf8(text).toArray());
+    }
+}
