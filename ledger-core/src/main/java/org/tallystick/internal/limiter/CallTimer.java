@@ -88,7 +88,13 @@ public final class CallTimer {
             task.run();
         } finally {
             CURRENT.remove();
+            releasePredicate();
         }
+    }
+
+    /** A trace retains the timer for its measurements. The predicate would retain the block's state and the contracts' code. */
+    private synchronized void releasePredicate() {
+        admitted = contract -> true;
     }
 
     /** Returns this thread's timer, or null. */

@@ -287,6 +287,17 @@ class CodeConsentTest {
         assertThat(ledger.health()).isInstanceOf(Health.Closed.class);
     }
 
+    @Test
+    void closeFreesTheCodeThatTheLastBlockRan() {
+        Ledger ledger = fees.open();
+        assertThat(sell()).isEqualTo(1);
+
+        ledger.close();
+
+        until(() -> reachableLoaders() == 0);
+        assertThat(ledger.health()).isInstanceOf(Health.Closed.class);
+    }
+
     private long reachableLoaders() {
         System.gc();
         return fees.loaders.stream().filter(loader -> loader.get() != null).count();
