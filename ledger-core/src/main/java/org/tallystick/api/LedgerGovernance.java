@@ -169,7 +169,8 @@ public interface LedgerGovernance {
 
     /**
      * Returns this node's signed statement that it has caught up. The governance contract requires it before a new voting key
-     * takes effect. Submit it as a call once {@link Ledger#health()} reports that the node is in sync.
+     * takes effect. Submit it as a call once {@link Ledger#health()} reports that the node is in sync. In a closed or hybrid
+     * network, the account of the node's key can send it without being admitted, once the proposal's timelock has elapsed.
      *
      * @param validFor at most an hour
      * @return empty when the node holds no key that awaits its epoch, or enough validators have not yet confirmed the epoch

@@ -17,6 +17,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryContract.Progress;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
+import org.tallystick.internal.governance.Invitation;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
@@ -26,8 +27,8 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 
 /**
- * Cache of the accounts that have an exemption or reserved capacity: governors, validators, called candidates and admitted
- * nodes. An unauthenticated client can trigger a lookup for any account before signature verification, so each list is decoded
+ * Cache of the accounts that have an exemption or reserved capacity: governors, validators, called candidates, and
+ * invited and admitted nodes. An unauthenticated client can trigger a lookup for any account before signature verification, so each list is decoded
  * only when it changes. Thread-safe.
  */
 final class PrivilegedSenders {
@@ -38,6 +39,8 @@ final class PrivilegedSenders {
             new StateMemo<>(GovernanceContract.ID, PrivilegedSenders::governorsIn);
     private final StateMemo<Map<AccountId, PublicKey>> validators =
             new StateMemo<>(GovernanceContract.ID, PrivilegedSenders::validatorsIn);
+    private final StateMemo<Map<AccountId, List<Invitation>>> invitations =
+            new StateMemo<>(GovernanceContract.ID, PrivilegedSenders::invitationsIn);
     private final StateMemo<List<AccountId>> called = new StateMemo<>(
             Genesis.STAKING_CONTRACT, state -> BuiltInContracts.staking().calledAccounts(state));
     private final StateMemo<Roster> roster = new StateMemo<>(MembersContract.ID, PrivilegedSenders::rosterIn);
@@ -52,6 +55,11 @@ final class PrivilegedSenders {
     /** Returns whether an account belongs to a voting key in the most recently approved configuration. False without governors. */
     boolean isValidator(AccountId account, StateReads state) {
         return validators.in(state).containsKey(account);
+    }
+
+    /** Returns the invitations of the node that an account belongs to. Requires a ledger with governors. */
+    List<Invitation> invitationsOf(AccountId account, StateReads state) {
+        return invitations.in(state).getOrDefault(account, List.of());
     }
 
     /** Whether an account belongs to the voting key of a candidate called up in the latest round. */
@@ -85,6 +93,13 @@ final class PrivilegedSenders {
                 .flatMap(config -> config.validators().validators().stream())
                 .map(Validator::key)
                 .collect(Collectors.toUnmodifiableMap(AccountCodec::idOf, key -> key));
+    }
+
+    private static Map<AccountId, List<Invitation>> invitationsIn(StateReader governance) {
+        StateReader withoutPowers = key -> Optional.empty();
+        long epoch = GovernanceState.decided(governance, withoutPowers).orElseThrow().epoch();
+        return Invitation.allIn(governance, epoch).stream()
+                .collect(Collectors.groupingBy(invitation -> AccountCodec.idOf(invitation.node().key())));
     }
 
     private static Roster rosterIn(StateReader members) {

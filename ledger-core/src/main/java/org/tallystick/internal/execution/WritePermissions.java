@@ -24,6 +24,7 @@ import org.tallystick.model.Transaction;
  *
  * <ul>
  *   <li>A governor calls {@code governance} and uploads code, and the account of an admitted node calls {@code attachments}.
+ *   <li>The account of a node that an approved proposal makes a validator reports that it has caught up.
  *   <li>An owner objects to a recovery, and a validator announces a version. These are <em>single-use</em>: the success
  *       of the call ends the exemption. So the transaction is valid only if it succeeds, or it could be repeated for ever.
  * </ul>

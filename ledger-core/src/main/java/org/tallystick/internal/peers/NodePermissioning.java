@@ -6,7 +6,6 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.contract.StateReader;
-import org.tallystick.contract.governance.ConfigChanges;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
@@ -15,15 +14,16 @@ import org.tallystick.contract.members.QuotaState;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.EpochConfigResolver;
+import org.tallystick.internal.governance.Invitation;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 
 /**
- * Decides which nodes may connect. With the {@code members} contract, these are the nodes that it lists. Otherwise they are the
- * nodes admitted by the genesis, those of active validators, and those of approved new validators, which must catch up first.
- * An approval applies from the end of its delay until its proposal expires. Updated by the ledger thread; may be queried from
- * any thread.
+ * Decides which nodes may connect. With the {@code members} contract, these are the nodes that it lists, and those that an
+ * approved proposal both admits and makes validators. Otherwise they are the nodes admitted by the genesis, those of active
+ * validators, and those of approved new validators. An approval applies from the end of its delay until its proposal expires.
+ * Updated by the ledger thread; may be queried from any thread.
  */
 public final class NodePermissioning {
     private final Genesis genesis;
@@ -33,17 +33,6 @@ public final class NodePermissioning {
     private volatile Set<NodeId> listed; // from the members contract, or else the genesis
     private volatile Set<NodeId> scheduled = Set.of();
     private volatile List<Invitation> invitations = List.of();
-
-    /** The nodes that an approved proposal adds, and its execution window in milliseconds since 1970-01-01T00:00Z. */
-    private record Invitation(Set<NodeId> nodes, long from, long until) {
-        boolean admits(NodeId node, LongSupplier clock) {
-            if (!nodes.contains(node)) {
-                return false;
-            }
-            long time = clock.getAsLong();
-            return from <= time && time <= until;
-        }
-    }
 
     /** {@code now} is the ledger clock, since an idle ledger produces no block that shows that a delay or proposal has expired. */
     public NodePermissioning(Genesis genesis, FinalChain chain, LongSupplier now) {
@@ -59,7 +48,23 @@ public final class NodePermissioning {
     }
 
     public boolean admits(NodeId node) {
-        return genesis.openNetwork() || listed.contains(node) || (!hasMembers && isOfValidator(node));
+        if (genesis.openNetwork() || listed.contains(node)) {
+            return true;
+        }
+        // A concurrent refresh may have listed the node and removed its invitation since the first check.
+        return hasMembers ? awaitsAdmission(node) || listed.contains(node) : isOfValidator(node);
+    }
+
+    /** Whether a proposal would have admitted the node by now, if it did not wait for that node to catch up. */
+    private boolean awaitsAdmission(NodeId node) {
+        return invitationsOf(node)
+                .anyMatch(invitation -> invitation.includesAdmission()
+                        && invitation.atHeight() <= chain.head().height() + 1);
+    }
+
+    private Stream<Invitation> invitationsOf(NodeId node) {
+        return invitations.stream()
+                .filter(invitation -> invitation.node().equals(node) && invitation.isValidAt(now.getAsLong()));
     }
 
     /** Whether the members contract or the genesis lists a node. Listing is optional on open and hybrid networks. */
@@ -70,7 +75,7 @@ public final class NodePermissioning {
     /** Whether the node belongs to a current or incoming validator. */
     public boolean isOfValidator(NodeId node) {
         return scheduled.contains(node)
-                || invitations.stream().anyMatch(invitation -> invitation.admits(node, now))
+                || invitationsOf(node).findAny().isPresent()
                 || chain.head().epochInfo().config().validators().indexOf(node).isPresent();
     }
 
@@ -106,14 +111,7 @@ public final class NodePermissioning {
         scheduled = GovernanceState.scheduled(state)
                 .map(change -> nodesOf(change.config().validators().validators()))
                 .orElse(Set.of());
-        invitations = GovernanceState.proposals(state).stream()
-                .filter(open ->
-                        open.proposal().epoch() == epoch && open.runsFrom().isPresent())
-                .map(open -> new Invitation(
-                        nodesOf(ConfigChanges.incomingValidators(open.proposal().changes())),
-                        open.runsFrom().orElseThrow().toEpochMilli(),
-                        open.proposal().validUntil().toEpochMilli()))
-                .toList();
+        invitations = Invitation.allIn(state, epoch);
     }
 
     private static Set<NodeId> nodesOf(List<Validator> validators) {

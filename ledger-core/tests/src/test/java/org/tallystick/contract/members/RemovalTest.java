@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -34,6 +35,7 @@ import org.tallystick.contract.accounts.AccountsContract.StopRecovery;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.governance.Readiness;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
 import org.tallystick.contract.members.MembersContract.AdmitOrganisation;
 import org.tallystick.contract.members.MembersContract.RemoveAccount;
@@ -42,6 +44,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryContract.Announce;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.Signer;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -166,6 +169,45 @@ class RemovalTest {
         Keys next = new Keys(List.of(key("next")), 1, List.of());
         harness.call(delegate, new AccountsContract.Recover(owner, next));
         return next;
+    }
+
+    @Test
+    void anInvitedNodeSendsOnlyItsReadinessAndOnlyWhileItsProposalCanExecute() throws ContractRevert {
+        AccountId ofNode = harness.account("emmen node");
+        Signer votingKey = harness.signer(harness.account("emmen votes"));
+        NodeId node = new NodeId(harness.signer(ofNode).publicKey());
+        Supplier<Call<Void>> ready = () -> {
+            long height = harness.nextHeight() - 1;
+            Hash block = ContractTestHarness.hashOf(height);
+            Instant expiry = harness.now().plusSeconds(60);
+            return new GovernanceContract.Ready(
+                    Readiness.sign(GenesisCodec.chainId(genesis), votingKey, node, height, block, expiry));
+        };
+        List<EncodedCall> calls = List.of(
+                encode(new AdmitOrganisation("emmen")),
+                encode(new MembersContract.AdmitNode("emmen", node)),
+                encode(new Change.AddValidator(new Validator("emmen", votingKey.publicKey(), node))));
+        Supplier<Call<Hash>> propose = () -> new GovernanceContract.Propose(Proposal.of(1, harness.now().plusSeconds(600), calls));
+        decide(new Change.SetThresholds(2, 2), new Change.SetDelay(60_000));
+        harness.skip(2);
+
+        Hash id = harness.call(assen, propose.get());
+        assertInvalid(() -> harness.call(ofNode, ready.get())); // not approved
+        harness.call(breda, new GovernanceContract.Approve(assen, id));
+        assertInvalid(() -> harness.call(ofNode, ready.get())); // in the timelock
+        harness.advance(Duration.ofSeconds(601));
+        assertInvalid(() -> harness.call(ofNode, ready.get())); // expired
+
+        Hash second = harness.call(assen, propose.get());
+        harness.call(breda, new GovernanceContract.Approve(assen, second));
+        harness.advance(Duration.ofSeconds(60));
+        assertInvalid(() -> harness.call(guest, ready.get()));
+        assertInvalid(() -> harness.call(ofNode, new GovernanceContract.Execute(assen, second)));
+        assertInvalid(() -> send(ofNode, ready.get(), body -> body.attachments(List.of(Hash.ZERO))));
+        harness.call(ofNode, ready.get());
+
+        assertThat(harness.events()).contains(new GovernanceContract.Executed(second));
+        assertInvalid(() -> harness.call(ofNode, ready.get()));
     }
 
     @Test

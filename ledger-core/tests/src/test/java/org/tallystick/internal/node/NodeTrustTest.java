@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -26,6 +29,8 @@ import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.peers.NodePermissioning;
@@ -266,6 +271,36 @@ class NodeTrustTest {
                 "newcomer",
                 MockSigner.numbered(3).publicKey(),
                 new NodeId(MockSigner.numbered(4).publicKey()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, 0, true", "false, true, 0, false", "true, false, 0, false", "true, true, 100, false"})
+    void inAClosedNetworkANodeConnectsEarlyOnlyIfItsAdmissionWaitsForNothingElse(
+            boolean admits, boolean adds, long atHeight, boolean mayConnect) {
+        SoloLedger solo = governed(3_600_000).contract(new MembersContract());
+        NodeId node = newcomer().node();
+        OpenProposal open;
+        try (Ledger ledger = solo.open()) {
+            Proposal proposal = ledger.governance()
+                    .proposal(
+                            new MembersContract.AdmitOrganisation("newcomer"),
+                            new MembersContract.AdmitNode("newcomer", admits ? node : new NodeId(CHAIR.publicKey())),
+                            adds ? new Change.AddValidator(newcomer()) : new Change.SetDelay(0));
+            ledger.account(CHAIR)
+                    .call(new GovernanceContract.Propose(proposal.from(atHeight)))
+                    .join()
+                    .resultOrThrow();
+            open = ledger.governance().status().join().orElseThrow().open().get(0);
+        }
+        long from = open.runsFrom().orElseThrow().toEpochMilli();
+        long until = open.proposal().validUntil().toEpochMilli();
+        try (LedgerStore store = openStore(solo)) {
+            FinalChain chain = FinalChain.open(store, solo.genesis());
+
+            assertThat(Stream.of(from - 1, from, until + 1)
+                            .map(time -> new NodePermissioning(solo.genesis(), chain, () -> time).admits(node)))
+                    .containsExactly(false, mayConnect, false);
+        }
     }
 
     @Test
