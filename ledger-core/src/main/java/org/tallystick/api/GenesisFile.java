@@ -7,16 +7,37 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.ValidatorSet;
 import org.tallystick.support.AtomicFiles;
 
 /** Reads and writes genesis files: JSON in the format of {@code ledger-core/docs/reference/formats.md}. */
 public final class GenesisFile {
+    /**
+     * The content of a genesis file.
+     *
+     * @param genesis the genesis, which alone determines the chain id
+     * @param peers HOST:PORT addresses of bootstrap peers, at most as many as a ledger can have validators; may be empty
+     */
+    public record Content(Genesis genesis, List<String> peers) {
+        /** Checks and copies the addresses. */
+        public Content {
+            Objects.requireNonNull(genesis, "genesis");
+            peers = peers.stream().map(GenesisJson::requireAddress).toList();
+            if (peers.size() > ValidatorSet.MAX_SIZE) {
+                throw new IllegalArgumentException("a genesis file lists at most " + ValidatorSet.MAX_SIZE + " peers");
+            }
+        }
+    }
+
     private GenesisFile() {}
 
     /**
@@ -26,8 +47,14 @@ public final class GenesisFile {
      *     content, the line, column, and actual and expected values
      */
     public static Genesis load(Path file) {
+        return read(file).genesis();
+    }
+
+    /** As {@link #load}, and also returns the bootstrap peers. */
+    public static Content read(Path file) {
         try (InputStream in = InputFiles.openFileOrPipe(file)) {
-            return GenesisJson.parse(in.readNBytes(GenesisJson.MAX_BYTES + 1));
+            JsonNode root = JsonText.parse(in.readNBytes(GenesisJson.MAX_BYTES + 1));
+            return new Content(GenesisJson.genesis(root), GenesisJson.peers(root));
         } catch (NoSuchFileException e) {
             throw new LedgerException(
                     "there is no genesis file " + file + "; get it from the ledger's founding members", e);
@@ -44,10 +71,15 @@ public final class GenesisFile {
      * @throws LedgerException when the file has another genesis, or cannot be written
      */
     public static void save(Path file, Genesis genesis) {
-        byte[] text = GenesisJson.print(genesis).getBytes(StandardCharsets.UTF_8);
+        save(file, new Content(genesis, List.of()));
+    }
+
+    /** As {@link #save(Path, Genesis)}, with bootstrap peers. A file that has the same genesis keeps its own peers. */
+    public static void save(Path file, Content content) {
+        byte[] text = GenesisJson.print(content.genesis(), content.peers()).getBytes(StandardCharsets.UTF_8);
         try {
             if (Files.exists(file)) {
-                if (Arrays.equals(text, Files.readAllBytes(file))) {
+                if (hasGenesis(file, content.genesis())) {
                     return;
                 }
                 throw exists(file, null);
@@ -58,6 +90,14 @@ public final class GenesisFile {
             throw exists(file, e);
         } catch (IOException e) {
             throw new LedgerException("the genesis file " + file + " cannot be written: " + e, e);
+        }
+    }
+
+    private static boolean hasGenesis(Path file, Genesis genesis) throws IOException {
+        try {
+            return GenesisJson.print(GenesisJson.parse(Files.readAllBytes(file))).equals(GenesisJson.print(genesis));
+        } catch (MalformedException e) {
+            return false;
         }
     }
 

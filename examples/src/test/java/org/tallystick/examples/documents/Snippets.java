@@ -170,10 +170,10 @@ abstract class Snippets {
         });
     }
 
-    void join(Ledger newNode, AccountClient anyone) {
+    void join(Ledger newNode, Identity identity) {
         Optional<Readiness> readiness = newNode.governance().readiness(Duration.ofMinutes(10));
         if (readiness.isPresent()) {
-            anyone.call(new GovernanceContract.Ready(readiness.get()));
+            newNode.account(identity.nodeKey()).call(new GovernanceContract.Ready(readiness.get()));
         }
     }
 

@@ -12,6 +12,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.model.ContractCode;
@@ -21,6 +22,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Validator;
+import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.ProposalSubmitter;
 import org.tallystick.node.internal.ReleaseProposer;
 
@@ -55,23 +57,35 @@ interface GovernanceGoal {
         };
     }
 
-    /** Returns the goal of adding the validators that the ledger lacks. */
-    static GovernanceGoal addValidators(Ledger ledger, AccountClient governor, List<Validator> validators) {
+    /** Returns the goal of adding the validators that the ledger lacks, and of admitting their organisations if those are new. */
+    static GovernanceGoal addValidators(Ledger ledger, AccountClient governor, List<MemberCard> cards) {
         return reconfigure(ledger, governor, config -> {
             List<Call<?>> calls = new ArrayList<>();
-            for (Validator validator : validators) {
-                if (!config.validators().validators().contains(validator)) {
-                    requireMember(
-                            ledger,
-                            validator.name(),
-                            () -> ledger.query(new MembersContract.AllMembers())
-                                    .join()
-                                    .organisationOf(validator.node()));
-                    calls.add(new Change.AddValidator(validator));
+            for (MemberCard card : cards) {
+                if (!config.validators().validators().contains(card.validator())) {
+                    calls.addAll(admissionOf(card, ledger));
+                    calls.add(new Change.AddValidator(card.validator()));
                 }
             }
             return calls;
         });
+    }
+
+    /** Returns no calls for the node of a member, and throws for a card that claims a member's name, node or account. */
+    private static List<Call<?>> admissionOf(MemberCard card, Ledger ledger) {
+        if (!ledger.genesis().lists(MembersContract.ID)) {
+            return List.of();
+        }
+        Validator validator = card.validator();
+        Directory members = ledger.query(new MembersContract.AllMembers()).join();
+        boolean isNew = members.find(validator.name()).isEmpty()
+                && members.organisationOf(validator.node()).isEmpty()
+                && ledger.query(new MembersContract.OrganisationOf(card.governor().account())).join().isEmpty();
+        if (isNew) {
+            return card.admission();
+        }
+        requireMember(ledger, validator.name(), () -> members.organisationOf(validator.node()));
+        return List.of();
     }
 
     /** Returns the goal of adding the governors that the ledger lacks, with a threshold of at least a majority. */

@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
-import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
+import org.tallystick.node.NodeSettings;
 import org.tallystick.node.internal.ReadinessAnnouncer;
 import org.tallystick.node.internal.ReleaseErrors;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -40,10 +39,10 @@ final class GovernanceWorker implements AutoCloseable {
     private final Map<CompletableFuture<Void>, GovernanceGoal> goals = new LinkedHashMap<>(); // guarded by this
     private boolean isClosed; // guarded by this
 
-    GovernanceWorker(Ledger ledger, Function<Ledger, AccountClient> account, UnreleasedContracts unreleased) {
+    GovernanceWorker(Ledger ledger, NodeSettings settings, UnreleasedContracts unreleased) {
         TaskWarnings warnings = ledger.operations().taskWarnings();
         this.ledger = ledger;
-        this.announcer = new ReadinessAnnouncer(ledger, account);
+        this.announcer = new ReadinessAnnouncer(ledger, settings);
         this.unreleased = unreleased;
         this.threads = new SystemRuntime("tallystick", warnings);
         this.callbacks = threads.callbacks("governance-callbacks");

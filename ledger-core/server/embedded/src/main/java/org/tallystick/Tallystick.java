@@ -42,7 +42,6 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
-import org.tallystick.model.Validator;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
@@ -155,7 +154,8 @@ public final class Tallystick implements Ledger {
     /**
      * Makes other nodes validators, all at once. Each must have {@linkplain TallystickBuilder#join joined}, or do so later. From then
      * on, calls become final only while more than two thirds of the validators run: four tolerate one failure, fewer tolerate none.
-     * This node's listen address and peers are stored in the directory, so that later starts keep them.
+     * This node's listen address and peers are stored in the directory, so that later starts keep them. On a ledger with
+     * members, the same proposal admits each new organisation with its node and account.
      *
      * @param cards a copy of each node's {@link #card()}, transferred over a secure channel
      * @return completes when all of them have caught up and vote. Fails with {@link LedgerException} if the account is not a
@@ -168,7 +168,7 @@ public final class Tallystick implements Ledger {
             throw new LedgerException("other nodes cannot reach this one; open it with an address, as in"
                     + " Tallystick.builder(directory).listen(\"0.0.0.0:30303\")");
         }
-        List<Validator> validators = read(cards).map(MemberCard::validator).toList();
+        List<MemberCard> validators = read(cards).toList();
         directory.storeAddresses();
         return worker.submit(GovernanceGoal.addValidators(node, account, validators));
     }

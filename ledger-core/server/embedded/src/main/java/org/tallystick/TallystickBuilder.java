@@ -200,31 +200,34 @@ public final class TallystickBuilder {
      * {@link #listen} address and the {@link #peers} are stored in the directory, so later starts may use this method or {@link #open()}.
      *
      * @param genesisFile a copy of another node's {@link Tallystick#genesisFile()}. It decides whom this node trusts, and which
-     *     code it runs, so transfer it over a secure channel
+     *     code it runs, so transfer it over a secure channel. If it lists peers, they are the default for {@link #peers}
      * @throws LedgerException if the directory has another ledger, or as for {@link #open()}
      */
     public Tallystick join(Path genesisFile) {
-        return open(Optional.of(GenesisFile.load(genesisFile)));
+        return open(Optional.of(GenesisFile.read(genesisFile)));
     }
 
-    private Tallystick open(Optional<Genesis> joined) {
+    private Tallystick open(Optional<GenesisFile.Content> joined) {
         return DedicatedThread.call("open", () -> {
             try {
-                SettingsFile given = readSettings();
+                SettingsFile given = readSettings(joined.map(GenesisFile.Content::peers).orElse(List.of()));
                 boolean hasNetwork =
                         given.own().containsKey(Setting.LISTEN) || given.own().containsKey(Setting.PEERS);
                 if (joined.isPresent() && !hasNetwork) {
                     throw new LedgerException("a node that joins must reach the others; call peers(\"HOST:PORT\")");
                 }
-                return open(NodeDirectory.lock(nodeSettings(given)), joined, hasNetwork);
+                return open(NodeDirectory.lock(nodeSettings(given)), joined.map(GenesisFile.Content::genesis), hasNetwork);
             } catch (IOException e) {
                 throw new StorageException(StorageException.Kind.IO, "cannot use " + directory + ": " + e, e);
             }
         });
     }
 
-    private SettingsFile readSettings() throws IOException {
+    private SettingsFile readSettings(List<String> defaultPeers) throws IOException {
         Map<String, String> all = SettingsFile.read(directory);
+        if (!defaultPeers.isEmpty()) {
+            all.putIfAbsent(Setting.PEERS.key(), String.join(",", defaultPeers));
+        }
         all.putAll(values);
         return SettingsFile.of(all, environment, ExtensionRegistry.discover());
     }
@@ -268,7 +271,7 @@ public final class TallystickBuilder {
             if (isReady) {
                 unreleased.refresh(ledger);
             }
-            GovernanceWorker worker = new GovernanceWorker(ledger, unused -> account, unreleased);
+            GovernanceWorker worker = new GovernanceWorker(ledger, home.settings(), unreleased);
             worker.start();
             return new Tallystick(ledger, account, home, worker, hasNetwork);
         } catch (IOException | RuntimeException | Error e) {

@@ -19,8 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Health;
 import org.tallystick.contract.Contract;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 
 /** A ledger that began with one statement gains validators and governors, on real sockets and disks. */
@@ -96,6 +98,26 @@ class GrowthIT {
         first.close();
         reopened.ready().join();
         assertThat(count(reopened, next)).isEqualTo(22);
+    }
+
+    @Test
+    void aClosedNetworkAdmitsANewValidatorButNoneThatClaimsAMembersName() throws Exception {
+        Contract<?> counter = builds.counter(1, 1);
+        Tallystick first = track(node("first", counter)
+                .name("assen")
+                .genesis(Genesis.Builder::closedNetwork)
+                .listen(ANY_PORT)
+                .open());
+        Tallystick impostor = join(node("impostor", counter).name("assen"), first);
+        assertThatThrownBy(first.addValidators(impostor.card())::join).hasMessageContaining("admit it first");
+
+        Path withPeers = temporary.resolve("genesis.json");
+        GenesisFile.save(withPeers, new GenesisFile.Content(first.genesis(), List.of(first.operations().listenAddress())));
+        Tallystick second = track(node("second", counter).name("breda").join(withPeers));
+        first.addValidators(second.card()).join();
+
+        assertThat(count(second, counter)).isEqualTo(1);
+        assertThat(impostor.head().height()).isZero();
     }
 
     @Test

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.AccountId;
@@ -25,6 +27,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.SafeText;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
@@ -75,7 +78,44 @@ public final class GenesisJson {
     private static final String POWER = "power";
     private static final String TIME_ZONE = "time_zone";
 
+    private static final String PEERS = "peers";
+    private static final Pattern ADDRESS = Pattern.compile("(?:[\\w.-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]):([1-9][0-9]{0,4})");
+    private static final int MAX_PORT = 65_535;
+
     private GenesisJson() {}
+
+    /** Whether a text is HOST:PORT, with a host name, an IPv4 address, or an IPv6 address in brackets. */
+    public static boolean isAddress(String text) {
+        Matcher parts = ADDRESS.matcher(text);
+        return parts.matches() && Integer.parseInt(parts.group(1)) <= MAX_PORT;
+    }
+
+    /**
+     * Returns a peer's address unchanged. It comes from another organisation, and is printed and written into settings.
+     *
+     * @throws IllegalArgumentException unless it is HOST:PORT
+     */
+    public static String requireAddress(String address) {
+        if (!isAddress(address)) {
+            throw new IllegalArgumentException("expected HOST:PORT, not " + SafeText.quote(address));
+        }
+        return address;
+    }
+
+    /**
+     * Returns the bootstrap peers that a genesis text lists next to the genesis.
+     *
+     * @throws MalformedException with the line, column, path, and actual and expected values
+     */
+    public static List<String> peers(JsonNode root) throws MalformedException {
+        List<String> peers = new ArrayList<>();
+        if (root.members().containsKey(PEERS)) {
+            for (JsonNode item : root.members().get(PEERS).list(ValidatorSet.MAX_SIZE)) {
+                peers.add(item.create(() -> requireAddress(item.text())));
+            }
+        }
+        return peers;
+    }
 
     /**
      * Parses a genesis.
@@ -101,7 +141,12 @@ public final class GenesisJson {
      * @throws IllegalArgumentException when the text would exceed {@link #MAX_BYTES}, so that it could not be read again
      */
     public static String print(Genesis genesis) {
-        return GenesisPrinter.print(genesis);
+        return print(genesis, List.of());
+    }
+
+    /** As {@link #print(Genesis)}, with bootstrap peers. */
+    public static String print(Genesis genesis, List<String> peers) {
+        return GenesisPrinter.print(genesis, peers);
     }
 
     /** Returns the lowest format version that can represent the genesis. */
@@ -112,11 +157,15 @@ public final class GenesisJson {
         return genesis.governance().isPresent() ? GOVERNED : FORMAT;
     }
 
-    private static Genesis genesis(JsonNode root) throws MalformedException {
+    /** As {@link #parse(String)}, for JSON that has been parsed. */
+    public static Genesis genesis(JsonNode root) throws MalformedException {
         JsonNode format = root.members().get("format");
         long version = format == null ? FORMAT : format.number(FORMAT, WITH_ECONOMY);
         boolean governed = version == WITH_ECONOMY ? root.members().containsKey("governance") : version == GOVERNED;
         Set<String> names = governed ? GOVERNED_GENESIS : GENESIS;
+        if (root.members().containsKey(PEERS)) {
+            names = with(names, PEERS);
+        }
         Map<String, JsonNode> in = root.object(version == WITH_ECONOMY ? with(names, "economy") : names);
         ValidatorSet validators = validators(in.get("validators"));
         List<NodeId> nodes = ascending(in.get("nodes"), Genesis.MAX_NODES, node -> new NodeId(key(node)));

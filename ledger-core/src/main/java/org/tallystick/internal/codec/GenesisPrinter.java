@@ -18,12 +18,15 @@ import org.tallystick.model.ValidatorSet;
 final class GenesisPrinter {
     private GenesisPrinter() {}
 
-    static String print(Genesis genesis) {
+    static String print(Genesis genesis, List<String> peers) {
         Map<String, Object> all = object(
                 "format", GenesisJson.formatOf(genesis),
                 "network", genesis.network(),
                 "timestamp_ms", genesis.timestamp(),
                 "engine", genesis.engine());
+        if (!peers.isEmpty()) {
+            all.put("peers", peers);
+        }
         all.put("validators", validators(genesis.validators()));
         all.put("open_network", genesis.openNetwork());
         all.put("nodes", genesis.nodes());

@@ -25,6 +25,7 @@ import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.text.PosixTimeZone;
@@ -48,10 +49,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands that generate keys and a genesis. They never overwrite a key file or genesis. */
+/** Commands that generate keys and a genesis. They never overwrite a key file, or a genesis that a node has run with. */
 final class NetworkSetupCommands {
     /** Users expect {@code UTC+1} to be east of Greenwich, but as a POSIX rule it is west. */
     private static final Pattern OFFSET_FROM_UTC = Pattern.compile("(?i)(UTC|GMT)[+-]?[0:]*[1-9][0-9:]*");
+
+    private static final Pattern ANY_HOST_OR_PORT = Pattern.compile("(0\\.0\\.0\\.0|\\[[0:]+]):.*|.*:0+");
+    private static final Pattern LOOPBACK = Pattern.compile("(localhost|127\\.[0-9.]+|\\[::1]):.*");
 
     private NetworkSetupCommands() {}
 
@@ -72,26 +76,82 @@ final class NetworkSetupCommands {
         private String name;
 
         @Option(
+                names = "--address",
+                paramLabel = "HOST:PORT",
+                description = "Where other nodes reach this one. Default: --listen, if it names one host.")
+        private String address;
+
+        @Option(
                 names = "--listen",
                 paramLabel = "HOST:PORT",
-                description = "Peer-to-peer address. Default: 127.0.0.1:30303.")
-        private String listen = Setting.LISTEN.preset();
+                description = "Default: 0.0.0.0 and the port of --address, or else 127.0.0.1:30303.")
+        private String listen;
+
+        @Option(
+                names = "--join",
+                arity = "2",
+                paramLabel = "GENESIS ID",
+                hideParamSyntax = true,
+                description = "Also join an existing network.")
+        private List<String> network = new ArrayList<>();
+
+        @CommandLine.Mixin
+        private NetworkJoiner joiner;
 
         @Override
         public Reply run(TallystickCli program) throws IOException {
             NodeSettings settings = program.wholeNodeAsOwner();
-            requireAddresses(Setting.LISTEN, listen);
+            if (network.size() > 2 || (network.isEmpty() && joiner.hasOptions())) {
+                throw Exit.USAGE.because("--peers and the --accept options go with one --join GENESIS ID");
+            } else if (network.isEmpty()) {
+                return createNode(settings);
+            }
+            GenesisFile.Content content = joiner.verify(settings, program.file(network.get(0)), network.get(1));
+            Reply created = createNode(settings);
+            Reply joined = joiner.join(settings, content);
+            Map<String, Object> json = new LinkedHashMap<>(created.json());
+            json.putAll(joined.json());
+            return new Reply(Exit.OK, created.text() + "\n" + joined.text(), json);
+        }
+
+        private Optional<String> publicAddress() {
+            if (address == null) {
+                return Optional.ofNullable(listen)
+                        .filter(given -> !ANY_HOST_OR_PORT.matcher(given).matches())
+                        .filter(GenesisJson::isAddress);
+            } else if (!GenesisJson.isAddress(address)
+                    || ANY_HOST_OR_PORT.matcher(address).matches()) {
+                throw Exit.USAGE.because(
+                        "--address is the HOST:PORT that other nodes dial, such as assen.example:30303");
+            }
+            return Optional.of(address);
+        }
+
+        /** A public address may be that of a router or load balancer, so the node listens on all interfaces. */
+        private String listenAddress() {
+            if (listen != null || address == null) {
+                return Objects.requireNonNullElse(listen, Setting.LISTEN.preset());
+            } else if (LOOPBACK.matcher(address).matches()) {
+                return address;
+            }
+            return (address.startsWith("[") ? "[::]" : "0.0.0.0") + address.substring(address.lastIndexOf(':'));
+        }
+
+        private Reply createNode(NodeSettings settings) throws IOException {
+            Optional<String> reachable = publicAddress();
+            requireAddresses(Setting.LISTEN, listenAddress());
             Path file = settings.file(MemberCard.FILE);
             if (Files.exists(file)) {
-                throw Exit.USAGE.because(file.getParent() + " has a node already; give another --directory");
+                throw Exit.USAGE.because(file.getParent() + " has a node already; give another --directory"
+                        + (network.isEmpty() ? "" : ", or use tallystick join"));
             }
             settings.createKeys();
             AccountId account = AccountCodec.idOf(settings.account().publicKey());
             Governor governor =
                     new Governor(name, account, settings.recoveryKey(true).publicKey());
-            MemberCard card = new MemberCard(settings.validator(name), governor);
+            MemberCard card = new MemberCard(settings.validator(name), governor, reachable);
             if (!Files.exists(settings.file(TallystickCli.FILE))) {
-                writeText(settings.file(TallystickCli.FILE), SettingsTemplate.of(settings, listen));
+                writeText(settings.file(TallystickCli.FILE), SettingsTemplate.of(settings, listenAddress()));
             }
             writeText(file, JsonText.print(card.json()));
             String advice = "Send " + file
@@ -104,7 +164,7 @@ final class NetworkSetupCommands {
         }
     }
 
-    @Command(name = "found", description = "Create a network's genesis from the founding members' cards.")
+    @Command(name = "found", description = "Create a genesis from the founders' cards, and join its network.")
     static final class CreateNetwork implements Local {
         @Parameters(index = "0", paramLabel = "NETWORK", description = "The ledger's name.")
         private String network;
@@ -174,11 +234,42 @@ final class NetworkSetupCommands {
             Genesis genesis = builder.parameters(withTimeZone(timeZone))
                     .governance(new Governance(governors, deciding, recovering))
                     .build();
-            GenesisFile.save(out, genesis);
+            GenesisFile.Content content = new GenesisFile.Content(
+                    genesis,
+                    cards.stream().flatMap(card -> card.address().stream()).distinct().toList());
+            boolean hasNode = program.tenant().isEmpty()
+                    && !program.settings().flag(Setting.TENANTS)
+                    && Files.isReadable(program.settings().file(MemberCard.FILE));
+            Optional<NodeSettings> own = hasNode ? Optional.of(program.wholeNodeAsOwner()) : Optional.empty();
+            GenesisFile.save(out, content);
+            Reply reply = own.isPresent()
+                    ? joinOwnNode(own.get(), content, cards)
+                    : notJoined(genesis, "There is no node here, so none has joined.");
             Hash id = GenesisCodec.chainId(genesis);
-            return Reply.ok(summary(genesis) + "Send " + out
-                            + " to all members, and confirm its id over a separate channel:\n" + id)
-                    .with("id", id);
+            String next = "\nSend " + out + " to all members, and confirm its id over a separate channel:\n" + id;
+            return new Reply(Exit.OK, reply.text() + next, reply.json()).with("id", id);
+        }
+
+        /** A genesis with which the node has never run is replaced, so that the coordinator can correct a mistake. */
+        private static Reply joinOwnNode(NodeSettings settings, GenesisFile.Content content, List<MemberCard> cards)
+                throws IOException {
+            Genesis genesis = content.genesis();
+            MemberCard own = MemberCard.read(settings.file(MemberCard.FILE));
+            if (cards.stream()
+                    .noneMatch(card -> card.validator().equals(own.validator())
+                            && card.governor().equals(own.governor()))) {
+                return notJoined(genesis, "Your card is NOT in it, or was changed, so this node has not joined.");
+            } else if (NetworkJoiner.hasOtherLedger(settings, genesis)) {
+                if (NetworkJoiner.hasRun(settings)) {
+                    return notJoined(genesis, "This node stays in the other ledger in which it has run.");
+                }
+                Files.delete(settings.path(Setting.GENESIS));
+            }
+            return new NetworkJoiner().join(settings, content).with("joined", true);
+        }
+
+        private static Reply notJoined(Genesis genesis, String reason) {
+            return Reply.ok(summary(genesis) + reason).with("joined", false);
         }
     }
 
@@ -238,61 +329,13 @@ final class NetworkSetupCommands {
         @Parameters(index = "1", paramLabel = "ID", description = "The chain id, as confirmed by the other members.")
         private String id;
 
-        @Option(names = "--peers", paramLabel = "HOST:PORT,...", description = "Bootstrap peers.")
-        private String peers = "";
-
-        @Option(
-                names = "--accept-other-keys",
-                description = "Join although the genesis gives your account further keys or delegates.")
-        private boolean acceptsOtherKeys;
+        @CommandLine.Mixin
+        private NetworkJoiner joiner;
 
         @Override
         public Reply run(TallystickCli program) throws IOException {
             NodeSettings settings = program.wholeNodeAsOwner();
-            requireAddresses(Setting.PEERS, peers);
-            Genesis genesis = GenesisFile.load(file);
-            if (!GenesisCodec.chainId(genesis).toHex().equalsIgnoreCase(id)) {
-                throw Exit.OTHER_LEDGER.because(
-                        file + " is the genesis of another ledger than " + id + "; ask for both again");
-            } else if (Files.exists(settings.path(Setting.GENESIS))
-                    && !settings.genesis().equals(genesis)) {
-                throw Exit.OTHER_LEDGER.because("this node has joined another ledger; give another --directory");
-            }
-            MemberCard own = MemberCard.read(settings.file(MemberCard.FILE));
-            Optional<AccountId> shared = own.accountSharedBy(genesis);
-            if (shared.isPresent() && !acceptsOtherKeys) {
-                throw Exit.USAGE.because(file + " has other keys or delegates for your account " + shared.get()
-                        + ", which can act in your name; if they are yours, add --accept-other-keys");
-            }
-            boolean isValidator = genesis.validators().validators().contains(own.validator());
-            boolean isGovernor = genesis.governance()
-                    .filter(governance -> governance.governors().contains(own.governor()))
-                    .isPresent();
-            GenesisFile.save(settings.path(Setting.GENESIS), genesis);
-            if (!peers.isEmpty()) {
-                String inOneLine = peers.strip().replaceAll("[,\\s]+", ",");
-                AtomicFiles.appendLine(settings.file(TallystickCli.FILE), "\npeers=" + inOneLine);
-            }
-            String advice =
-                    shared.map(Join::sharedAccountWarning).orElseGet(() -> advice(genesis, isValidator && isGovernor));
-            return Reply.ok(summary(genesis) + advice)
-                    .with("validator", isValidator && shared.isEmpty())
-                    .with("governor", isGovernor && shared.isEmpty());
-        }
-
-        private static String sharedAccountWarning(AccountId account) {
-            return "It has OTHER KEYS or delegates for your account " + account + ".\n"
-                    + "They can act in your name. Unless they are yours, stop here.";
-        }
-
-        private static String advice(Genesis genesis, boolean hasOwnCard) {
-            if (hasOwnCard) {
-                return "Your card is in it unchanged. Next: tallystick run";
-            }
-            return "Your card is NOT in it, or was changed. If you are a founder, stop here.\n"
-                    + (genesis.economy().isPresent()
-                            ? "Otherwise: tallystick run. Your account needs the ledger's token for its calls."
-                            : "Otherwise ask the governors to admit you, then: tallystick run");
+            return joiner.join(settings, joiner.verify(settings, file, id));
         }
     }
 
@@ -332,7 +375,7 @@ final class NetworkSetupCommands {
             if (card != null) {
                 MemberCard first = MemberCard.read(settings.file(MemberCard.FILE));
                 MemberCard present =
-                        new MemberCard(settings.validator(first.validator().name()), first.governor());
+                        new MemberCard(settings.validator(first.validator().name()), first.governor(), first.address());
                 writeText(card, JsonText.print(present.json()));
             }
             Map<String, Object> keys = new LinkedHashMap<>();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
@@ -27,6 +28,7 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeApplication;
@@ -46,7 +48,7 @@ import picocli.CommandLine.Parameters;
             "  call CONTRACT NAME FIELD=VALUE...  any call, made by the governors",
             "  release JAR                        deploy or upgrade its contracts",
             "  admit CARD                         an organisation's node and account",
-            "  add CARD                           a validator, once it is admitted",
+            "  add CARD                           a validator; admits a new organisation",
             "  replace VALIDATOR CARD             replace a validator, likewise",
             "  remove VALIDATOR                   a validator",
             "  add-governor CARD                  a governor, with its recovery key",
@@ -59,7 +61,9 @@ import picocli.CommandLine.Parameters;
             "  notary                             the contract that notarize needs",
             "  polls                              the contract for secret ballots",
             "  poll TERMS LIST                    a poll, with the list of poll-codes",
-            "  epoch                              a new epoch, so a restored node votes"
+            "  epoch                              a new epoch, so a restored node votes",
+            "",
+            "For add and replace, each governor can run the same command instead of vote."
         })
 final class ProposeCommand implements Remote {
     private static final Duration VALIDITY = Duration.ofDays(30);
@@ -131,6 +135,10 @@ final class ProposeCommand implements Remote {
 
     @Override
     public Reply run(RunningNode node) throws Exception {
+        if (hasTakenEffect(node)) {
+            return Reply.ok("Nothing was proposed: the governors have already made this change.")
+                    .with("executed", true);
+        }
         List<EncodedCall> others = new ArrayList<>();
         List<ContractCode> code = new ArrayList<>(program.packagedCode());
         for (List<String> args : ContractCommands.splitAtPlus(changes)) {
@@ -153,6 +161,45 @@ final class ProposeCommand implements Remote {
         return new Reply(reply.exit(), plan.describeUnchanged() + reply.text(), reply.json())
                 .with("releases", ReleasePlan.json(plan.reviews()))
                 .with("unchanged", plan.unchangedAsJson());
+    }
+
+    /** Whether the changes only bring in validators that the ledger has, as they do for a governor who comes last. */
+    private boolean hasTakenEffect(RunningNode node) throws IOException {
+        List<List<String>> all = ContractCommands.splitAtPlus(changes);
+        if (all.stream().noneMatch(ProposeCommand::addsValidator)) {
+            return false;
+        }
+        List<Validator> decided =
+                node.governance().activeConfig(Long.MAX_VALUE).validators().validators();
+        for (List<String> args : all) {
+            if (!addsValidator(args) && !isAdmission(args)) {
+                return false;
+            }
+            MemberCard card = card(args);
+            Validator added = card.validator();
+            boolean admitsAccount = isAdmission(args)
+                    && ownerOf(card.governor().account(), node.ledger()).isEmpty();
+            boolean keepsReplaced = args.size() == 3
+                    && decided.stream().anyMatch(old -> !old.equals(added) && RunningNode.isNamed(old, args.get(1)));
+            if (!decided.contains(added) || keepsReplaced || admitsAccount || lacksAdmission(added, node.ledger())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean addsValidator(List<String> args) {
+        return (args.size() == 2 && args.get(0).equals("add"))
+                || (args.size() == 3 && args.get(0).equals("replace"));
+    }
+
+    private static boolean isAdmission(List<String> args) {
+        return args.size() == 2 && args.get(0).equals("admit");
+    }
+
+    private static boolean lacksAdmission(Validator validator, Ledger ledger) {
+        return ledger.genesis().lists(MembersContract.ID)
+                && ownerOf(validator.node(), ledger).isEmpty();
     }
 
     /** Returns the bundled contract that a change requires, unless a version is already active. */
@@ -187,6 +234,10 @@ final class ProposeCommand implements Remote {
         List<EncodedCall> calls = new ArrayList<>(others);
         calls.addAll(encoded(node, plan.upload(node.ledger().governance(), governor, height, gracePeriod)));
         Preview preview = previewOrThrow(node, calls);
+        if (plan.changed().isEmpty()
+                && ContractCommands.splitAtPlus(changes).stream().anyMatch(ProposeCommand::addsValidator)) {
+            return new JointProposal(node, governor, preview).vote();
+        }
         CallResult<Hash> result = governor.call(new GovernanceContract.Propose(preview.proposal()))
                 .join();
         return VoteCommand.replyAfterVote(node, result.resultOrThrow(), preview, result, List.of(governor.id()));
@@ -227,10 +278,11 @@ final class ProposeCommand implements Remote {
         String changeAndArgumentCount = args.get(0) + " " + (args.size() - 1);
         return switch (changeAndArgumentCount) {
             case "admit 1" -> admission(ledger, card(args));
-            case "add 1" -> List.of(new Change.AddValidator(validatorOf(card(args), ledger)));
-            case "replace 2" ->
-                List.of(new Change.ReplaceValidator(
-                        node.validator(args.get(1)).key(), validatorOf(card(args), ledger)));
+            case "add 1" -> withAdmission(ledger, card(args), Change.AddValidator::new);
+            case "replace 2" -> {
+                PublicKey old = node.validator(args.get(1)).key();
+                yield withAdmission(ledger, card(args), added -> new Change.ReplaceValidator(old, added));
+            }
             case "remove 1" ->
                 List.of(new Change.RemoveValidator(node.validator(args.get(1)).key()));
             case "add-governor 1" -> List.of(new Change.AddGovernor(governorOf(card(args), ledger)));
@@ -259,6 +311,39 @@ final class ProposeCommand implements Remote {
         return application.mandate(node.settings().applicationValues().orElseThrow(), node.ledger());
     }
 
+    /**
+     * Returns the change for a card's validator, preceded by the admission of its organisation if that is new. Anyone can write a
+     * card with a member's name, so new keys of a member are admitted only on request.
+     */
+    private List<Call<?>> withAdmission(Ledger ledger, MemberCard card, Function<Validator, Change> change)
+            throws IOException {
+        Validator validator = validatorOf(card, ledger);
+        List<Call<?>> calls = new ArrayList<>();
+        if (lacksAdmission(validator, ledger) && !isAdmittedExplicitly(validator)) {
+            if (ledger.query(new MembersContract.AllMembers()).join().find(validator.name()).isPresent()) {
+                throw Exit.REJECTED.because("the card has the name of the member " + SafeText.quote(validator.name())
+                        + ", but none of its nodes; if that member confirms the card, put admit CARD + before this change");
+            }
+            calls.addAll(admission(ledger, card));
+        }
+        calls.add(change.apply(validator));
+        return calls;
+    }
+
+    private boolean isAdmittedExplicitly(Validator validator) throws IOException {
+        for (List<String> args : ContractCommands.splitAtPlus(changes)) {
+            boolean admitsByCall = args.size() > 2
+                    && args.subList(0, 2).equals(List.of("call", MembersContract.ID.name()))
+                    && args.get(2).equalsIgnoreCase(MembersContract.AdmitNode.class.getSimpleName())
+                    && args.contains("organisation=" + validator.name())
+                    && args.contains("node.key=" + validator.node().key());
+            if (admitsByCall || (isAdmission(args) && card(args).validator().equals(validator))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** A new member writes its own card, and admission by governance would reassign any key that belongs to another organisation. */
     private static List<Call<?>> admission(Ledger ledger, MemberCard card) {
         String name = card.validator().name();
@@ -266,10 +351,7 @@ final class ProposeCommand implements Remote {
         AccountId account = card.governor().account();
         requireNoOtherOwner("node", ownerOf(node, ledger), name, ADMISSION_OVERRIDE_HINT);
         requireNoOtherOwner("account", ownerOf(account, ledger), name, ADMISSION_OVERRIDE_HINT);
-        return List.of(
-                new MembersContract.AdmitOrganisation(name),
-                new MembersContract.AdmitNode(name, node),
-                new MembersContract.AdmitAccount(name, account));
+        return card.admission();
     }
 
     /** Governors see the name on the card, so a member must not gain an extra seat under a different name. */

@@ -22,7 +22,7 @@ import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.node.internal.ReadinessAnnouncer;
+import org.tallystick.node.internal.ReadinessService;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
@@ -33,9 +33,6 @@ import picocli.CommandLine.Command;
 /** Opens the node and serves CLI commands until a signal or a fatal error stops it. */
 @Command(name = "run", description = "Run the node until it gets SIGTERM or Ctrl-C.")
 final class RunCommand implements Local {
-    private static final Duration FIRST_CHECK_DELAY = Duration.ofSeconds(1);
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
-
     @Override
     public Reply run(TallystickCli program) throws Exception {
         Logger log = LoggerFactory.getLogger(RunCommand.class);
@@ -51,11 +48,9 @@ final class RunCommand implements Local {
                 .startPeriodic(StartProgress.INTERVAL, progress::report);
         log.info("Starting the node in {}.", settings.path(Setting.DIRECTORY));
         try (Ledger ledger = open(settings, progress, healthListener(log, end));
-                ServerSocketChannel control = ControlSocket.listen(settings);
-                BackgroundTask announcer = newAnnouncer(timer, ledger, settings)) {
+                ServerSocketChannel control = ControlSocket.listen(settings)) {
             end.whenComplete((reply, failure) -> close(control, log));
             RunningNode node = new RunningNode(ledger, settings);
-            announcer.start(FIRST_CHECK_DELAY);
             program.printReply(startedReply(ledger));
             ControlSocket.serve(control, node);
             return end.join();
@@ -63,16 +58,6 @@ final class RunCommand implements Local {
             reporter.close();
             timer.shutdownNow();
         }
-    }
-
-    private static BackgroundTask newAnnouncer(ScheduledExecutorService timer, Ledger ledger, NodeSettings settings) {
-        ReadinessAnnouncer announcer = new ReadinessAnnouncer(ledger, settings::client);
-        return taskOn(timer, "announces this validator's readiness", CHECK_INTERVAL)
-                .reportTo(ledger.operations().taskWarnings())
-                .build(() -> {
-                    announcer.check();
-                    return CHECK_INTERVAL;
-                });
     }
 
     private static BackgroundTask.Builder taskOn(ScheduledExecutorService timer, String task, Duration retryDelay) {
@@ -100,7 +85,7 @@ final class RunCommand implements Local {
 
     static Ledger open(NodeSettings settings, StartProgress progress, Consumer<Health> onHealthChange) {
         LedgerBuilder builder =
-                settings.builder(List.of()).onHealthChange(onHealthChange).service(progress);
+                settings.builder(List.of()).onHealthChange(onHealthChange).service(progress).service(new ReadinessService(settings));
         settings.addServices(
                 builder, settings.flag(Setting.PROJECTION) ? Optional.of(projection(settings)) : Optional.empty());
         progress.onOpeningStore();

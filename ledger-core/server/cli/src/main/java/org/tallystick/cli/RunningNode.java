@@ -163,14 +163,17 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
     Validator validator(String name) {
         List<Validator> all = ledger.config().validators().validators();
         List<Validator> found = all.stream()
-                .filter(validator -> validator.name().equals(name)
-                        || validator.key().toString().equals(name))
+                .filter(validator -> isNamed(validator, name))
                 .toList();
         if (found.size() != 1) {
             throw Exit.USAGE.because("give the name or key of one of the validators "
                     + all.stream().map(Validator::name).toList());
         }
         return found.get(0);
+    }
+
+    static boolean isNamed(Validator validator, String nameOrKey) {
+        return validator.name().equals(nameOrKey) || validator.key().toString().equals(nameOrKey);
     }
 
     Exit.CommandFailure reverted(Outcome.Reverted why) {

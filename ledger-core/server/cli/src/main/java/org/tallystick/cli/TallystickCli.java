@@ -261,7 +261,7 @@ public final class TallystickCli {
         return parser;
     }
 
-    private CommandLine parser() {
+    CommandLine parser() {
         CommandLine parser = withCommands()
                 .registerConverter(Path.class, files::resolve)
                 .registerConverter(Hash.class, Hash::fromHex)

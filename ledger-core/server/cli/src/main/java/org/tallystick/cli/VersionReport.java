@@ -15,6 +15,7 @@ import org.tallystick.contract.registry.Versions;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.node.internal.JoiningConsent;
 
 /**
  * The contract version section of {@code status}.
@@ -66,16 +67,7 @@ record VersionReport(List<Versions.InForce> active, List<PendingRelease> pending
 
     /** Omits code that has a problem, since it would not run even with consent. */
     static List<Hash> withheldIn(Health health) {
-        List<Health.MissingVersion> missing = new ArrayList<>(health.warningsOf(Health.MissingVersion.class));
-        if (health instanceof Health.Stalled stalled
-                && stalled.report() instanceof Health.StallReport.VersionNeeded needed) {
-            missing.add(needed.missing());
-        }
-        return missing.stream()
-                .filter(Health.MissingVersion::awaitsConsent)
-                .flatMap(version -> version.code().stream())
-                .distinct()
-                .toList();
+        return JoiningConsent.withheldIn(health);
     }
 
     /** Returns the text lines, in the layout of {@code status}. */

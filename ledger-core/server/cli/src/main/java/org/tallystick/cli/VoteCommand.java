@@ -16,6 +16,7 @@ import org.tallystick.api.Preview;
 import org.tallystick.cli.TallystickCli.Remote;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.governance.ConfigChanges;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
@@ -293,13 +294,18 @@ final class VoteCommand implements Remote {
     private static String progress(OpenProposal open, GovernanceStatus status) {
         Governance governance = status.governance();
         String opposed = open.objections().isEmpty() ? "" : "Opposed by " + names(open.objections(), governance) + ". ";
+        String newcomers = ConfigChanges.incomingValidators(open.proposal().changes()).stream()
+                .map(Validator::name)
+                .collect(Collectors.joining(", "));
         String next;
         if (open.runsFrom().isEmpty()) {
             next = "To approve:\ntallystick vote ";
+        } else if (governance.delayMs() == 0 && !newcomers.isEmpty()) {
+            next = "It waits for " + newcomers + " to catch up. To cancel it:\ntallystick vote --oppose ";
         } else if (governance.delayMs() > 0) {
             next = "It runs from " + open.runsFrom().get() + ". To cancel it:\ntallystick vote --oppose ";
         } else {
-            next = "It waits for a new validator or a height, or reverts:\ntallystick vote ";
+            next = "It waits for a height, or reverts:\ntallystick vote ";
         }
         return "Approved by " + names(open.approvals(), governance) + "; " + governance.threshold() + " are needed. "
                 + opposed + next + open.id();

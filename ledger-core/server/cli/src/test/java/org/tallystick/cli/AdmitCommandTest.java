@@ -104,6 +104,17 @@ class AdmitCommandTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"add", "replace delft"})
+    void aNewValidatorIsAdmittedOnlyWithANameAndAnAccountOfItsOwn(String change) throws IOException {
+        NodeId fresh = new NodeId(FRESH);
+        assertThat(propose(change, card("ede", fresh, NON_MEMBER), Exit.OK)).contains("Admit the organisation");
+        assertThat(propose(change, card("ede", fresh, CLERK), Exit.REJECTED)).contains("account belongs to \"gouda\"");
+        assertThat(propose(change, card("gouda", fresh, NON_MEMBER), Exit.REJECTED))
+                .contains("name of the member \"gouda\"", "admit CARD +");
+        propose("admit card.json + " + change, card("gouda", fresh, NON_MEMBER), Exit.OK);
+    }
+
+    @ParameterizedTest
     @CsvSource({"add, node", "replace delft, node", "add-governor, account", "replace-governor delft, account"})
     void aMemberTakesASeatOnlyUnderItsOwnName(String change, String claimed) throws IOException {
         assertThat(propose(change, card("ede", SPARE_NODE, CLERK), Exit.REJECTED))

@@ -62,7 +62,7 @@ final class TenantSlot {
     }
 
     void opened(Ledger ledger, NodeSettings settings) {
-        open = Optional.of(new Open(ledger, settings, new ReadinessAnnouncer(ledger, settings::client)));
+        open = Optional.of(new Open(ledger, settings, new ReadinessAnnouncer(ledger, settings)));
     }
 
     /** Blocks until the ledger has stopped and can no longer vote. */

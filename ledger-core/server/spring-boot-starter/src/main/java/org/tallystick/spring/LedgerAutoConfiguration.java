@@ -36,6 +36,7 @@ import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
+import org.tallystick.node.internal.ReadinessService;
 import org.tallystick.projection.SqlProjection;
 
 /**
@@ -142,7 +143,7 @@ public final class LedgerAutoConfiguration {
             ListenerWarnings listeners,
             LedgerActivation activation,
             List<LedgerCustomizer> customizers) {
-        settings.addServices(builder.service(listeners), tables.projection());
+        settings.addServices(builder.service(listeners).service(new ReadinessService(settings)), tables.projection());
         customizers.forEach(customizer -> customizer.customize(builder));
         activation.holdUntilStarted(builder);
         Ledger ledger = builder.open();

@@ -4,12 +4,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
@@ -21,10 +25,26 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 
-/** An organisation's public keys, which it sends to the other members to create or join a network. */
-public record MemberCard(Validator validator, Governor governor) {
+/**
+ * An organisation's public keys, which it sends to the other members to create or join a network.
+ *
+ * @param address the HOST:PORT at which other nodes reach its node
+ */
+public record MemberCard(Validator validator, Governor governor, Optional<String> address) {
     /** The card's file name in a node's directory. */
     public static final String FILE = "card.json";
+
+    private static final String ADDRESS = "address";
+
+    /** Checks the address. */
+    public MemberCard {
+        address.ifPresent(GenesisJson::requireAddress);
+    }
+
+    /** Creates a card without an address. */
+    public MemberCard(Validator validator, Governor governor) {
+        this(validator, governor, Optional.empty());
+    }
 
     /** Reads a card; throws {@link LedgerException} if the file is not a valid card. */
     public static MemberCard read(Path file) throws IOException {
@@ -37,7 +57,13 @@ public record MemberCard(Validator validator, Governor governor) {
 
     /** Parses the object produced by {@link #json()}. */
     public static MemberCard parse(JsonNode card) throws MalformedException {
-        Map<String, JsonNode> fields = card.object(Set.of("name", "key", "node", "account", "recovery_key"));
+        Set<String> names = new LinkedHashSet<>(List.of("name", "key", "node", "account", "recovery_key"));
+        JsonNode given = card.members().get(ADDRESS);
+        if (given != null) {
+            names.add(ADDRESS);
+        }
+        Map<String, JsonNode> fields = card.object(names);
+        Optional<String> address = given == null ? Optional.empty() : Optional.of(given.text());
         String name = fields.get("name").text();
         return card.create(() -> new MemberCard(
                 new Validator(
@@ -47,7 +73,8 @@ public record MemberCard(Validator validator, Governor governor) {
                 new Governor(
                         name,
                         AccountId.fromHex(fields.get("account").text()),
-                        PublicKey.parse(fields.get("recovery_key").text()))));
+                        PublicKey.parse(fields.get("recovery_key").text())),
+                address));
     }
 
     /** Finds an account on this card (governor, node key or voting key) that the genesis lets others use. */
@@ -69,6 +96,15 @@ public record MemberCard(Validator validator, Governor governor) {
                 || !account.record().keys().stream().map(AccountCodec::idOf).allMatch(account.id()::equals);
     }
 
+    /** Returns the calls that admit the card's organisation, node and account. The caller checks that no member owns them. */
+    public List<Call<?>> admission() {
+        String name = validator.name();
+        return List.of(
+                new MembersContract.AdmitOrganisation(name),
+                new MembersContract.AdmitNode(name, validator.node()),
+                new MembersContract.AdmitAccount(name, governor.account()));
+    }
+
     /** Returns the card as a JSON object. */
     public Map<String, Object> json() {
         Map<String, Object> json = new LinkedHashMap<>();
@@ -77,6 +113,7 @@ public record MemberCard(Validator validator, Governor governor) {
         json.put("node", validator.node());
         json.put("account", governor.account());
         json.put("recovery_key", governor.recoveryKey());
+        address.ifPresent(text -> json.put(ADDRESS, text));
         return json;
     }
 }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
@@ -12,38 +11,52 @@ import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.Readiness;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.model.PublicKey;
+import org.tallystick.node.NodeSettings;
 
-/** Submits the readiness statement with which an approved validator joins the validator set after catching up. */
+/**
+ * Submits the readiness statement with which an approved validator joins the validator set after catching up. Before that, it
+ * applies the operator's {@link JoiningConsent}.
+ */
 public final class ReadinessAnnouncer {
     private static final Duration VALIDITY = Duration.ofMinutes(10);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(20);
     private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(5);
 
     private final Ledger ledger;
-    private final Function<Ledger, AccountClient> account;
+    private final NodeSettings settings;
+    private final JoiningConsent consent;
     private volatile Instant next = Instant.MIN;
     private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
 
-    /** Creates an announcer for an open node; the account sends the statement. */
-    public ReadinessAnnouncer(Ledger ledger, Function<Ledger, AccountClient> account) {
+    /** Creates an announcer for an open node with these settings. */
+    public ReadinessAnnouncer(Ledger ledger, NodeSettings settings) {
         this.ledger = ledger;
-        this.account = account;
+        this.settings = settings;
+        this.consent = new JoiningConsent(ledger, settings);
     }
 
     /** Call every few seconds from a single thread. Never blocks on the ledger or throws. */
     public void check() {
         try {
-            if (inFlight.isDone()
-                    && ledger.genesis().governance().isPresent()
-                    && !ledger.now().isBefore(next)) {
-                ledger.governance()
-                        .readiness(VALIDITY)
-                        .filter(ready -> ledger.health().isRunning())
-                        .ifPresent(this::announceIfAwaited);
+            if (inFlight.isDone() && ledger.genesis().governance().isPresent()) {
+                consent.acceptNext()
+                        .ifPresentOrElse(
+                                accepted -> inFlight = accepted.exceptionally(ReadinessAnnouncer::warn),
+                                this::announceIfReady);
             }
         } catch (RuntimeException | OutOfMemoryError e) {
             warn(e);
+        }
+    }
+
+    private void announceIfReady() {
+        if (!ledger.now().isBefore(next)) {
+            ledger.governance()
+                    .readiness(VALIDITY)
+                    .filter(ready -> ledger.health().isRunning())
+                    .ifPresent(this::announceIfAwaited);
         }
     }
 
@@ -57,10 +70,19 @@ public final class ReadinessAnnouncer {
 
     private CompletableFuture<Void> announce(Readiness ready) {
         next = ledger.now().plus(RETRY_INTERVAL); // applies if the call fails
-        return account.apply(ledger).call(new GovernanceContract.Ready(ready)).thenAccept(result -> {
+        return sender().call(new GovernanceContract.Ready(ready)).thenAccept(result -> {
             result.resultOrThrow();
             next = ledger.now().plus(RENEWAL_INTERVAL);
         });
+    }
+
+    /** The organisation's account may not be admitted before the proposal executes; the node's account is exempt. */
+    private AccountClient sender() {
+        return hasMembers() ? ledger.account(settings.identity().nodeKey()) : settings.client(ledger);
+    }
+
+    private boolean hasMembers() {
+        return ledger.genesis().lists(MembersContract.ID);
     }
 
     private static Void warn(Throwable fault) {
@@ -69,10 +91,11 @@ public final class ReadinessAnnouncer {
         return null;
     }
 
-    /** Whether an approved proposal adds a validator with this key. */
+    /** Whether an approved proposal adds a validator with this key. With members, its timelock must have elapsed. */
     private boolean isAwaited(Optional<GovernanceStatus> status, PublicKey key) {
         return status.orElseThrow().open().stream()
                 .filter(open -> open.isApproved(status.get().governance()))
+                .filter(open -> !hasMembers() || open.runsFrom().filter(ledger.now()::isAfter).isPresent())
                 .filter(open -> open.proposal().isValidAt(ledger.config().epoch(), ledger.now()))
                 .flatMap(open -> open.proposal().changes().stream())
                 .anyMatch(change -> addsValidator(change, key));

@@ -1,0 +1,86 @@
+package org.tallystick.node.internal;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.model.Hash;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.support.AtomicFiles;
+
+/**
+ * An operator's advance consent to the code that the governors release until its node becomes a validator. It is a file in the
+ * node's directory, which the node deletes at that point, so a later removal of the validator does not renew it. Not thread-safe.
+ */
+public final class JoiningConsent {
+    /** The file's name in a node's directory. */
+    public static final String FILE = "accept-code";
+
+    private final Ledger ledger;
+    private final NodeSettings settings;
+    private final Path file;
+    private boolean isInForce;
+
+    JoiningConsent(Ledger ledger, NodeSettings settings) {
+        this.ledger = ledger;
+        this.settings = settings;
+        this.file = settings.file(FILE);
+        this.isInForce = Files.exists(file);
+    }
+
+    /** Gives the consent for the next start of a node. */
+    public static void give(NodeSettings settings) throws IOException {
+        AtomicFiles.replaceText(
+                settings.file(FILE),
+                "This node accepts all released code until it is a validator. To end that, delete this file.\n");
+    }
+
+    /** Returns the code that a node needs and lacks consent for. Omits code that would not run even with consent. */
+    public static List<Hash> withheldIn(Health health) {
+        List<Health.MissingVersion> missing = new ArrayList<>(health.warningsOf(Health.MissingVersion.class));
+        if (health instanceof Health.Stalled stalled
+                && stalled.report() instanceof Health.StallReport.VersionNeeded needed) {
+            missing.add(needed.missing());
+        }
+        return missing.stream()
+                .filter(Health.MissingVersion::awaitsConsent)
+                .flatMap(version -> version.code().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Starts to accept the next code that the node needs; empty if there is none, or the consent has ended. */
+    Optional<CompletableFuture<Void>> acceptNext() {
+        isInForce = isInForce && Files.exists(file);
+        if (!isInForce) {
+            return Optional.empty();
+        }
+        // Read first: a release that follows the node's admission must not be accepted.
+        Optional<Hash> next = withheldIn(ledger.health()).stream().findFirst();
+        if (ledger.config().validators().indexOf(settings.identity().nodeId()).isPresent()) {
+            end();
+            return Optional.empty();
+        }
+        return next.map(code -> {
+            LoggerFactory.getLogger(JoiningConsent.class).info("Accepting the code {}, as {} allows.", code, file);
+            return ledger.governance().acceptCode(code);
+        });
+    }
+
+    private void end() {
+        try {
+            AtomicFiles.deleteTree(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(file + " cannot be deleted; delete it by hand", e);
+        } finally {
+            isInForce = false;
+        }
+    }
+}

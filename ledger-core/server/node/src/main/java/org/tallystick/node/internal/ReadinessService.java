@@ -1,0 +1,45 @@
+package org.tallystick.node.internal;
+
+import java.time.Duration;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerService;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.TaskWarnings;
+
+/** Runs a {@link ReadinessAnnouncer} for as long as its node is open. Thread-safe. */
+public final class ReadinessService implements LedgerService {
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final NodeSettings settings;
+    private NodeRuntime threads; // null until started; guarded by this
+    private BackgroundTask task; // likewise
+
+    /** Creates the service of the node with these settings. */
+    public ReadinessService(NodeSettings settings) {
+        this.settings = settings;
+    }
+
+    @Override
+    public synchronized void start(Ledger ledger) {
+        TaskWarnings warnings = ledger.operations().taskWarnings();
+        ReadinessAnnouncer announcer = new ReadinessAnnouncer(ledger, settings);
+        RetryPolicy policy = RetryPolicy.of(Backoff.fixed(INTERVAL), "announces this validator's readiness");
+        threads = new SystemRuntime("tallystick", warnings);
+        task = BackgroundTask.builder(policy, threads, threads.serial("readiness"))
+                .reportTo(warnings)
+                .startPeriodic(INTERVAL, announcer::check);
+    }
+
+    @Override
+    public synchronized void close() {
+        if (task != null) {
+            task.close();
+            threads.close();
+        }
+    }
+}
