@@ -95,7 +95,8 @@ public final class GenesisFile {
 
     private static boolean hasGenesis(Path file, Genesis genesis) throws IOException {
         try {
-            return GenesisJson.print(GenesisJson.parse(Files.readAllBytes(file))).equals(GenesisJson.print(genesis));
+            return GenesisJson.print(GenesisJson.parse(Files.readAllBytes(file)))
+                    .equals(GenesisJson.print(genesis));
         } catch (MalformedException e) {
             return false;
         }

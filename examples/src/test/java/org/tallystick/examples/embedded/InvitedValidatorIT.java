@@ -47,16 +47,27 @@ class InvitedValidatorIT {
             cluster.decideThrough(
                     founder,
                     new MembersContract.AdmitOrganisation(cluster.name(1)),
-                    new MembersContract.AdmitNode(cluster.name(1), cluster.identity(1).nodeId()),
+                    new MembersContract.AdmitNode(
+                            cluster.name(1), cluster.identity(1).nodeId()),
                     new Change.AddValidator(cluster.validator(1)));
-            Instant timelockEnd = founder.governance().status().join().orElseThrow().open().get(0).runsFrom().orElseThrow();
+            Instant timelockEnd = founder.governance()
+                    .status()
+                    .join()
+                    .orElseThrow()
+                    .open()
+                    .get(0)
+                    .runsFrom()
+                    .orElseThrow();
 
             await().atMost(PATIENCE).until(() -> newcomer.head().height() > 0);
             if (isClosed) {
-                assertThat(founder.now()).as("the time of the first block received").isAfterOrEqualTo(timelockEnd);
+                assertThat(founder.now())
+                        .as("the time of the first block received")
+                        .isAfterOrEqualTo(timelockEnd);
             }
             await().atMost(PATIENCE)
-                    .until(() -> founder.now().isAfter(timelockEnd) && newcomer.head().equals(founder.head()));
+                    .until(() -> founder.now().isAfter(timelockEnd)
+                            && newcomer.head().equals(founder.head()));
             Readiness readiness = await().atMost(PATIENCE)
                     .until(() -> newcomer.governance().readiness(Duration.ofMinutes(10)), Optional::isPresent)
                     .orElseThrow();

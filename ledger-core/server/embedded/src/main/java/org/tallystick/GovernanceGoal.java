@@ -80,7 +80,10 @@ interface GovernanceGoal {
         Directory members = ledger.query(new MembersContract.AllMembers()).join();
         boolean isNew = members.find(validator.name()).isEmpty()
                 && members.organisationOf(validator.node()).isEmpty()
-                && ledger.query(new MembersContract.OrganisationOf(card.governor().account())).join().isEmpty();
+                && ledger.query(new MembersContract.OrganisationOf(
+                                card.governor().account()))
+                        .join()
+                        .isEmpty();
         if (isNew) {
             return card.admission();
         }

@@ -210,13 +210,15 @@ public final class TallystickBuilder {
     private Tallystick open(Optional<GenesisFile.Content> joined) {
         return DedicatedThread.call("open", () -> {
             try {
-                SettingsFile given = readSettings(joined.map(GenesisFile.Content::peers).orElse(List.of()));
+                SettingsFile given =
+                        readSettings(joined.map(GenesisFile.Content::peers).orElse(List.of()));
                 boolean hasNetwork =
                         given.own().containsKey(Setting.LISTEN) || given.own().containsKey(Setting.PEERS);
                 if (joined.isPresent() && !hasNetwork) {
                     throw new LedgerException("a node that joins must reach the others; call peers(\"HOST:PORT\")");
                 }
-                return open(NodeDirectory.lock(nodeSettings(given)), joined.map(GenesisFile.Content::genesis), hasNetwork);
+                return open(
+                        NodeDirectory.lock(nodeSettings(given)), joined.map(GenesisFile.Content::genesis), hasNetwork);
             } catch (IOException e) {
                 throw new StorageException(StorageException.Kind.IO, "cannot use " + directory + ": " + e, e);
             }

@@ -112,7 +112,10 @@ class GrowthIT {
         assertThatThrownBy(first.addValidators(impostor.card())::join).hasMessageContaining("admit it first");
 
         Path withPeers = temporary.resolve("genesis.json");
-        GenesisFile.save(withPeers, new GenesisFile.Content(first.genesis(), List.of(first.operations().listenAddress())));
+        GenesisFile.save(
+                withPeers,
+                new GenesisFile.Content(
+                        first.genesis(), List.of(first.operations().listenAddress())));
         Tallystick second = track(node("second", counter).name("breda").join(withPeers));
         first.addValidators(second.card()).join();
 

@@ -79,7 +79,8 @@ public final class GenesisJson {
     private static final String TIME_ZONE = "time_zone";
 
     private static final String PEERS = "peers";
-    private static final Pattern ADDRESS = Pattern.compile("(?:[\\w.-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]):([1-9][0-9]{0,4})");
+    private static final Pattern ADDRESS =
+            Pattern.compile("(?:[\\w.-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]):([1-9][0-9]{0,4})");
     private static final int MAX_PORT = 65_535;
 
     private GenesisJson() {}

@@ -97,9 +97,11 @@ final class PrivilegedSenders {
 
     private static Map<AccountId, List<Invitation>> invitationsIn(StateReader governance) {
         StateReader withoutPowers = key -> Optional.empty();
-        long epoch = GovernanceState.decided(governance, withoutPowers).orElseThrow().epoch();
+        long epoch =
+                GovernanceState.decided(governance, withoutPowers).orElseThrow().epoch();
         return Invitation.allIn(governance, epoch).stream()
-                .collect(Collectors.groupingBy(invitation -> AccountCodec.idOf(invitation.node().key())));
+                .collect(Collectors.groupingBy(
+                        invitation -> AccountCodec.idOf(invitation.node().key())));
     }
 
     private static Roster rosterIn(StateReader members) {

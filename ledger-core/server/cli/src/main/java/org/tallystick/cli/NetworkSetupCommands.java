@@ -236,7 +236,10 @@ final class NetworkSetupCommands {
                     .build();
             GenesisFile.Content content = new GenesisFile.Content(
                     genesis,
-                    cards.stream().flatMap(card -> card.address().stream()).distinct().toList());
+                    cards.stream()
+                            .flatMap(card -> card.address().stream())
+                            .distinct()
+                            .toList());
             boolean hasNode = program.tenant().isEmpty()
                     && !program.settings().flag(Setting.TENANTS)
                     && Files.isReadable(program.settings().file(MemberCard.FILE));

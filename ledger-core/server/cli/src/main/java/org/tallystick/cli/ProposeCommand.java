@@ -320,9 +320,13 @@ final class ProposeCommand implements Remote {
         Validator validator = validatorOf(card, ledger);
         List<Call<?>> calls = new ArrayList<>();
         if (lacksAdmission(validator, ledger) && !isAdmittedExplicitly(validator)) {
-            if (ledger.query(new MembersContract.AllMembers()).join().find(validator.name()).isPresent()) {
-                throw Exit.REJECTED.because("the card has the name of the member " + SafeText.quote(validator.name())
-                        + ", but none of its nodes; if that member confirms the card, put admit CARD + before this change");
+            if (ledger.query(new MembersContract.AllMembers())
+                    .join()
+                    .find(validator.name())
+                    .isPresent()) {
+                throw Exit.REJECTED.because(
+                        "the card has the name of the member " + SafeText.quote(validator.name())
+                                + ", but none of its nodes; if that member confirms the card, put admit CARD + before this change");
             }
             calls.addAll(admission(ledger, card));
         }

@@ -84,8 +84,10 @@ final class RunCommand implements Local {
     }
 
     static Ledger open(NodeSettings settings, StartProgress progress, Consumer<Health> onHealthChange) {
-        LedgerBuilder builder =
-                settings.builder(List.of()).onHealthChange(onHealthChange).service(progress).service(new ReadinessService(settings));
+        LedgerBuilder builder = settings.builder(List.of())
+                .onHealthChange(onHealthChange)
+                .service(progress)
+                .service(new ReadinessService(settings));
         settings.addServices(
                 builder, settings.flag(Setting.PROJECTION) ? Optional.of(projection(settings)) : Optional.empty());
         progress.onOpeningStore();

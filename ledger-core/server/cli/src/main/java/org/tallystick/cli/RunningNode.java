@@ -162,9 +162,8 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
 
     Validator validator(String name) {
         List<Validator> all = ledger.config().validators().validators();
-        List<Validator> found = all.stream()
-                .filter(validator -> isNamed(validator, name))
-                .toList();
+        List<Validator> found =
+                all.stream().filter(validator -> isNamed(validator, name)).toList();
         if (found.size() != 1) {
             throw Exit.USAGE.because("give the name or key of one of the validators "
                     + all.stream().map(Validator::name).toList());

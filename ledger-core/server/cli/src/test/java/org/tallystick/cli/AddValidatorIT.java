@@ -81,12 +81,15 @@ class AddValidatorIT extends Terminal {
         found(" --threshold 3", "a", "b", "c");
         init("d", "d", "");
         await().atMost(PATIENCE)
-                .until(() -> opened.values().stream().allMatch(node -> node.ledger().health().isRunning()));
+                .until(() -> opened.values().stream()
+                        .allMatch(node -> node.ledger().health().isRunning()));
         ExecutorService governors = Executors.newFixedThreadPool(3);
         try {
             Stream.of("a", "b", "c")
                     .map(name -> CompletableFuture.runAsync(
-                            () -> on(name, "propose " + (name.equals("a") ? "admit d/card.json + " : "") + "add d/card.json"),
+                            () -> on(
+                                    name,
+                                    "propose " + (name.equals("a") ? "admit d/card.json + " : "") + "add d/card.json"),
                             governors))
                     .toList()
                     .forEach(CompletableFuture::join);
@@ -109,10 +112,12 @@ class AddValidatorIT extends Terminal {
         release(1);
         release(2);
         AccountClient account = opened.get("a").settings().client(founder);
-        await().atMost(PATIENCE.multipliedBy(2)).pollInterval(Duration.ofMillis(1)).until(() -> {
-            account.call(new GovernanceContract.Withdraw()).join();
-            return founder.chain().block(2).join().isEmpty();
-        });
+        await().atMost(PATIENCE.multipliedBy(2))
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> {
+                    account.call(new GovernanceContract.Withdraw()).join();
+                    return founder.chain().block(2).join().isEmpty();
+                });
         Ledger newcomer = run("b");
 
         on("a", "propose add b/card.json");
@@ -120,7 +125,8 @@ class AddValidatorIT extends Terminal {
         awaitValidators(newcomer, 1, "a", "b");
         assertThat(on("b", "call counter Add times=1")).endsWith("2\n");
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(directory.resolve("b/accept-code")).doesNotExist());
+                .untilAsserted(
+                        () -> assertThat(directory.resolve("b/accept-code")).doesNotExist());
         propose(3);
         await().atMost(PATIENCE)
                 .until(() -> !JoiningConsent.withheldIn(newcomer.health()).isEmpty());

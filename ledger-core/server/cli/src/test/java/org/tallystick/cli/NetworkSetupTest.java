@@ -29,8 +29,10 @@ class NetworkSetupTest extends Terminal {
         assertThat(ok("b", "join genesis.json " + id)).contains("Peers:      a.example:7000\n", "unchanged");
 
         Path edited = directory.resolve("edited.json");
-        Files.writeString(edited, Files.readString(directory.resolve("b/genesis.json")).replace("a.example", "x"));
-        assertThat(ok("c", "init c --listen 0.0.0.0:7002 --join edited.json " + id)).contains("NOT in it");
+        Files.writeString(
+                edited, Files.readString(directory.resolve("b/genesis.json")).replace("a.example", "x"));
+        assertThat(ok("c", "init c --listen 0.0.0.0:7002 --join edited.json " + id))
+                .contains("NOT in it");
         assertThat(settingsOf("c")).containsEntry("peers", "x:7000,10.0.0.2:7001");
         assertThat(MemberCard.read(directory.resolve("c/card.json")).address()).isEmpty();
         assertThat(directory.resolve("c/accept-code")).doesNotExist();

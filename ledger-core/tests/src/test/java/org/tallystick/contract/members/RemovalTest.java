@@ -187,7 +187,8 @@ class RemovalTest {
                 encode(new AdmitOrganisation("emmen")),
                 encode(new MembersContract.AdmitNode("emmen", node)),
                 encode(new Change.AddValidator(new Validator("emmen", votingKey.publicKey(), node))));
-        Supplier<Call<Hash>> propose = () -> new GovernanceContract.Propose(Proposal.of(1, harness.now().plusSeconds(600), calls));
+        Supplier<Call<Hash>> propose = () ->
+                new GovernanceContract.Propose(Proposal.of(1, harness.now().plusSeconds(600), calls));
         decide(new Change.SetThresholds(2, 2), new Change.SetDelay(60_000));
         harness.skip(2);
 

@@ -95,7 +95,8 @@ public final class ReadinessAnnouncer {
     private boolean isAwaited(Optional<GovernanceStatus> status, PublicKey key) {
         return status.orElseThrow().open().stream()
                 .filter(open -> open.isApproved(status.get().governance()))
-                .filter(open -> !hasMembers() || open.runsFrom().filter(ledger.now()::isAfter).isPresent())
+                .filter(open -> !hasMembers()
+                        || open.runsFrom().filter(ledger.now()::isAfter).isPresent())
                 .filter(open -> open.proposal().isValidAt(ledger.config().epoch(), ledger.now()))
                 .flatMap(open -> open.proposal().changes().stream())
                 .anyMatch(change -> addsValidator(change, key));
