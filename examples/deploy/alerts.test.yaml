@@ -71,3 +71,32 @@ tests:
           - {value: 2, labels: '{alertname="TallystickQuotaNearlyUsed"}'}
           - {value: 1, labels: '{alertname="TallystickDatabaseBehind"}'}
           - {value: 1, labels: '{alertname="TallystickAttachmentsBehind"}'}
+  - name: only a node that is short of resources raises their alerts
+    interval: 1m
+    input_series:
+      - {series: 'tallystick_build_info{instance="short"}', values: '1+0x20'}
+      - {series: 'tallystick_disk_size_bytes{instance="short"}', values: '100+0x20'}
+      - {series: 'tallystick_disk_free_bytes{instance="short"}', values: '5+0x20'}
+      - {series: 'jvm_gc_collection_seconds_sum{instance="short", gc="G1 Old Generation"}', values: '0+30x20'}
+      - {series: 'process_max_fds{instance="short"}', values: '100+0x20'}
+      - {series: 'process_open_fds{instance="short"}', values: '90+0x20'}
+      - {series: 'process_start_time_seconds{instance="short"}', values: '0+60x20'}
+      - {series: 'tallystick_build_info{instance="healthy"}', values: '1+0x20'}
+      - {series: 'tallystick_disk_size_bytes{instance="healthy"}', values: '100+0x20'}
+      - {series: 'tallystick_disk_free_bytes{instance="healthy"}', values: '50+0x20'}
+      - {series: 'jvm_gc_collection_seconds_sum{instance="healthy", gc="G1 Concurrent GC"}', values: '0+30x20'}
+      - {series: 'process_max_fds{instance="healthy"}', values: '100+0x20'}
+      - {series: 'process_open_fds{instance="healthy"}', values: '50+0x20'}
+      - {series: 'process_start_time_seconds{instance="healthy"}', values: '0+0x9 600+0x10'}
+      - {series: 'jvm_gc_collection_seconds_sum{instance="other-program", gc="G1 Old Generation"}', values: '0+30x20'}
+      - {series: 'process_max_fds{instance="other-program"}', values: '100+0x20'}
+      - {series: 'process_open_fds{instance="other-program"}', values: '90+0x20'}
+      - {series: 'process_start_time_seconds{instance="other-program"}', values: '0+60x20'}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 16m
+        exp_samples:
+          - {value: 1, labels: '{alertname="TallystickDiskNearlyFull", instance="short"}'}
+          - {value: 1, labels: '{alertname="TallystickHeapPressure", instance="short"}'}
+          - {value: 1, labels: '{alertname="TallystickFileDescriptorsLow", instance="short"}'}
+          - {value: 1, labels: '{alertname="TallystickRestarting", instance="short"}'}

@@ -36,9 +36,9 @@ if [ "$subcommand" = run ]; then
     export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use
 elif [ "$subcommand" = verify-poll ]; then
     # It computes for seconds or minutes, which repays the optimising compiler. Less inlining saves a fifth of the CPU time.
-    tuning="-XX:InlineSmallCode=400 -XX:FreqInlineSize=100 $collector -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
+    tuning="-XX:InlineSmallCode=400 -XX:FreqInlineSize=100 $collector"
 else
-    tuning="-XX:TieredStopAtLevel=1 $collector -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
+    tuning="-XX:TieredStopAtLevel=1 $collector"
 fi
 
 # To keep its counters Java changes to a directory in /tmp, and stays there if it may not read the one that it came from,
@@ -50,7 +50,6 @@ fi
 # From Java 24 on, the JVM warns that protobuf uses sun.misc.Unsafe. A property allows it, since Java 17 rejects the option.
 set -f
 exec "$java" $tuning -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warning:stderr \
-    --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Dorg.slf4j.simpleLogger.showDateTime=true \
-    -Dorg.slf4j.simpleLogger.dateTimeFormat="yyyy-MM-dd'T'HH:mm:ssXXX" -Dorg.slf4j.simpleLogger.showShortLogName=true \
+    --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow \
     ${JAVA_OPTS:-} -XX:-ExitOnOutOfMemoryError \
     -cp "$classpath${TALLYSTICK_CLASSPATH:+:$TALLYSTICK_CLASSPATH}" org.tallystick.cli.TallystickCli "$@"

@@ -59,8 +59,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <scope>runtime</scope>
-      <optional>true</optional>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
@@ -110,7 +109,6 @@
                     <include>net.java.dev.jna:jna</include>
                     <include>org.postgresql:postgresql</include>
                     <include>org.checkerframework:checker-qual</include>
-                    <include>org.slf4j:slf4j-simple</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>
                     <include>org.bouncycastle:bcutil-jdk18on</include>
                     <include>org.bouncycastle:bcpkix-jdk18on</include>

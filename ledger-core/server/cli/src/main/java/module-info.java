@@ -13,6 +13,8 @@ module org.tallystick.cli {
 
     exports org.tallystick.cli to
             org.tallystick.spring;
+    exports org.tallystick.cli.internal.log to
+            org.slf4j;
 
     opens org.tallystick.cli to
             info.picocli;

@@ -9,6 +9,7 @@ module org.tallystick.node {
     requires transitive org.tallystick.storage;
     requires transitive org.tallystick.signers;
     requires java.logging;
+    requires java.management;
     requires org.tallystick.attachments;
     requires org.slf4j;
 

@@ -81,7 +81,8 @@ public record Metrics(
     public enum MetricType {
         GAUGE,
         COUNTER,
-        HISTOGRAM
+        HISTOGRAM,
+        SUMMARY
     }
 
     /** A metric sample; its Prometheus name is {@code family + suffix}. */

@@ -14,12 +14,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.KeyFileException.Kind;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Stores named private keys in a passphrase-encrypted PKCS #12 file with owner-only permissions. A file is written once,
@@ -42,7 +41,7 @@ public final class KeyFile {
     // Lower case only, because other PKCS #12 readers are case-insensitive.
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
 
-    private static final Logger LOG = LoggerFactory.getLogger(KeyFile.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(KeyFile.class);
 
     private KeyFile() {}
 

@@ -3,14 +3,13 @@ package org.tallystick.crypto;
 import java.security.GeneralSecurityException;
 import java.security.Provider;
 import java.security.Signature;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.crypto.Ed25519Rules;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.internal.crypto.ed25519.Pool;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.PublicKey;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Signer backed by a native provider. Its signatures are identical to the key's own, since Ed25519 is deterministic (RFC 8032,
@@ -22,7 +21,7 @@ import org.tallystick.model.PublicKey;
  * {@link PrivateKey}, the seed stays in process memory.
  */
 final class NativeSigner implements Signer {
-    private static final Logger LOG = LoggerFactory.getLogger(NativeSigner.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(NativeSigner.class);
     private static final int MAX_IDLE_ENGINES = 2;
 
     /** Too short for any {@link SigningDomain}, so that its signature cannot be reused. */

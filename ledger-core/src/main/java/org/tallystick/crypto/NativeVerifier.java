@@ -6,14 +6,13 @@ import java.security.Signature;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.crypto.Ed25519Rules;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Verifies small numbers of signatures with a native provider, which needs no warm-up, and batches with the reference
@@ -21,7 +20,7 @@ import org.tallystick.model.SignatureScheme;
  * accepts is valid. Rejected signatures are rechecked with the reference.
  */
 final class NativeVerifier implements SignatureVerifier {
-    private static final Logger LOG = LoggerFactory.getLogger(NativeVerifier.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(NativeVerifier.class);
     /** Smaller batches barely beat the provider on a warm JVM, and are slower on a cold one. */
     private static final int MIN_BATCH = 16;
 

@@ -26,14 +26,15 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
+import org.tallystick.support.LogScope;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.Scheduler;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * The single event loop thread that owns all of a port's state and sockets. One thread keeps up with what two cores can verify,
@@ -41,7 +42,7 @@ import org.tallystick.support.TaskWarnings;
  * second after shutdown.
  */
 final class IoThread {
-    private static final Logger LOG = LoggerFactory.getLogger(IoThread.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(IoThread.class);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     private final NodeRuntime runtime;
@@ -49,6 +50,7 @@ final class IoThread {
     private final AtomicReference<Thread> thread;
     private final EventLoop loop;
     private final NodeRuntime owner; // receives fatal errors
+    private final LogScope logScope;
     private final TaskWarnings portWarnings;
     private final TaskWarnings ownWarnings;
     private boolean muted;
@@ -64,6 +66,7 @@ final class IoThread {
         this.thread = new AtomicReference<>();
         this.loop = newLoop(body -> newThread(name, body));
         this.owner = runtime;
+        this.logScope = SystemRuntime.logScopeOf(runtime);
         this.ownWarnings = warnings;
         this.portWarnings = warnings;
     }
@@ -75,6 +78,7 @@ final class IoThread {
         this.thread = new AtomicReference<>();
         this.loop = loop;
         this.owner = runtime;
+        this.logScope = SystemRuntime.logScopeOf(runtime);
         this.ownWarnings = new TaskWarnings();
         this.portWarnings = ownWarnings;
     }
@@ -85,6 +89,7 @@ final class IoThread {
         this.thread = port.thread;
         this.loop = port.loop;
         this.owner = owner;
+        this.logScope = SystemRuntime.logScopeOf(owner);
         this.ownWarnings = new TaskWarnings();
         this.portWarnings = port.portWarnings;
     }
@@ -114,6 +119,11 @@ final class IoThread {
             group = new NioEventLoopGroup(1, threads);
         }
         return group.next();
+    }
+
+    /** Returns the log scope of this view's ledger. The thread itself runs in that of the port. */
+    LogScope logScope() {
+        return logScope;
     }
 
     boolean isEpoll() {
@@ -181,9 +191,9 @@ final class IoThread {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.error("a task of the transport failed", e);
+            LOG.in(logScope).error("a task of the transport failed", e);
         } catch (Error e) {
-            LOG.error("a task of the transport failed with an error", e);
+            LOG.in(logScope).error("a task of the transport failed with an error", e);
             report(e);
         }
     }
@@ -278,7 +288,7 @@ final class IoThread {
     }
 
     private Thread newThread(String name, Runnable body) {
-        Thread made = new FastThreadLocalThread(body, name);
+        Thread made = new FastThreadLocalThread(() -> logScope.run(body), name);
         made.setDaemon(true);
         made.setUncaughtExceptionHandler((t, e) -> LOG.error("uncaught exception on thread {}", t.getName(), e));
         thread.set(made);

@@ -11,8 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SafeText;
 import org.tallystick.p2p.wire.Wire;
@@ -20,13 +18,14 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * A port's state for one ledger: channels, addresses, penalties and gossip. It decides which nodes may have a channel, and
  * dispatches their frames. I/O thread only, unless stated otherwise.
  */
 final class LedgerPeers {
-    private static final Logger LOG = LoggerFactory.getLogger(LedgerPeers.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(LedgerPeers.class);
 
     private final PortContext port;
     private final NetworkContext context;
@@ -41,7 +40,7 @@ final class LedgerPeers {
     private final AddressBook book;
     private final PeerSearch search;
     private final RecentRejections rejections;
-    private final PeerLog log;
+    private final ThrottledLogger log;
     private final PeerReputation penalties;
     private final Gossip gossip;
     private final Relays relays;
@@ -64,8 +63,9 @@ final class LedgerPeers {
         this.peers = new PeerTable(port.limits().maxPeers(), guarded(context.essential()), guarded(context.member()));
         this.book = new AddressBook(port.limits().maxAddresses(), peers::isEssential, this::onAddressRemoved);
         this.search = new PeerSearch(port, this, book);
-        this.rejections = new RecentRejections(name, port.knownHosts(), context.runtime()::wallClockMillis, io::now);
-        this.log = new PeerLog(LOG, io::now);
+        this.rejections =
+                new RecentRejections(name, port.knownHosts(), context.runtime()::wallClockMillis, io.logScope());
+        this.log = LOG.in(io.logScope());
         this.penalties = new PeerReputation(port.timings().ban());
         this.gossip = new Gossip(io, port, peers, this.listener);
         this.relays = new Relays(io, context.runtime(), peers, this.listener);
@@ -186,13 +186,18 @@ final class LedgerPeers {
         }
     }
 
+    /** Anyone can make up node IDs, so only the messages about essential peers are counted apart. */
+    private ThrottledLogger logAbout(NodeId peer) {
+        return peers.isEssential(peer) ? log.about(peer) : log;
+    }
+
     /** Adds penalty points to a peer. */
     void penalize(NodeId peer, int points, String reason) {
-        LOG.debug("{}: {} gets {} penalty points: {}", name, peer.shortHex(), points, SafeText.line(reason));
+        log.debug("{}: {} gets {} penalty points: {}", name, peer.shortHex(), points, SafeText.line(reason));
         if (!penalties.add(peer, points, io.now())) {
             return;
         }
-        log.warn(peers.isEssential(peer), "{}: {} is banned: {}", name, peer.shortHex(), SafeText.line(reason));
+        logAbout(peer).warn("{}: {} is banned: {}", name, peer.shortHex(), SafeText.line(reason));
         PeerChannel channel = peers.get(peer);
         if (channel != null) {
             channel.end(DisconnectReason.BANNED, reason);
@@ -218,14 +223,13 @@ final class LedgerPeers {
         gone.ifPresent(other -> other.end(DisconnectReason.FULL, "replaced by a node that the ledger requires"));
         recordHostOf(channel);
         search.onUp(channel);
-        rejections.onConnected(channel.link(), peer);
-        log.info(
-                peers.isEssential(peer),
-                "{}: connected with {} at {}, {}",
-                name,
-                peer.shortHex(),
-                channel.link().address(),
-                channel.link().isInbound() ? "inbound" : "outbound");
+        logAbout(peer)
+                .info(
+                        "{}: connected with {} at {}, {}",
+                        name,
+                        peer.shortHex(),
+                        channel.link().address(),
+                        channel.link().isInbound() ? "inbound" : "outbound");
         listener.onConnected(peer);
         if (channel.isUp()) {
             exchange.onUp(channel);
@@ -274,12 +278,12 @@ final class LedgerPeers {
             gossip.onDown(channel);
             relays.onDown(channel);
             exchange.onDown(channel);
-            log.info(
-                    peers.isEssential(channel.peer()),
-                    "{}: no longer connected with {}: {}",
-                    name,
-                    channel.peer().shortHex(),
-                    disconnectCause.describe());
+            logAbout(channel.peer())
+                    .info(
+                            "{}: no longer connected with {}: {}",
+                            name,
+                            channel.peer().shortHex(),
+                            disconnectCause.describe());
         }
         if (disconnectCause.isRejection() && channel.link().isUp()) { // closed links are recorded by the port
             rejections.record(channel.link(), channel.peer(), disconnectCause);

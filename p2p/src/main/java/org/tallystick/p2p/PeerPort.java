@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Hash;
@@ -18,6 +16,7 @@ import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.TransportException;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * One port for the peers of many ledgers, with one I/O thread and one memory budget. Thread-safe.
@@ -37,7 +36,7 @@ public final class PeerPort implements AutoCloseable {
     /** The maximum number of ledgers on one port. */
     public static final int MAX_LEDGERS = 1_024;
 
-    private static final Logger LOG = LoggerFactory.getLogger(PeerPort.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(PeerPort.class);
 
     private final NettyTransport.Settings settings;
     private final PublicKey key;
@@ -66,7 +65,7 @@ public final class PeerPort implements AutoCloseable {
         key = portKey.publicKey();
         io = new IoThread("tallystick-p2p-" + name, runtime, settings.nativeAllowed(), warnings);
         KnownHosts knownHosts = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::knownHosts));
-        rejections = new RecentRejections("peer port", knownHosts, runtime::wallClockMillis, runtime::nanoTime);
+        rejections = new RecentRejections("peer port", knownHosts, runtime::wallClockMillis, io.logScope());
         sockets = new PortSockets(io, settings, tls);
         parts = new PortContext(
                 io,

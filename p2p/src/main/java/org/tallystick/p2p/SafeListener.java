@@ -1,28 +1,29 @@
 package org.tallystick.p2p;
 
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Isolates the transport from listener exceptions, which it logs. An {@code Error}, such as running out of memory, is reported
  * to the node and stops it.
  */
 final class SafeListener implements NetworkListener {
-    private static final Logger LOG = LoggerFactory.getLogger(SafeListener.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(SafeListener.class);
 
     private final NetworkListener delegate;
     private final IoThread io;
+    private final ThrottledLogger log;
 
     SafeListener(NetworkListener delegate, IoThread io) {
         this.delegate = delegate;
         this.io = io;
+        this.log = LOG.in(io.logScope());
     }
 
     @Override
@@ -60,7 +61,7 @@ final class SafeListener implements NetworkListener {
         try {
             return predicate.getAsBoolean();
         } catch (RuntimeException e) {
-            LOG.error("the network listener failed", SafeText.thrown(e));
+            log.error("the network listener failed", SafeText.thrown(e));
             return false;
         } catch (Error e) {
             failed(e);
@@ -77,14 +78,14 @@ final class SafeListener implements NetworkListener {
         try {
             call.run();
         } catch (RuntimeException e) {
-            LOG.error("the network listener failed", SafeText.thrown(e));
+            log.error("the network listener failed", SafeText.thrown(e));
         } catch (Error e) {
             failed(e);
         }
     }
 
     private void failed(Error e) {
-        LOG.error("the network listener failed with an error", SafeText.thrown(e));
+        log.error("the network listener failed with an error", SafeText.thrown(e));
         io.report(e);
     }
 }

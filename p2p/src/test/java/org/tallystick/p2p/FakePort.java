@@ -28,6 +28,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.NetworkContext;
+import org.tallystick.support.LogScope;
 import org.tallystick.testkit.net.RecordingListener;
 
 /**
@@ -77,7 +78,8 @@ final class FakePort {
         KnownHosts hosts = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::knownHosts));
         Dialer dialer = new Dialer(
                 io, runtime, TIMINGS, host -> new InetAddress[0], links, target -> dialled.put(target.address, target));
-        rejections = new RecentRejections("played port", hosts, runtime::wallClockMillis, runtime::nanoTime);
+        rejections =
+                new RecentRejections("played port", hosts, runtime::wallClockMillis, new LogScope(runtime::nanoTime));
         ChannelHandshake handshake = new ChannelHandshake(io, KEY, ledgers, rejections);
         KnownHosts members = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::memberHosts));
         parts = new PortContext(

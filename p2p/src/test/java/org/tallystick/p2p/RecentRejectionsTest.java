@@ -8,14 +8,15 @@ import java.net.InetSocketAddress;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.support.LogScope;
 
 class RecentRejectionsTest {
     private static final InetSocketAddress MEMBER = AddressBook.address("127.0.0.2", 1);
     private static final InetSocketAddress UNKNOWN_PEER = AddressBook.address("127.0.0.3", 1);
 
     private long millis;
-    private final RecentRejections rejections =
-            new RecentRejections("test", new KnownHosts(() -> Stream.of(MEMBER.getAddress())), () -> ++millis, () -> 0);
+    private final RecentRejections rejections = new RecentRejections(
+            "test", new KnownHosts(() -> Stream.of(MEMBER.getAddress())), () -> ++millis, new LogScope(() -> 0));
 
     private void reject(InetSocketAddress remote, String text) {
         PeerLink link = new PeerLink(null, () -> 0, null);

@@ -29,6 +29,7 @@ import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.ExtensionRegistry;
+import org.tallystick.node.ProcessMetrics;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.testkit.store.InMemoryAttachments;
 import org.yaml.snakeyaml.Yaml;
@@ -145,12 +146,13 @@ class DeployFilesIT {
                 .service(HttpGateway.listen("127.0.0.1", 0).tls(directory.resolve("tls.p12"), "secret".toCharArray()))
                 .attachments(attachments, attachments)
                 .service(SqlProjection.embedded(directory))
+                .service(new ProcessMetrics(directory))
                 .open()) {
             real = ledger.operations().metrics().series();
         }
         String rules = Files.readString(MONITORING.resolve("alerts.yaml"));
-        assertThat(real.stream().map(Metrics.Series::family))
-                .containsAll(Pattern.compile("tallystick_\\w+")
+        assertThat(real.stream().map(metric -> metric.family() + metric.suffix()))
+                .containsAll(Pattern.compile("(tallystick|jvm|process)_\\w+")
                         .matcher(rules)
                         .results()
                         .map(MatchResult::group)

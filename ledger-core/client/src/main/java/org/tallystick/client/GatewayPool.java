@@ -13,21 +13,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.client.GatewayCall.ResponseContext;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.Scheduler;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Sends requests to the current gateway, and fails over to the others. Every request requires the blocks that the client has
  * seen (see {@link ReportedHeights}), so no response is older than an earlier one. Thread-safe and non-blocking.
  */
 final class GatewayPool {
-    private static final Logger LOG = LoggerFactory.getLogger(GatewayPool.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(GatewayPool.class);
     private static final Backoff CATCH_UP_BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofMillis(500));
 
     private final ClientSettings settings;

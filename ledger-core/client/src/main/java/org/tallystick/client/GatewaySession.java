@@ -6,8 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.client.GatewayCall.ResponseContext;
@@ -23,10 +21,11 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.ThrottledLogger;
 
 /** A client's connection to a ledger: its threads, its gateways, and the ledger's current description. Thread-safe. */
 final class GatewaySession implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(GatewaySession.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(GatewaySession.class);
     private static final int MAX_READS = 32;
 
     /** A submission occupies a connection until its block is final, so it does not count against the reads. */

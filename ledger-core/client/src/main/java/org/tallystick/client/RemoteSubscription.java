@@ -24,8 +24,6 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlocksPrunedException;
 import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.FinalEvent;
@@ -43,6 +41,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
 import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.support.Backoff;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Follows the events of one type over server-sent events, and reconnects from its position on any failure. An event before the
@@ -56,7 +55,7 @@ import org.tallystick.support.Backoff;
  * subscription.
  */
 final class RemoteSubscription<E extends Event> implements Subscription {
-    private static final Logger LOG = LoggerFactory.getLogger(RemoteSubscription.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(RemoteSubscription.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5));
     private static final int MAX_LINE_BYTES = 2 * ReceiptCodec.MAX_BYTES + 64;
 

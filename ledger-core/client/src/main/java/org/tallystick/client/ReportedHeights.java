@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Decides the height that a gateway must have reached to serve a request, for read-your-writes consistency.
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * honest one, nor weaken the guarantee between two others. Thread-safe.
  */
 final class ReportedHeights {
-    private static final Logger LOG = LoggerFactory.getLogger(ReportedHeights.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ReportedHeights.class);
 
     private final long graceNanos;
     private final long ownGraceNanos;

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Contract;
@@ -25,6 +24,7 @@ import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.internal.DirectoryLock;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * A locked node directory, with the files that the CLI's {@code init}, {@code found} and {@code join} would write.
@@ -136,7 +136,7 @@ final class NodeDirectory implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            LoggerFactory.getLogger(NodeDirectory.class)
+            ThrottledLogger.of(NodeDirectory.class)
                     .warn("every start must set listen and peers, since {} cannot be written: {}", file, e.toString());
         }
     }

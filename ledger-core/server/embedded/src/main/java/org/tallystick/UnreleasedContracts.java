@@ -8,6 +8,7 @@ import org.tallystick.api.LedgerService;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.ThrottledLogger;
 
 /** Reports the application's contracts that the ledger does not run, in the log and the node's health. Thread-safe. */
 final class UnreleasedContracts implements LedgerService {
@@ -42,7 +43,7 @@ final class UnreleasedContracts implements LedgerService {
             System.getLogger(UnreleasedContracts.class.getName())
                     .log(System.Logger.Level.WARNING, SafeText.lines(message));
         } else {
-            LoggerFactory.getLogger(UnreleasedContracts.class).warn("{}", SafeText.lines(message));
+            ThrottledLogger.of(UnreleasedContracts.class).warn("{}", SafeText.lines(message));
         }
     }
 

@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.Snapshot;
@@ -17,6 +15,7 @@ import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.EngineEvent;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Commits final blocks. They are durable before anybody hears of them: a block is written first, and only then are the mempool,
@@ -25,7 +24,7 @@ import org.tallystick.spi.consensus.EngineEvent;
  * <p>Confined to the {@code ledger} thread, except for {@link #write} during block sync.
  */
 public final class BlockCommitter {
-    private static final Logger LOG = LoggerFactory.getLogger(BlockCommitter.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(BlockCommitter.class);
 
     /** Newly finalized blocks, oldest first, and the last block's certificate. */
     public record Step(List<BlockState> blocks, Bytes certificate) {

@@ -4,8 +4,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.RecoveryResult;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.crypto.SignatureVerifier;
@@ -19,6 +17,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Applies recovery certificates that are submitted locally or received from a peer during sync. A recovery must start from
@@ -36,7 +35,7 @@ public record GovernanceRecovery(
         LedgerClock clock,
         LongSupplier knownFinal,
         RecoveryConsent consent) {
-    private static final Logger LOG = LoggerFactory.getLogger(GovernanceRecovery.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(GovernanceRecovery.class);
 
     public CompletableFuture<RecoveryResult> recover(RecoveryCertificate certificate) {
         CompletableFuture<RecoveryResult> done = new CompletableFuture<>();

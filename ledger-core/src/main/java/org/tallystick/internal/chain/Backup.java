@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.Sha256;
@@ -36,6 +34,7 @@ import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StorageException.Kind;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Writes a ledger's records to a single file from a snapshot of a live store, and restores them into any store. Votes are
@@ -58,7 +57,7 @@ public final class Backup {
     /** The META key of the node key that signed the restored backup. It exists from the restore until the next start. */
     private static final byte[] SIGNED_BY = Bytes.utf8("backup-signed-by").toArray();
 
-    private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(Backup.class);
     private static final byte[] MAGIC = Bytes.utf8("tallystick/saved").toArray();
     private static final int VERSION = 1;
     private static final int RECORD = 1;

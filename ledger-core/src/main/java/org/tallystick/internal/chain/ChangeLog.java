@@ -6,8 +6,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerState.BlockChanges;
 import org.tallystick.api.LedgerState.StateEntry;
@@ -22,6 +20,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Persists the write sets of recent blocks, in each block's write batch. After a crash, a lagging projection resumes from these
@@ -32,7 +31,7 @@ final class ChangeLog {
     static final int MAX_BYTES = 8 << 20;
     static final int MAX_BLOCKS = 4_096;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChangeLog.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ChangeLog.class);
 
     private record StoredRow(long height, int bytes) {}
 

@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.KeyWrite;
 import org.tallystick.model.Hash;
@@ -15,6 +13,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Stores the history of keys. The writes of a block are appended as {@linkplain KeyHistoryPage pages}, and an index has one small
@@ -34,7 +33,7 @@ final class KeyHistoryStore {
     /** A page ends with the write that reaches this size. */
     private static final int PAGE_BYTES = 16 << 10;
 
-    private static final Logger LOG = LoggerFactory.getLogger(KeyHistoryStore.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(KeyHistoryStore.class);
     private static final Comparator<KeyWrite> BY_KEY =
             (write, other) -> write.key().compareTo(other.key());
 

@@ -2,8 +2,6 @@ package org.tallystick.internal.chain;
 
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.BlockCodec;
@@ -14,13 +12,14 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Prunes the transactions, receipts, index entries and key history of blocks outside the retention window. A few blocks are pruned in the
  * write batch of each new block, so pruning is atomic across crashes. Confined to the thread that extends the chain.
  */
 final class Pruner {
-    private static final Logger LOG = LoggerFactory.getLogger(Pruner.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(Pruner.class);
 
     /** Maximum number of blocks pruned per new block, so a shorter retention takes effect gradually. */
     static final int MAX_PER_BLOCK = 4;

@@ -4,11 +4,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.RecoveryNotice;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Allowlist of the recoveries that the operator has accepted. A node follows no other recovery, whether or not it sees a
@@ -16,7 +15,7 @@ import org.tallystick.proof.RecoveryNotice;
  * governors from former ones. Thread-safe.
  */
 public final class RecoveryConsent {
-    private static final Logger LOG = LoggerFactory.getLogger(RecoveryConsent.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(RecoveryConsent.class);
 
     private final Set<Hash> accepted = ConcurrentHashMap.newKeySet();
     private volatile RecoveryNotice offered;

@@ -1,7 +1,5 @@
 package org.tallystick.internal.chain;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
@@ -9,6 +7,7 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Historical state: stores the previous values of changed keys, and prunes them when the retention policy no longer requires
@@ -19,7 +18,7 @@ import org.tallystick.spi.storage.WriteBatch;
  * rows, and about three rows are scanned per row written. A scan skips corrupt rows and their neighbours.
  */
 final class StateHistory {
-    private static final Logger LOG = LoggerFactory.getLogger(StateHistory.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(StateHistory.class);
     private static final int ROWS_SCANNED_PER_CHANGE = 4;
     private static final int ROWS_SCANNED_PER_BLOCK = 256;
 

@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.SignatureVerifier;
@@ -36,6 +34,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Bounded pool of equivocation evidence from the local engine and from peers. Each item is verified, then persisted, then
@@ -56,7 +55,7 @@ public final class EvidencePool {
     /** Maximum number of items in total. */
     static final int MAX_SIZE = 1_024;
 
-    private static final Logger LOG = LoggerFactory.getLogger(EvidencePool.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(EvidencePool.class);
     /** Gossip queue capacity: enough for evidence against an entire validator set, which a fork produces in one burst. */
     private static final int MAX_WAITING_KIB = 2 * MAX_SIZE;
 
@@ -151,7 +150,7 @@ public final class EvidencePool {
             Optional<LedgerConfig> config = config(epoch);
             if (config.isPresent() && !accuse.first().equals(accuse.second())) {
                 Validator guilty = config.get().validators().get(accuse.validator());
-                LOG.warn("equivocation by validator {}: {}", guilty.name(), accuse.kind());
+                LOG.about(guilty.key()).warn("equivocation by validator {}: {}", guilty.name(), accuse.kind());
                 persist(Evidence.of(
                         chainId,
                         genesis.engine(),
@@ -207,7 +206,12 @@ public final class EvidencePool {
         }
         boolean isProof = isValid(evidence);
         if (isProof) {
-            LOG.warn("a fork in epoch {} convicts {}: {}", evidence.epoch(), evidence.validator(), evidence.kind());
+            LOG.about(evidence.validator())
+                    .warn(
+                            "a fork in epoch {} convicts {}: {}",
+                            evidence.epoch(),
+                            evidence.validator(),
+                            evidence.kind());
             persist(evidence);
         }
         return isProof;

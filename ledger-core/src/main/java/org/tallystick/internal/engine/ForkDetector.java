@@ -8,8 +8,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
@@ -41,6 +39,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.PeerInfo;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Detects that two different blocks are final at one height, with any engine whose certificates prove finality.
@@ -50,7 +49,7 @@ import org.tallystick.spi.transport.PeerInfo;
  * {@link ForkEvidence} is reported, persisted and forwarded; a mere claim costs one small response. Thread-safe.
  */
 public final class ForkDetector {
-    private static final Logger LOG = LoggerFactory.getLogger(ForkDetector.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ForkDetector.class);
 
     private record ClaimedHead(long height, Hash block) {}
 

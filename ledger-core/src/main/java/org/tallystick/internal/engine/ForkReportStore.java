@@ -3,8 +3,6 @@ package org.tallystick.internal.engine;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -14,10 +12,11 @@ import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.support.ThrottledLogger;
 
 /** Persists the fork that a node reports, and how far its operator has acknowledged forks. Any thread may read the report. */
 final class ForkReportStore {
-    private static final Logger LOG = LoggerFactory.getLogger(ForkReportStore.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ForkReportStore.class);
 
     private final LedgerStore store;
     private volatile Optional<ForkEvidence> reported = Optional.empty();

@@ -5,15 +5,14 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health.Failure;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.support.ThrottledLogger;
 
 /** State machine for a node's life cycle: starting, running, failed or closed. Never returns to an earlier phase. Thread-safe. */
 public final class NodeLifecycle {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(NodeLifecycle.class);
 
     /** The phase of a node. */
     public sealed interface Phase {

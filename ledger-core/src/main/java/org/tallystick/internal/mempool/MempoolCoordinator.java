@@ -6,8 +6,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
@@ -25,6 +23,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 import org.tallystick.spi.consensus.EngineEvent;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Mediator between the {@link Mempool} and the rest of the node. It supplies the mempool with the final state and the time,
@@ -33,7 +32,7 @@ import org.tallystick.spi.consensus.EngineEvent;
  * <p>Thread-safe. The methods that follow the chain run on the {@code ledger} thread.
  */
 public final class MempoolCoordinator {
-    private static final Logger LOG = LoggerFactory.getLogger(MempoolCoordinator.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(MempoolCoordinator.class);
     private static final long WARNING_INTERVAL_MS = 1_000;
 
     private final Mempool mempool;

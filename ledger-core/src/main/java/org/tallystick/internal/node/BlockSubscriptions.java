@@ -10,8 +10,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlockListener;
 import org.tallystick.api.BlocksPrunedException;
 import org.tallystick.api.ChainCursor;
@@ -25,10 +23,11 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.ThrottledLogger;
 
 /** Delivers final blocks from the current node to subscriptions, each of which progresses independently. */
 final class BlockSubscriptions {
-    private static final Logger LOG = LoggerFactory.getLogger(BlockSubscriptions.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(BlockSubscriptions.class);
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
     /** Maximum attempts to read a block on a healthy node. */

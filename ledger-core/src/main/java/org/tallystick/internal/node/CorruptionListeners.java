@@ -4,13 +4,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.StoreCorruption;
+import org.tallystick.support.ThrottledLogger;
 
 /** Notifies the application's listeners of store corruption, one change at a time. Thread-safe. */
 final class CorruptionListeners implements Consumer<StoreCorruption> {
-    private static final Logger LOG = LoggerFactory.getLogger(CorruptionListeners.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(CorruptionListeners.class);
 
     private final List<Consumer<StoreCorruption>> listeners;
     private final Executor callbacks;

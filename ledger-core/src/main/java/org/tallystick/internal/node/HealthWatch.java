@@ -6,8 +6,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.query.RetryDelays;
@@ -18,6 +16,7 @@ import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.ThrottledLogger;
 import org.tallystick.support.Throwables;
 
 /** Polls a node's health on behalf of the application, until the runtime is closed. */
@@ -27,7 +26,7 @@ record HealthWatch(
         RetryDelays retryDelays,
         TaskWarnings warnings,
         Supplier<Health> health) {
-    private static final Logger LOG = LoggerFactory.getLogger(HealthWatch.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(HealthWatch.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     /** Notifies a listener of changes, one at a time. The listener may block. */

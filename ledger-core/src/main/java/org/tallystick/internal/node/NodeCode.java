@@ -2,8 +2,6 @@ package org.tallystick.internal.node;
 
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health.Failure;
 import org.tallystick.api.Health.MissingVersion;
 import org.tallystick.contract.Contract;
@@ -34,10 +32,11 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.support.ThrottledLogger;
 
 /** The supervisor's contract code state that survives node restarts. Thread-safe. */
 final class NodeCode {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeCode.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(NodeCode.class);
 
     private final NodeConfig config;
     private final ClientCodecs clientCodecs;

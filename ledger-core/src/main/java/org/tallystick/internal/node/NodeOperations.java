@@ -75,10 +75,9 @@ final class NodeOperations implements LedgerOperations {
 
     @Override
     public NodeRuntime newRuntime(String name, Duration drain) {
-        return supervisor
-                .runtimes()
-                .forService(
-                        Objects.requireNonNull(name, "name"), Objects.requireNonNull(drain, "drain"), taskWarnings());
+        Objects.requireNonNull(name, "name");
+        Objects.requireNonNull(drain, "drain");
+        return supervisor.logScope().call(() -> supervisor.runtimes().forService(name, drain, taskWarnings()));
     }
 
     @Override

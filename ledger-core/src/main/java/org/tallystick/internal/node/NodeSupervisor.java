@@ -3,15 +3,15 @@ package org.tallystick.internal.node;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.Failure;
 import org.tallystick.api.Health.MissingVersion;
@@ -34,6 +34,7 @@ import org.tallystick.internal.repair.StoreCorruptionTracker;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.NodeResumingException;
 import org.tallystick.internal.runtime.RuntimeFactory;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.runtime.Tenant;
 import org.tallystick.internal.tenant.TenantMemory;
 import org.tallystick.model.Hash;
@@ -47,7 +48,9 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.support.Backoff;
+import org.tallystick.support.LogScope;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Supervises a node, and restarts it after a transient disk, key or out-of-memory failure. The effects of the failed step are
@@ -58,7 +61,7 @@ import org.tallystick.support.TaskWarnings;
  * threads. Thread-safe.
  */
 public final class NodeSupervisor {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeSupervisor.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(NodeSupervisor.class);
     private static final Backoff RESTART_BACKOFF = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(10));
     /** The health check reports a projection that has lagged for this long. */
     private static final Duration TOLERATED_LAG = Duration.ofSeconds(5);
@@ -68,6 +71,7 @@ public final class NodeSupervisor {
     /** An application that waits for its node before it activates it would otherwise hang without a sign. */
     private static final Duration STANDBY_WARNING_DELAY = Duration.ofSeconds(45);
 
+    private final LogScope logScope = LogScope.current().orElseThrow(); // outlives restarts, which repeat errors
     private final NodeConfig config;
     private final Retention retention;
     private final NodeRuntime runtime;
@@ -146,11 +150,12 @@ public final class NodeSupervisor {
             boolean inStandby) {
         Optional<AttachmentProvider> provider = custodian.map(setup -> AttachmentModule.provider());
         boolean keepsChanges = !services.isEmpty() || custodian.isPresent();
-        NodeSupervisor supervisor =
-                new NodeSupervisor(config, retention, corruptionListeners, keepsChanges, autoRestart, inStandby);
+        LogScope logScope = newLogScope(config);
+        NodeSupervisor supervisor = logScope.call(
+                () -> new NodeSupervisor(config, retention, corruptionListeners, keepsChanges, autoRestart, inStandby));
         supervisor.awaitsAttachments = custodian.isPresent();
         try {
-            supervisor.node = supervisor.openNode();
+            supervisor.node = logScope.call(supervisor::openNode);
             supervisor.supervisorThread.execute(
                     supervisor::restartIfFailed); // it may have failed before it was registered
             onHealthChange.forEach(supervisor.watch::subscribe);
@@ -166,15 +171,31 @@ public final class NodeSupervisor {
         Ledger ledger = new LedgerNode(supervisor);
         try {
             for (LedgerService service : services) {
-                service.start(ledger);
+                logScope.run(() -> service.start(ledger));
                 supervisor.services.add(service);
             }
-            custodian.ifPresent(setup -> supervisor.startAttachments(provider.orElseThrow(), setup, ledger));
+            custodian.ifPresent(
+                    setup -> logScope.run(() -> supervisor.startAttachments(provider.orElseThrow(), setup, ledger)));
             return ledger;
         } catch (RuntimeException | Error e) {
             supervisor.close();
             throw e;
         }
+    }
+
+    /** A host opens a tenant in a scope with its name. A ledger that another ledger's callback opens inherits nothing. */
+    private static LogScope newLogScope(NodeConfig config) {
+        Map<String, String> labels = new HashMap<>();
+        LogScope.current()
+                .map(LogScope::labels)
+                .filter(outer -> !outer.containsKey(LogScope.LEDGER))
+                .ifPresent(labels::putAll);
+        labels.put(LogScope.LEDGER, GenesisCodec.chainId(config.genesis()).toHex());
+        return SystemRuntime.newLogScope(labels);
+    }
+
+    LogScope logScope() {
+        return logScope;
     }
 
     Standby standby() {
@@ -184,7 +205,7 @@ public final class NodeSupervisor {
     /** Lets the node join its network. As in {@link #open}, a failure closes it. */
     void leaveStandby() {
         try {
-            HostEnvironment.explaining(() -> DedicatedThread.call("open", this::endStandby));
+            HostEnvironment.explaining(() -> DedicatedThread.call("open", () -> logScope.call(this::endStandby)));
         } catch (RuntimeException | Error e) {
             close();
             throw e;
@@ -546,8 +567,8 @@ public final class NodeSupervisor {
     void close() {
         try {
             config.runtime().tenant().ifPresent(Tenant::disableThrottling);
-            closeServices();
-            closeNode();
+            logScope.run(this::closeServices);
+            logScope.run(this::closeNode);
         } finally {
             runtime.close();
             config.runtime().release();

@@ -9,8 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.GenesisCodec;
@@ -27,6 +25,7 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * The operator's consent to released code. Consent that cannot be derived from the state is persisted on first use, so a node
@@ -36,7 +35,7 @@ import org.tallystick.support.AtomicFiles;
  * code before it reaches an approval that followed the activation.
  */
 final class OperatorConsent {
-    private static final Logger LOG = LoggerFactory.getLogger(OperatorConsent.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(OperatorConsent.class);
 
     private final CodePolicy policy;
     private final Hash chainId;

@@ -4,15 +4,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health.UnreproducedBlock;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.Backoff;
+import org.tallystick.support.ThrottledLogger;
 
 /** Records the final blocks that a validator could not reproduce, and spaces out its snapshot downloads. Thread-safe. */
 final class RejoinTracker {
-    private static final Logger LOG = LoggerFactory.getLogger(RejoinTracker.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(RejoinTracker.class);
     private static final int MAX_WARNINGS = 4;
 
     /** Short, because the ledger may have no quorum until this validator has rejoined. */

@@ -13,8 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health.MissingVersion;
 import org.tallystick.api.Health.ReleasePending;
 import org.tallystick.api.SubmitResult;
@@ -38,13 +36,14 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Background task for pending releases: preloads their code, reports those that this node will not run, and on a validator
  * announces the others and ends their grace periods. Also unloads code that is no longer needed.
  */
 final class ReleaseWatch {
-    private static final Logger LOG = LoggerFactory.getLogger(ReleaseWatch.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ReleaseWatch.class);
     private static final long SAMPLE_MS = 60_000;
     private static final long RETRY_MS = 2_000;
 

@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.Identity;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.WatermarkStore;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * The configuration of a node's double-sign protection.
@@ -19,7 +18,7 @@ import org.tallystick.spi.storage.WatermarkStore;
  * @param declaredLosses the operator's loss codes
  */
 public record WatermarkConfig(WatermarkStore store, Set<String> declaredLosses) {
-    private static final Logger LOG = LoggerFactory.getLogger(WatermarkConfig.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(WatermarkConfig.class);
 
     public WatermarkConfig {
         declaredLosses = Set.copyOf(declaredLosses);

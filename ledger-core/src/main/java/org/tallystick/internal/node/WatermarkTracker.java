@@ -2,8 +2,6 @@ package org.tallystick.internal.node;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.chain.RecoveryBlock;
@@ -13,10 +11,11 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.storage.SigningPosition;
 import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.WatermarkStore;
+import org.tallystick.support.ThrottledLogger;
 
 /** The signing watermark of a running node. Thread-safe. */
 final class WatermarkTracker {
-    private static final Logger LOG = LoggerFactory.getLogger(WatermarkTracker.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(WatermarkTracker.class);
     private static final int CODE_LENGTH = 12;
 
     private final WatermarkStore store;

@@ -13,8 +13,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Keeper;
 import org.tallystick.contract.Call;
@@ -24,10 +22,11 @@ import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.ThrottledLogger;
 
 /** Periodically queries the due calls and submits them. One round runs at a time, on the callback threads. */
 public final class PollingKeeper implements Keeper {
-    private static final Logger LOG = LoggerFactory.getLogger(PollingKeeper.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(PollingKeeper.class);
 
     /** A round fails while the node restarts, so this many consecutive failures are not reported. */
     private static final int TOLERATED_FAILURES = 2;

@@ -13,8 +13,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health.Failure;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
@@ -37,6 +35,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Online repair of store corruption. Jobs run sequentially on a separate thread, for single unreadable blocks or, on request,
@@ -47,7 +46,7 @@ import org.tallystick.spi.storage.WriteBatch;
  * backfilled from the quarantined store, or from peers where that is corrupt. Thread-safe.
  */
 public final class StoreRepairer {
-    private static final Logger LOG = LoggerFactory.getLogger(StoreRepairer.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(StoreRepairer.class);
     private static final Duration COOLDOWN = Duration.ofMinutes(1);
     private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
 

@@ -6,9 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.runtime.TaskQueue.Worker;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Executor for application callbacks, which may block indefinitely. One thread drains the queue. If two consecutive watchdog
@@ -16,7 +15,7 @@ import org.tallystick.internal.runtime.TaskQueue.Worker;
  * thread, and non-blocking tasks run sequentially.
  */
 final class CallbackThreads implements Executor {
-    private static final Logger LOG = LoggerFactory.getLogger(CallbackThreads.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(CallbackThreads.class);
     private static final long MIN_CHECK_INTERVAL_MS = 1;
     private static final long INITIAL_CHECK_INTERVAL_MS = 8;
     private static final long MAX_CHECK_INTERVAL_MS = 32;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.tallystick.support.LogScope;
 
 /**
  * Runs blocking work for the host application on a short-lived dedicated thread. This shields the work from interrupts, and
@@ -22,13 +23,13 @@ public final class DedicatedThread {
     public static <T> T call(String name, Supplier<T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Thread thread = new Thread(
-                () -> {
+                LogScope.propagate(() -> {
                     try {
                         result.complete(work.get());
                     } catch (RuntimeException | Error e) {
                         result.completeExceptionally(e);
                     }
-                },
+                }),
                 "tallystick-" + name);
         thread.setDaemon(true);
         thread.start();

@@ -10,11 +10,10 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.internal.runtime.ThreadQuota.Lease;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * A host's thread pool and timer. Threads are leased to {@link TaskQueue}s. A thread starts when none is idle, and terminates
@@ -24,7 +23,7 @@ final class HostThreadPool {
     /** Long, because starting a thread blocks the caller, possibly a shared I/O thread, until the new thread is scheduled. */
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(8);
 
-    private static final Logger LOG = LoggerFactory.getLogger(HostThreadPool.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(HostThreadPool.class);
 
     private final String name;
     private final int coreSize;

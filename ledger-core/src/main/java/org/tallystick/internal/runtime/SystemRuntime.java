@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -13,21 +14,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.runtime.TaskQueue.Kind;
 import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.LogScope;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * The production runtime: the operating system's clock, threads and randomness. Executors are {@link TaskQueue}s on a host's
  * threads. A runtime that no {@link Tenant} created has a dedicated host, which closes with it.
  *
  * <p>All threads are daemons and start lazily, so an unused runtime has none. While a thread serves a runtime, it has the
- * runtime's name and the context class loader of the thread that created the runtime. A task's exception is logged and passed
- * to the handler, and the thread continues with the next task. The queues are unbounded, because work cannot be rejected
- * halfway; callers must limit their own in-flight work.
+ * runtime's name, and the context class loader and {@link LogScope} of the thread that created the runtime. If that had no
+ * scope, the runtime has its own. A task's exception is logged and passed to the handler, and the thread continues with the next
+ * task. The queues are unbounded, because work cannot be rejected halfway; callers must limit their own in-flight work.
  *
  * <p>{@link #close()} cancels scheduled tasks and drains the submitted ones. Tasks still running after {@link #DRAIN_TIMEOUT}
  * are interrupted; after a further {@link #INTERRUPT_TIMEOUT}, it logs the stuck threads with their stack traces and returns.
@@ -48,7 +49,7 @@ public final class SystemRuntime implements NodeRuntime {
 
     private static final Duration EXIT_CHECK_INTERVAL = Duration.ofMillis(100);
     private static final long THROTTLE_NANOS = 50_000_000;
-    private static final Logger LOG = LoggerFactory.getLogger(SystemRuntime.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(SystemRuntime.class);
 
     private final Tenant tenant;
     private final Allocation taskThreads;
@@ -98,13 +99,31 @@ public final class SystemRuntime implements NodeRuntime {
         this.tenant = tenant;
         this.taskThreads = taskThreads;
         this.callbackThreads = callbackThreads;
-        this.owner = new TaskQueue.Owner(tenant, node, Thread.currentThread().getContextClassLoader(), this::run);
+        LogScope logScope = LogScope.current().orElseGet(() -> newLogScope(Map.of()));
+        this.owner =
+                new TaskQueue.Owner(tenant, node, Thread.currentThread().getContextClassLoader(), logScope, this::run);
         this.uncaught = uncaught;
         this.clock = clock;
         this.drain = drain;
         this.parallel = newQueue("worker", Kind.PARALLEL);
         this.timer = newQueue("timer", Kind.SERIAL);
         this.supervisor = new TaskSupervisor(() -> new TaskQueue(owner, "contracts", Kind.SERIAL, taskThreads));
+        logScope.attach(this);
+    }
+
+    /** Creates a log scope on the operating system's clock. The first runtime that is created in it logs its counts on time. */
+    public static LogScope newLogScope(Map<String, String> labels) {
+        return new LogScope(labels, SystemRuntime::now);
+    }
+
+    /** Returns the log scope of a runtime's threads, for threads that work for it. Any other kind of runtime gets a new one. */
+    public static LogScope logScopeOf(NodeRuntime runtime) {
+        return runtime instanceof SystemRuntime system ? system.owner.logScope() : new LogScope(runtime::nanoTime);
+    }
+
+    /** Returns the logger of an object that is called {@linkplain ThrottledLogger#forAnyThread on any thread}. */
+    public static ThrottledLogger newLogger(Class<?> owner) {
+        return ThrottledLogger.of(owner).forAnyThread(SystemRuntime::now);
     }
 
     /** The operating system's {@link #nanoTime}. */
@@ -278,6 +297,7 @@ public final class SystemRuntime implements NodeRuntime {
         last.forEach(closedOne -> stopping.add(closedOne.queue()));
         stopping.addAll(supervisor.close());
         tenant.closed(this, stopping);
+        owner.logScope().detach(this);
     }
 
     private static boolean awaitTermination(List<TaskQueue> stopped, Duration timeout) {

@@ -12,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.internal.runtime.ThreadQuota.Lease;
+import org.tallystick.support.LogScope;
 
 /**
  * An executor that leases its threads from the {@link HostThreadPool}. Tasks start in submission order. Thread-safe.
@@ -44,9 +45,10 @@ final class TaskQueue implements Executor {
      *
      * @param name the first part of the threads' names
      * @param loader the context class loader of the tasks
+     * @param logScope the scope of the tasks
      * @param runner runs a task, and reports what it throws
      */
-    record Owner(Tenant tenant, String name, ClassLoader loader, Consumer<Runnable> runner) {}
+    record Owner(Tenant tenant, String name, ClassLoader loader, LogScope logScope, Consumer<Runnable> runner) {}
 
     private final Owner owner;
     private final String name;
@@ -132,7 +134,7 @@ final class TaskQueue implements Executor {
             return;
         }
         try {
-            owner.tenant().threads().lend(new Lease(allocation, this::serve));
+            owner.tenant().threads().lend(new Lease(allocation, this::serveInScope));
         } catch (RuntimeException | Error e) { // retried with the next task
             synchronized (this) {
                 activeWorkers--;
@@ -140,6 +142,10 @@ final class TaskQueue implements Executor {
             }
             throw e;
         }
+    }
+
+    private void serveInScope(Lease lease) {
+        owner.logScope().run(() -> serve(lease));
     }
 
     private void serve(Lease lease) {
@@ -254,7 +260,7 @@ final class TaskQueue implements Executor {
         }
         try {
             worker.thread.setContextClassLoader(owner.loader());
-            owner.runner().accept(task);
+            owner.logScope().run(() -> owner.runner().accept(task));
         } finally {
             unregister(worker);
         }

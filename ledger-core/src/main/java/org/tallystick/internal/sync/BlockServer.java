@@ -8,8 +8,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.chain.FinalChain;
@@ -24,6 +22,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Topic;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Serves final blocks and snapshot chunks to peers, up to a few megabytes per response. A peer may have two concurrent
@@ -31,7 +30,7 @@ import org.tallystick.spi.transport.Topic;
  * the total serving time.
  */
 public final class BlockServer {
-    private static final Logger LOG = LoggerFactory.getLogger(BlockServer.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(BlockServer.class);
     private static final long BYTES_PER_RESPONSE = 4L << 20;
     private static final int MAX_EXTRA_BLOCKS = 64;
     /** Allowance for message framing, and for the certificate and header of a maximum-size block. */

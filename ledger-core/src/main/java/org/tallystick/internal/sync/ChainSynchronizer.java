@@ -12,8 +12,6 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
@@ -37,6 +35,7 @@ import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.MessageKind;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Block sync: tracks the peers' heights and downloads missing ranges from several peers concurrently, trusting only
@@ -47,7 +46,7 @@ import org.tallystick.spi.transport.MessageKind;
  * retried, since on an idle ledger an honest but slow peer has no new height to announce.
  */
 public final class ChainSynchronizer {
-    private static final Logger LOG = LoggerFactory.getLogger(ChainSynchronizer.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ChainSynchronizer.class);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
     /** If the import is blocked on a response for this long, a hedged request goes to another peer. */
     private static final Duration HEDGE_DELAY = Duration.ofSeconds(1);

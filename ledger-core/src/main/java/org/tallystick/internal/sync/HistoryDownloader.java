@@ -6,13 +6,12 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.chain.HistoryPage;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Backfills the hashes of the blocks that a snapshot skips, newest first, so that the node can link its proofs to earlier
@@ -20,7 +19,7 @@ import org.tallystick.spi.storage.LedgerStore;
  * size and time. Peers take turns of one round, so a slow one wastes only its own. Confined to one thread.
  */
 final class HistoryDownloader {
-    private static final Logger LOG = LoggerFactory.getLogger(HistoryDownloader.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(HistoryDownloader.class);
     private static final Duration ROUND = Duration.ofSeconds(1);
     private static final int MAX_ROUNDS = 30;
     private static final long MAX_BLOCKS = 1 << 20;

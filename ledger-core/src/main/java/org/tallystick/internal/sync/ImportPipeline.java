@@ -5,14 +5,13 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ProposedBlock;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Feeds downloaded blocks to the importer in parts. Two parts are in flight: one is executed while the previous one is written.
@@ -20,7 +19,7 @@ import org.tallystick.spi.consensus.ProposedBlock;
  * bounded number of signatures is verified ahead. Confined to the sync thread.
  */
 final class ImportPipeline {
-    private static final Logger LOG = LoggerFactory.getLogger(ImportPipeline.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ImportPipeline.class);
     private static final int MAX_IN_FLIGHT = 2;
 
     /** Size of the blocks whose signatures are verified ahead. */

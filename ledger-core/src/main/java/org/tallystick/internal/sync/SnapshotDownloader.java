@@ -13,8 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStagingArea;
@@ -31,6 +29,7 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult.Verified;
 import org.tallystick.support.Backoff;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Snapshot sync: downloads the state at a recent final block, for a node that is new or was offline too long. The block is
@@ -43,7 +42,7 @@ import org.tallystick.support.Backoff;
  * epoch. Former validators may have forged that one, so a peer that contradicts it starts over with a cursor of its own.
  */
 final class SnapshotDownloader {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotDownloader.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(SnapshotDownloader.class);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
     private static final Duration ROUND = Duration.ofSeconds(1);
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(32));

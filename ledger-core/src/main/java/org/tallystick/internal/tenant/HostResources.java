@@ -10,8 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.SignatureProvider;
@@ -28,13 +26,14 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Resources shared by a host's ledgers: the budget, the signature verifiers with their public key caches, and the immutable
  * contracts. Thread-safe.
  */
 public final class HostResources implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(HostResources.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(HostResources.class);
 
     private final Optional<HostBudget> budget;
     private final Map<SignatureProvider, SignatureVerifier> verifiers = new ConcurrentHashMap<>();

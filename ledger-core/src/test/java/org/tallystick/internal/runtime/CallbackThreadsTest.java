@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.support.LogScope;
 
 @Timeout(30)
 @Tag("slow")
@@ -35,10 +36,11 @@ class CallbackThreadsTest {
     private final CallbackThreads callbacks = newCallbacks();
 
     private CallbackThreads newCallbacks() {
-        TaskQueue.Owner owner = new TaskQueue.Owner(tenant, "callbacks-under-test", null, task -> {
-            threads.add(Thread.currentThread());
-            task.run();
-        });
+        TaskQueue.Owner owner =
+                new TaskQueue.Owner(tenant, "callbacks-under-test", null, new LogScope(() -> 0), task -> {
+                    threads.add(Thread.currentThread());
+                    task.run();
+                });
         return new CallbackThreads(
                 tenant, new TaskQueue(owner, "callbacks", TaskQueue.Kind.CALLBACKS, tenant.nodeThreads()), MAX_SIZE);
     }

@@ -22,8 +22,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Atomic, durable and owner-only file operations. Unless stated otherwise, a change is on disk when its method returns.
@@ -32,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * only to POSIX file systems. Thread-safe for different paths.
  */
 public final class AtomicFiles {
-    private static final Logger LOG = LoggerFactory.getLogger(AtomicFiles.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(AtomicFiles.class);
 
     private AtomicFiles() {}
 

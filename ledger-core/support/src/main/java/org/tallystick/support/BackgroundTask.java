@@ -8,8 +8,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A loop that runs rounds of work until it is closed, and that no failure ends.
@@ -29,7 +27,7 @@ public final class BackgroundTask implements AutoCloseable {
     /** The delay with which a round asks for no further round until the task is woken. */
     public static final Duration UNTIL_WOKEN = ChronoUnit.FOREVER.getDuration();
 
-    private static final Logger LOG = LoggerFactory.getLogger(BackgroundTask.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(BackgroundTask.class);
 
     private enum State {
         /** Before the first round, or in the delay that a round has asked for. A wake-up starts a round. */

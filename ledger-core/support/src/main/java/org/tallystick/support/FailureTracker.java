@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies a {@link RetryPolicy} to the outcomes of repeated work. Each {@link BackgroundTask} has one. Use one directly for each
@@ -14,21 +12,21 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>Every {@link Throwable} counts as a failure, including an {@link Error}.
  *   <li>Consecutive failures beyond the policy's tolerance raise a {@linkplain #warning() warning}, which the next success clears.
- *   <li>A failure is logged at WARN if it raises the warning, or if its class differs from that of the last one logged. All
- *       others are logged at DEBUG.
+ *   <li>Those failures are logged at WARN with a {@link ThrottledLogger}, and tolerated ones at DEBUG. On a thread without a
+ *       {@link LogScope}, each kind of failure is logged once until the next success.
  * </ul>
  *
  * <p>One thread at a time records outcomes. Any thread may read the state.
  */
 public final class FailureTracker {
-    private static final Logger LOG = LoggerFactory.getLogger(FailureTracker.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(FailureTracker.class);
 
     private final RetryPolicy policy;
 
     private volatile Optional<String> warning = Optional.empty();
     private volatile int consecutiveFailures;
     private volatile long totalFailures;
-    private String loggedClass = "";
+    private Optional<ThrottledLogger> failureLog = Optional.empty(); // until the next success
 
     /** Creates a tracker that has seen no failure. */
     public FailureTracker(RetryPolicy policy) {
@@ -61,7 +59,7 @@ public final class FailureTracker {
     public void recordSuccess() {
         consecutiveFailures = 0;
         warning = Optional.empty();
-        loggedClass = "";
+        failureLog = Optional.empty();
     }
 
     /** Counts, reports and logs a failure. If the policy's functions throw, the warning names the class of the failure. */
@@ -83,13 +81,9 @@ public final class FailureTracker {
         if (cause instanceof Error || consecutiveFailures > policy.tolerance().applyAsInt(cause)) {
             String text = policy.warning().apply(cause);
             warning = Optional.of(text);
-            if (!loggedClass.equals(cause.getClass().getName())) {
-                loggedClass = cause.getClass().getName();
-                LOG.warn("{}", text, policy.sanitizer().apply(cause));
-                return;
-            }
-        }
-        if (LOG.isDebugEnabled()) {
+            failureLog = failureLog.or(() -> Optional.of(LOG.forAnyThread(() -> 0))); // a tracker has no clock
+            failureLog.get().warn("{}", text, policy.sanitizer().apply(cause));
+        } else if (LOG.isDebugEnabled()) {
             LOG.debug(
                     "a background task failed, and is retried",
                     policy.sanitizer().apply(cause));

@@ -17,12 +17,11 @@ import java.util.Optional;
 import javax.sql.DataSource;
 import org.h2.api.ErrorCode;
 import org.h2.jdbcx.JdbcDataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.Interrupts;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * The embedded H2 database in a node's directory, with crash recovery. A separate class, so that H2 remains optional.
@@ -37,7 +36,7 @@ import org.tallystick.support.Interrupts;
  * whenever it is opened. An unrepaired file yields no connection, because its next close would mask the crash.
  */
 final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
-    private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(SqlProjection.class);
     private static final String NAME = "lists";
     private static final String COPY = "copy";
     private static final String FILE_SUFFIX = ".mv.db";

@@ -9,11 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.model.SafeText;
 import org.tallystick.projection.SqlPosition.Mark;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Runs the writer and tracks the verified position on which the node bases erasure confirmations. A block counts only once the
@@ -21,7 +20,7 @@ import org.tallystick.projection.SqlPosition.Mark;
  * to one connection.
  */
 final class ProjectionTracker {
-    private static final Logger LOG = LoggerFactory.getLogger(ProjectionTracker.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ProjectionTracker.class);
 
     /** How far ahead a faster node that shares the database may be before it is reported. */
     private static final long AHEAD_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);

@@ -11,14 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Subscription;
 import org.tallystick.internal.runtime.NodeResumingException;
 import org.tallystick.model.SafeText;
 import org.tallystick.projection.ProjectionTracker.Status;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Synchronises a database with a node, in time slices that each use one thread and one connection.
@@ -28,7 +27,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * until a block or a reader wakes it. Thread-safe.
  */
 final class ProjectionWorker {
-    private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(SqlProjection.class);
     private static final long POLL_MS = 200;
     private static final int POLLS_PER_IDLE_STEP = 5;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);

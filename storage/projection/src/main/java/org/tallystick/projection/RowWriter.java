@@ -12,8 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Projection.Row;
 import org.tallystick.codec.MalformedException;
@@ -22,6 +20,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.projection.RejectedRows.Change;
 import org.tallystick.projection.RejectedRows.Put;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Writes and deletes rows in batches. Any account can choose a value that violates one of the application's constraints or
@@ -29,7 +28,7 @@ import org.tallystick.projection.RejectedRows.Put;
  * between flushes.
  */
 final class RowWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(RowWriter.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(RowWriter.class);
     private static final int MAX_BUFFERED_BYTES = 4 << 20;
     private static final int BYTES_PER_VALUE = 100; // estimated heap overhead per value
     private static final int KEYS_PER_QUERY = 10_000;

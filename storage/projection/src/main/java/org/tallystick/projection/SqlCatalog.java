@@ -14,13 +14,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Creates the tables and columns for contract schemas. Assigned names are persisted in the database, so a contract upgrade
@@ -30,7 +29,7 @@ import org.tallystick.schema.decoder.SchemaDecoder;
  * column is missing, its contents are lost, and the position is reset so that they are rewritten.
  */
 final class SqlCatalog {
-    private static final Logger LOG = LoggerFactory.getLogger(SqlCatalog.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(SqlCatalog.class);
     private static final int MAX_NAME = 52; // PostgreSQL allows 63; the rest is for numeric suffixes
     // a PostgreSQL row is limited to 8 KiB, and a value can take 24 bytes of it
     private static final int MAX_COLUMNS = 200;

@@ -40,12 +40,14 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.internal.runtime.ThrottledErrorLog;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
 import org.tallystick.projection.ProjectionTracker.Status;
 import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Projects all contract tables and events into PostgreSQL or H2. Register it with {@link LedgerBuilder#service}.
@@ -69,7 +71,7 @@ public final class SqlProjection implements Projection {
     private volatile List<DerivedRows.Reference> derived; // immutable once started
     private final List<Callable<?>> creations = new CopyOnWriteArrayList<>(); // create the tables of derived rows
     private final SharedLimits sharedLimits; // shared by all tenants derived from one projection
-    private final ThrottledErrorLog errorLog = ThrottledErrorLog.of(SqlProjection.class);
+    private final ThrottledLogger errorLog = SystemRuntime.newLogger(SqlProjection.class);
     private volatile Ledger ledger;
     private volatile ProjectionWorker projectionWorker;
 
@@ -484,7 +486,8 @@ public final class SqlProjection implements Projection {
             }
             return new SqlSelect(sql, table, selection).read(height, block);
         } catch (SQLException e) {
-            errorLog.add("a table query failed (SQL state " + e.getSQLState() + ")", e.toString());
+            errorLog.about(e.getSQLState())
+                    .warn("a table query failed (SQL state {}): {}", e.getSQLState(), SafeText.line(e.toString()));
             if (SqlErrors.isMissingObject(e)) {
                 projectionWorker.checkTables();
             }

@@ -13,8 +13,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
@@ -37,6 +35,7 @@ import org.tallystick.projection.SqlPosition.Gap;
 import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Advances the database towards the node's head, one transaction at a time. Each transaction locks the position stored in the
@@ -44,7 +43,7 @@ import org.tallystick.schema.decoder.SchemaDecoder;
  * bound to one connection, and discarded after an exception.
  */
 final class SqlWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(SqlWriter.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(SqlWriter.class);
     private static final int MAX_BLOCKS = 1_000;
     private static final int MAX_RECEIPTS = 20_000;
     private static final int STEPS_BETWEEN_RETRIES = 5;

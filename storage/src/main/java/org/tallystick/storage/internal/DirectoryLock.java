@@ -18,10 +18,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * An exclusive inter-process lock on a directory, released when its process exits.
@@ -32,7 +31,7 @@ import org.tallystick.support.AtomicFiles;
  * shows whether it still owns the directory. Thread-safe.
  */
 public final class DirectoryLock implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(DirectoryLock.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(DirectoryLock.class);
     /** Windows keeps a file lock until its own handle is closed. */
     private static final boolean NEEDS_SOCKET = File.separatorChar == '/';
     /** The maximum directory path length in bytes; some systems limit a socket address to 103, including the file name. */

@@ -11,8 +11,6 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteOptions;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
@@ -20,13 +18,14 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.storage.internal.DirectoryLock;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Ledger store backed by an open {@link Database}. Every native call holds the read lock, and closing takes the write lock, to
  * prevent use after free.
  */
 final class RocksDbStore implements LedgerStore {
-    private static final Logger LOG = LoggerFactory.getLogger(RocksDbStore.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(RocksDbStore.class);
 
     /** Write buffer overhead per change, in bytes. */
     private static final int BUFFER_BYTES_PER_CHANGE = 32;

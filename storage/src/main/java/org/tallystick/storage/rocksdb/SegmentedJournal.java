@@ -5,13 +5,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.Interrupts;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * The vote journal: a write-ahead log of append-only segment files in a dedicated directory. Each append is one {@link Frame},
@@ -33,7 +32,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
         static final Sizes DEFAULT = new Sizes(4 << 20, 1 << 20);
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(SegmentedJournal.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(SegmentedJournal.class);
     private static final int BUFFER = 64 << 10;
 
     /** Keeps the journal of a rarely used ledger small, since it is read on every start. */

@@ -10,14 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.Interrupts;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Marker file that detects a lost or stale database. It records that a store exists and how often it has been opened; the
@@ -27,7 +26,7 @@ import org.tallystick.support.Interrupts;
  * without it has just been restored or created.
  */
 record StoreMarker(Path file, Set<String> declaredLosses) {
-    private static final Logger LOG = LoggerFactory.getLogger(StoreMarker.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(StoreMarker.class);
     private static final String DATABASE_MARK_FILE = "openings";
 
     /** A store's random id and open count. Its text encoding has a fixed length. */

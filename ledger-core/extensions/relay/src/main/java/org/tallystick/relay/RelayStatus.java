@@ -4,15 +4,14 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Metrics.MetricType;
 import org.tallystick.api.Metrics.Series;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.ThrottledLogger;
 
 /** A relay's health warnings and metrics. Thread-safe. */
 final class RelayStatus {
-    private static final Logger LOG = LoggerFactory.getLogger(RelayStatus.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(RelayStatus.class);
 
     /** A relay has at most one warning of each kind. */
     enum Concern {
@@ -40,7 +39,7 @@ final class RelayStatus {
     synchronized void warn(Concern concern, String text) {
         String warning = SafeText.line("The relay from " + source + " " + text);
         if (warnings.put(concern, warning) == null) {
-            LOG.warn("{}", warning);
+            LOG.about(source + concern).warn("{}", warning);
         }
     }
 

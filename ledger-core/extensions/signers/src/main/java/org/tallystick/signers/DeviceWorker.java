@@ -13,14 +13,13 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Runs a {@link Device} on a dedicated thread, with a timeout and a circuit breaker.
@@ -29,7 +28,6 @@ import org.tallystick.model.SafeText;
  * at most one task per waiting caller, and an unavailable device is probed twice per second.
  */
 final class DeviceWorker {
-    private static final Logger LOG = LoggerFactory.getLogger(DeviceWorker.class);
     private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(500);
 
     /** The first connection loads a library or sets up TLS, and then logs in and signs twice. */
@@ -45,6 +43,7 @@ final class DeviceWorker {
     private final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, this::newThread);
+    private final ThrottledLogger log = SystemRuntime.newLogger(DeviceWorker.class);
     private final AtomicReference<String> problem = new AtomicReference<>();
     private volatile PublicKey publicKey;
     private Future<?> nextCheck; // guarded by this
@@ -126,7 +125,7 @@ final class DeviceWorker {
         try {
             return signVerified(message);
         } catch (DeviceException first) {
-            LOG.debug("{} failed to sign; reconnecting", device.name(), first);
+            log.debug("{} failed to sign; reconnecting", device.name(), first);
         }
         try {
             scheduleCheck(connect());
@@ -166,11 +165,11 @@ final class DeviceWorker {
         try {
             Duration pause = problem.get() == null ? keepAliveOrReconnect() : connect();
             if (problem.getAndSet(null) != null) {
-                LOG.info("{} signs again", device.name());
+                log.info("{} signs again", device.name());
             }
             scheduleCheck(pause);
         } catch (RuntimeException | Error e) { // JNA throws an Error for a faulty library; checks must continue
-            LOG.debug("a check failed", markUnavailable(e));
+            log.debug("a check failed", markUnavailable(e));
         }
     }
 
@@ -186,7 +185,7 @@ final class DeviceWorker {
     private DeviceException markUnavailable(Throwable reason) {
         String sentence = describeFailure(reason);
         if (problem.getAndSet(sentence) == null && publicKey != null) {
-            LOG.warn("{}", sentence);
+            log.warn("{}", sentence);
         }
         scheduleCheck(RECONNECT_INTERVAL);
         return new DeviceException(sentence, reason);
@@ -219,7 +218,7 @@ final class DeviceWorker {
             }
         }
         if (!SystemRuntime.joinAll(threads, timeout.multipliedBy(2))) {
-            LOG.warn("{} is unresponsive; its thread exits when the call returns", device.name());
+            log.warn("{} is unresponsive; its thread exits when the call returns", device.name());
         }
     }
 

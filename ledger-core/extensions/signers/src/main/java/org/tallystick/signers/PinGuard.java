@@ -7,11 +7,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Prevents token lockout by never retrying a rejected version of the PIN file.
@@ -23,7 +22,7 @@ import org.tallystick.support.AtomicFiles;
  * for credentials.
  */
 final class PinGuard {
-    private static final Logger LOG = LoggerFactory.getLogger(PinGuard.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(PinGuard.class);
     private static final int NAME_DIGITS = 16;
     private static final int MAX_REJECTIONS = 2; // the strictest tokens lock on the third attempt
 

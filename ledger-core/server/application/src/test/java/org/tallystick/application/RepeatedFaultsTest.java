@@ -91,8 +91,10 @@ class RepeatedFaultsTest {
         }
 
         assertThat(List.of("cannot serve", "was rejected", "cannot create an index", "invalid query"))
-                .allSatisfy(entry ->
-                        assertThat(log.toString(StandardCharsets.UTF_8)).containsOnlyOnce(entry));
+                .allSatisfy(entry -> assertThat(withoutCounts(log))
+                        .filteredOn(line -> line.contains(entry))
+                        .hasSize(1));
+        assertThat(log.toString(StandardCharsets.UTF_8)).containsPattern("was rejected.*\\(repeated \\d+ time");
     }
 
     @Test
@@ -120,13 +122,20 @@ class RepeatedFaultsTest {
             System.setErr(standardError);
         }
 
-        assertThat(log.toString(StandardCharsets.UTF_8).lines())
+        assertThat(withoutCounts(log))
                 .filteredOn(line -> line.contains("attempt"))
                 .satisfiesExactly(
                         line -> assertThat(line)
                                 .contains("WARN", "a table query failed (SQL state 08001)", "attempt 0"),
                         line -> assertThat(line)
                                 .contains("WARN", "a table query failed (SQL state 53300)", "attempt 0"));
+    }
+
+    private static List<String> withoutCounts(ByteArrayOutputStream log) {
+        return log.toString(StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> !line.contains(" (repeated "))
+                .toList();
     }
 
     /** The projection's own thread still gets connections. */

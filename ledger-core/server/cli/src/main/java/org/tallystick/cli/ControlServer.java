@@ -7,20 +7,19 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.SettingException;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Serves the CLI's commands inside an application that embeds a node, through the {@link ControlSocket} in the node's directory.
  * If the socket cannot be opened, as on Windows, the application runs without it and a warning is logged. Thread-safe.
  */
 public final class ControlServer implements LedgerService {
-    private static final Logger LOG = LoggerFactory.getLogger(ControlServer.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ControlServer.class);
 
     /** A command that waits for the ledger ignores interrupts, and ends when the ledger is closed. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);

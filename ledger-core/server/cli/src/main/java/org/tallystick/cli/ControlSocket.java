@@ -36,8 +36,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.ContractCodeCodec;
 import org.tallystick.internal.codec.JsonNode;
@@ -46,6 +44,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Unix domain socket that forwards CLI commands to a running node. Only the node's user can access it.
@@ -63,7 +62,7 @@ import org.tallystick.node.Setting;
  * </ul>
  */
 final class ControlSocket {
-    private static final Logger LOG = LoggerFactory.getLogger(ControlSocket.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ControlSocket.class);
     /** Maximum concurrent commands per ledger. */
     static final int MAX_COMMANDS = 16;
 
@@ -117,6 +116,7 @@ final class ControlSocket {
     /** @param threads runs each command at once, on a thread of its own */
     static void serve(ServerSocketChannel server, CommandTarget node, Executor threads) throws InterruptedException {
         Semaphore freeSlots = new Semaphore(node instanceof RunningHost ? MAX_COMMANDS_PER_HOST : MAX_COMMANDS);
+        ThrottledLogger log = LOG.forAnyThread(System::nanoTime);
         while (server.isOpen()) {
             try {
                 if (!freeSlots.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS)) {
@@ -127,7 +127,7 @@ final class ControlSocket {
                 return;
             } catch (IOException | OutOfMemoryError e) { // out of file descriptors or memory; the node keeps running
                 freeSlots.release();
-                LOG.warn("cannot accept commands: {}", e.toString());
+                log.warn("cannot accept commands: {}", e.toString());
                 TimeUnit.MILLISECONDS.sleep(ACCEPT_BACKOFF.toMillis());
             }
         }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.tallystick.api.BuildInfo;
 import org.tallystick.cli.TallystickCli.Local;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.internal.code.ClassNames;
@@ -101,7 +102,7 @@ final class NewProjectCommand implements Local {
                 "java",
                 Integer.toString(javaRelease),
                 "tallystick",
-                resource("version").strip(),
+                BuildInfo.current().version(),
                 "build",
                 gradle ? "gradle build" : "mvn package",
                 "jar",

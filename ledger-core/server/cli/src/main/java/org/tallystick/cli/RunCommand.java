@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.api.BuildInfo;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
@@ -21,13 +22,16 @@ import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.node.ProcessMetrics;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.ReadinessService;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
+import org.tallystick.support.LogScope;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.Scheduler;
+import org.tallystick.support.ThrottledLogger;
 import picocli.CommandLine.Command;
 
 /** Opens the node and serves CLI commands until a signal or a fatal error stops it. */
@@ -38,16 +42,35 @@ final class RunCommand implements Local {
         Logger log = LoggerFactory.getLogger(RunCommand.class);
         CompletableFuture<Reply> end = new CompletableFuture<>();
         program.serveUntil(() -> end.complete(Reply.ok("The node has stopped.")));
-        NodeSettings settings = program.wholeNodeAsOwner();
-        if (settings.flag(Setting.TENANTS)) {
-            return runHost(program, settings, end, log);
+        NodeSettings settings = program.startLog();
+        log.info("{}", BuildInfo.current().describe());
+        LogScope logScope = program.processLogScope();
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+                body -> new Thread(() -> logScope.run(body), "tallystick-timer"));
+        Scheduler scheduler = Scheduler.of(timer);
+        logScope.attach(scheduler);
+        try {
+            return settings.flag(Setting.TENANTS)
+                    ? runHost(program, settings, end, log)
+                    : runNode(program, settings, end, timer, log);
+        } finally {
+            logScope.detach(scheduler);
+            timer.shutdownNow();
         }
+    }
+
+    private static Reply runNode(
+            TallystickCli program,
+            NodeSettings settings,
+            CompletableFuture<Reply> end,
+            ScheduledExecutorService timer,
+            Logger log)
+            throws IOException, InterruptedException {
         StartProgress progress = new StartProgress(line -> log.info("{}", line));
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         BackgroundTask reporter = taskOn(timer, "logs the startup progress", StartProgress.INTERVAL)
                 .startPeriodic(StartProgress.INTERVAL, progress::report);
         log.info("Starting the node in {}.", settings.path(Setting.DIRECTORY));
-        try (Ledger ledger = open(settings, progress, healthListener(log, end));
+        try (Ledger ledger = open(settings, progress, healthListener(end));
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             end.whenComplete((reply, failure) -> close(control, log));
             RunningNode node = new RunningNode(ledger, settings);
@@ -56,7 +79,6 @@ final class RunCommand implements Local {
             return end.join();
         } finally {
             reporter.close();
-            timer.shutdownNow();
         }
     }
 
@@ -67,7 +89,8 @@ final class RunCommand implements Local {
     private static Reply runHost(TallystickCli program, NodeSettings settings, CompletableFuture<Reply> end, Logger log)
             throws IOException, InterruptedException {
         log.info("Starting the host in {}.", settings.path(Setting.DIRECTORY));
-        NodeHost.Builder builder = NodeHost.builder(settings);
+        NodeHost.Builder builder =
+                NodeHost.builder(settings).metrics(new ProcessMetrics(settings.path(Setting.DIRECTORY))::metrics);
         if (!settings.text(Setting.DATABASE_URL).isEmpty()) {
             builder.database(PostgresSource.of(settings));
         }
@@ -87,7 +110,8 @@ final class RunCommand implements Local {
         LedgerBuilder builder = settings.builder(List.of())
                 .onHealthChange(onHealthChange)
                 .service(progress)
-                .service(new ReadinessService(settings));
+                .service(new ReadinessService(settings))
+                .service(new ProcessMetrics(settings.path(Setting.DIRECTORY)));
         settings.addServices(
                 builder, settings.flag(Setting.PROJECTION) ? Optional.of(projection(settings)) : Optional.empty());
         progress.onOpeningStore();
@@ -97,12 +121,12 @@ final class RunCommand implements Local {
     }
 
     /** Logs health transitions, and exits after a failure that a restart may fix. */
-    private static Consumer<Health> healthListener(Logger log, CompletableFuture<Reply> end) {
+    private static Consumer<Health> healthListener(CompletableFuture<Reply> end) {
         AtomicReference<String> lastLogged = new AtomicReference<>();
         return health -> {
             String kind = health.describe().replaceAll("[0-9]", ""); // ignore changes in progress counters
             if (!kind.equals(lastLogged.getAndSet(kind))) {
-                log.info("{}", health.describe());
+                ThrottledLogger.of(RunCommand.class).about(health.code()).info("{}", health.describe());
             }
             if (health instanceof Health.Failed && health.needsRestart()) { // the service manager restarts the process
                 end.completeExceptionally(Exit.FAILED.because(health.describe()));

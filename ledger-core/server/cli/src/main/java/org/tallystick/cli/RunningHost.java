@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.api.BuildInfo;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeHost.Tenant;
@@ -74,13 +75,15 @@ record RunningHost(NodeHost host, NodeSettings settings, TenantCommandBulkhead b
         String text = Stream.of(
                         Stream.of("Tenants: " + all.size() + "; " + troubled.size() + " need attention."),
                         troubled.stream().map(tenant -> tenant.name() + ": " + tenant.describe()),
-                        warnings.stream())
+                        warnings.stream(),
+                        Stream.of("Version: " + BuildInfo.current().describe()))
                 .flatMap(lines -> lines)
                 .collect(Collectors.joining("\n"));
         return Reply.of(troubled.isEmpty() && warnings.isEmpty() ? Exit.OK : Exit.ATTENTION, text)
                 .with("tenants", all.size())
                 .with("troubled", troubled.stream().map(RunningHost::json).toList())
-                .with("warnings", warnings);
+                .with("warnings", warnings)
+                .with("build", TallystickCli.versionReply().json());
     }
 
     static Map<String, Object> json(Tenant tenant) {

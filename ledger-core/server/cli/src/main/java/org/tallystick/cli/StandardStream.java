@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /**
  * Standard output or error. Commands use the raw stream, whose failures {@code System.out} would hide. A node
@@ -21,6 +22,7 @@ final class StandardStream extends OutputStream {
     private int queuedBytes;
     private long droppedBytes;
     private boolean detached;
+    private UnaryOperator<String> noticeFormat = text -> "\ntallystick: " + text + "\n";
 
     StandardStream(OutputStream target) {
         this.target = target;
@@ -35,6 +37,11 @@ final class StandardStream extends OutputStream {
         Thread writer = new Thread(this::writeLoop, "tallystick-output");
         writer.setDaemon(true);
         writer.start();
+    }
+
+    /** Sets how the report of dropped output is written. The function must not write to this stream. */
+    synchronized void formatNoticesWith(UnaryOperator<String> format) {
+        noticeFormat = format;
     }
 
     @Override
@@ -98,7 +105,7 @@ final class StandardStream extends OutputStream {
             wait();
         }
         if (queue.isEmpty()) {
-            String notice = "\ntallystick: " + droppedBytes + " bytes of output were dropped, as they were not read\n";
+            String notice = noticeFormat.apply(droppedBytes + " bytes of output were dropped, as they were not read");
             enqueue(notice.getBytes(StandardCharsets.UTF_8));
             droppedBytes = 0;
         }

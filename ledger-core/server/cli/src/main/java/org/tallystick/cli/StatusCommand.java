@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.tallystick.api.BuildInfo;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
@@ -104,6 +105,7 @@ final class StatusCommand implements Remote {
                 "Validators: " + line(validators),
                 "Contracts:  " + line(versions)));
         lines.addAll(report.lines());
+        lines.add("Version:    " + BuildInfo.current().describe());
         boolean databaseAdvanced = projectedHeight(now) > projectedBefore;
         return Reply.of(verdict(health, databaseAdvanced), String.join("\n", lines))
                 .with("state", health.code())
@@ -117,7 +119,8 @@ final class StatusCommand implements Remote {
                 .with("contracts", versions)
                 .with("inForce", report.activeAsJson())
                 .with("coming", report.pendingAsJson())
-                .with("needsConsent", report.withheld());
+                .with("needsConsent", report.withheld())
+                .with("build", TallystickCli.versionReply().json());
     }
 
     private static String line(Map<String, Object> all) {

@@ -2,15 +2,10 @@ package org.tallystick.cli;
 
 import static org.tallystick.internal.codec.JsonText.object;
 
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,8 +14,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.slf4j.event.Level;
+import org.tallystick.api.BuildInfo;
+import org.tallystick.cli.internal.log.LogFormat;
+import org.tallystick.cli.internal.log.LogLevels;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.ContractCode;
@@ -29,6 +27,7 @@ import org.tallystick.model.SafeText;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
+import org.tallystick.support.LogScope;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -90,7 +89,6 @@ public final class TallystickCli {
 
     static final String FILE = SettingsFile.NAME;
     private static final String LEDGER_SETTINGS_OPTION = "--ledger-settings";
-    private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     @Option(
             names = {"-d", "--directory"},
@@ -109,6 +107,11 @@ public final class TallystickCli {
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print one JSON object.")
     private boolean json;
+
+    @Option(
+            names = {"-V", "--version"},
+            description = "Show the versions of Tallystick, its protocol and Java.")
+    private boolean showsVersion;
 
     /** Makes a command that accepts jars return only the on-chain settings for them. */
     @Option(names = LEDGER_SETTINGS_OPTION, hidden = true)
@@ -133,8 +136,8 @@ public final class TallystickCli {
     private final List<NodeSettings> opened = new ArrayList<>(); // closed when the command ends
     private final Optional<? extends CommandTarget> running; // present if the command came through the control socket
 
-    /** Takes over the process's output and signal handling. Set only by {@link #main}: a host application keeps its own. */
-    private Consumer<Runnable> becomeNodeProcess = stop -> {};
+    /** Set only by {@link #main}: a host application keeps its own output, log and signal handling. */
+    private Optional<ProcessConsole> console = Optional.empty();
 
     /** A command that runs in the CLI process. */
     interface Local {
@@ -207,25 +210,16 @@ public final class TallystickCli {
 
     /** Runs a command and exits with its exit code. */
     public static void main(String[] args) throws InterruptedException {
-        StandardStream out = new StandardStream(new FileOutputStream(FileDescriptor.out));
-        StandardStream err = new StandardStream(new FileOutputStream(FileDescriptor.err));
-        System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
-        System.setOut(System.err); // keep library and contract output out of the result
+        ProcessConsole console = new ProcessConsole();
         TallystickCli program = new TallystickCli(
                 CallerFiles.in(Path.of("").toAbsolutePath()),
                 System.getenv(),
-                new OutputStreamWriter(out, StandardCharsets.UTF_8),
-                new OutputStreamWriter(err, StandardCharsets.UTF_8),
+                console.out(),
+                console.err(),
                 Optional.empty());
-        program.becomeNodeProcess = stop -> {
-            out.detach();
-            err.detach();
-            Signals.ignoreHangUps();
-            Signals.onStop(stop);
-        };
+        program.console = Optional.of(console);
         int code = program.execute(args);
-        out.drain(OUTPUT_DRAIN_TIMEOUT);
-        err.drain(OUTPUT_DRAIN_TIMEOUT);
+        console.drain();
         System.exit(code);
     }
 
@@ -242,7 +236,30 @@ public final class TallystickCli {
 
     /** Turns this process into a node process: output no longer blocks, and only a stop signal terminates it. */
     void serveUntil(Runnable stop) {
-        becomeNodeProcess.accept(stop);
+        console.ifPresent(own -> own.serveUntil(stop));
+    }
+
+    /** Reads the settings of a node or host that is about to run, and starts its log. */
+    NodeSettings startLog() throws IOException {
+        console.ifPresent(own -> own.selectFormatEarly(home(), environment));
+        NodeSettings settings = wholeNodeAsOwner();
+        LogFormat format = settings.read(Setting.LOG_FORMAT, LogFormat::parse);
+        LogLevels levels = settings.read(Setting.LOG_LEVEL, LogLevels::parse);
+        console.ifPresent(own -> own.startLog(format, levels));
+        return settings;
+    }
+
+    /** Returns the scope for the log messages of a node's process that belong to no ledger. */
+    LogScope processLogScope() {
+        return console.flatMap(ProcessConsole::logScope).orElseGet(() -> new LogScope(System::nanoTime));
+    }
+
+    static Reply versionReply() {
+        BuildInfo build = BuildInfo.current();
+        return Reply.ok(build.describe())
+                .with("version", build.version())
+                .with("protocol", build.protocol())
+                .with("java", build.javaVersion());
     }
 
     /** Runs a command line, and returns its exit code. */
@@ -289,7 +306,7 @@ public final class TallystickCli {
             return fail(Exit.USAGE.because(e.getMessage() + "; see "
                     + e.getCommandLine().getCommandSpec().qualifiedName() + " --help"));
         } catch (Exception | LinkageError | VirtualMachineError e) {
-            return fail(Exit.of(e));
+            return fail(Exit.of(e), e instanceof Exit.CommandFailure ? null : e);
         } finally {
             opened.forEach(NodeSettings::close);
             out.flush();
@@ -306,6 +323,11 @@ public final class TallystickCli {
         }
         if (CommandLine.printHelpIfRequested(parsed)) {
             return Exit.OK.ordinal();
+        }
+        if (showsVersion && parsed.hasSubcommand()) { // exit code 0 would suggest that the command has succeeded
+            throw Exit.USAGE.because("--version takes no command; tallystick status shows a running node's version");
+        } else if (showsVersion) {
+            return printReply(versionReply());
         }
         boolean isInNode = running.isPresent();
         if (command instanceof Remote remote) {
@@ -426,8 +448,16 @@ public final class TallystickCli {
 
     /** Prints a result as text, or as JSON with {@code --json}. */
     void print(String text, Map<String, Object> members) {
-        // On-chain text is untrusted: prevent terminal escape injection.
-        out.println(json ? JsonText.compact(members) : SafeText.lines(text.stripTrailing()));
+        if (json) {
+            out.println(JsonText.compact(members));
+        } else if (!logIfJson(Level.INFO, text.stripTrailing(), null)) {
+            // On-chain text is untrusted: prevent terminal escape injection.
+            out.println(SafeText.lines(text.stripTrailing()));
+        }
+    }
+
+    private boolean logIfJson(Level level, String text, Throwable thrown) {
+        return console.isPresent() && console.get().logIfJson(level, text, thrown);
     }
 
     /** Prints a failure as text, and also as JSON with {@code --json}. */
@@ -439,7 +469,14 @@ public final class TallystickCli {
     }
 
     private int fail(Exit.CommandFailure failure) {
-        err.println("tallystick: " + SafeText.lines(failure.getMessage()));
+        return fail(failure, null);
+    }
+
+    /** @param cause null if the message says everything */
+    private int fail(Exit.CommandFailure failure, Throwable cause) {
+        if (!logIfJson(Level.ERROR, failure.getMessage(), cause)) {
+            err.println("tallystick: " + SafeText.lines(failure.getMessage()));
+        }
         if (json) {
             Map<String, Object> members =
                     new LinkedHashMap<>(object("error", failure.exit, "detail", failure.getMessage()));
@@ -458,12 +495,15 @@ public final class TallystickCli {
 
     /** Reads the settings file in the node's directory; environment variables take precedence. */
     private NodeSettings hostSettings() throws IOException {
-        Path home = directory != null
-                ? files.resolve(directory.toString())
-                : files.resolve(environment.getOrDefault("TALLYSTICK_DIRECTORY", Setting.DIRECTORY.preset()));
-        NodeSettings settings = NodeSettings.load(home, environment);
+        NodeSettings settings = NodeSettings.load(home(), environment);
         opened.add(settings);
         return settings;
+    }
+
+    private Path home() {
+        return directory != null
+                ? files.resolve(directory.toString())
+                : files.resolve(environment.getOrDefault("TALLYSTICK_DIRECTORY", Setting.DIRECTORY.preset()));
     }
 
     /** Returns the settings for a command that writes to the node's directory. Root-owned files there would lock the node out. */

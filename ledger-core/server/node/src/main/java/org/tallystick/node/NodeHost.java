@@ -16,9 +16,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
@@ -38,6 +38,7 @@ import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Multi-tenant host: runs many ledgers of one organisation, its <i>tenants</i>, in one process.
@@ -95,6 +96,7 @@ public final class NodeHost implements AutoCloseable {
         private final List<Contract<?>> contracts = new ArrayList<>();
         private final List<BiConsumer<String, LedgerBuilder>> customizers = new ArrayList<>();
         private Optional<DataSource> database = Optional.empty();
+        private Supplier<List<Metrics.Series>> extraMetrics = List::of;
 
         private Builder(NodeSettings settings) {
             this.settings = Objects.requireNonNull(settings, "settings");
@@ -125,6 +127,15 @@ public final class NodeHost implements AutoCloseable {
         }
 
         /**
+         * Adds series, such as the {@link ProcessMetrics}, to {@code /metrics} of the host's HTTP port. They appear once, without
+         * the label {@code ledger}. The supplier is called on a thread of the port.
+         */
+        public Builder metrics(Supplier<List<Metrics.Series>> supplier) {
+            extraMetrics = Objects.requireNonNull(supplier, "supplier");
+            return this;
+        }
+
+        /**
          * Binds the ports and opens all tenants in parallel. Returns once every tenant has opened or failed, or after one
          * minute.
          *
@@ -136,7 +147,7 @@ public final class NodeHost implements AutoCloseable {
                 var additions =
                         new SharedResources.Additions(List.copyOf(contracts), database, List.copyOf(customizers));
                 NodeHost host = new NodeHost(settings, additions, opened);
-                host.start();
+                host.start(extraMetrics);
                 return host;
             } catch (IOException e) {
                 closeAll(opened);
@@ -188,11 +199,12 @@ public final class NodeHost implements AutoCloseable {
         return part;
     }
 
-    private void start() throws IOException {
+    private void start(Supplier<List<Metrics.Series>> extraMetrics) throws IOException {
         new NetworkSettings(settings)
                 .httpPort()
                 .ifPresent(port -> resources.openHttp(port.readyWhen(reconciler::hasStarted)
-                        .metrics(this::metrics)
+                        .metrics(() -> Stream.concat(metrics().stream(), extraMetrics.get().stream())
+                                .toList())
                         .placement(this::httpAddressOf)));
         if (!settings.text(Setting.HOST_LISTEN).isEmpty()) {
             migrationSender
@@ -494,7 +506,7 @@ public final class NodeHost implements AutoCloseable {
                 try {
                     parts.pop().close();
                 } catch (Exception e) {
-                    LoggerFactory.getLogger(NodeHost.class).warn("failed to close a host component", e);
+                    ThrottledLogger.of(NodeHost.class).warn("failed to close a host component", e);
                 }
             }
         }

@@ -217,6 +217,14 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
             "pods",
             "The file with the number of pods that get tenants; read every second",
             Trait.HOST_LEVEL);
+    public static final Setting LOG_LEVEL = builtIn(
+            "log.level",
+            "info",
+            "trace, debug, info, warn, error or off; add NAME=LEVEL after a comma for one package",
+            Trait.HOST_LEVEL,
+            Trait.CLI_ONLY);
+    public static final Setting LOG_FORMAT =
+            builtIn("log.format", "text", "text, or json for one object per line", Trait.HOST_LEVEL, Trait.CLI_ONLY);
 
     /** Validates the key's format, and copies the traits. */
     public Setting {

@@ -5,8 +5,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.tenant.HostConnection;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
@@ -17,6 +15,7 @@ import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Receiving side of tenant migration: handles the requests of {@link TenantMigrationSender}.
@@ -26,7 +25,7 @@ import org.tallystick.node.internal.tenant.TenantRegistry;
  * reclaimed the tenant.
  */
 final class TenantMigrationReceiver implements HostLink.Handler {
-    private static final Logger LOG = LoggerFactory.getLogger(TenantMigrationReceiver.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(TenantMigrationReceiver.class);
 
     /** Disk space that an incoming migration must leave free for other tenants. */
     private static final long RESERVE_BYTES = 64 << 20;

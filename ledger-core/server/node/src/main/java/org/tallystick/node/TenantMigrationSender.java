@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.tenant.HostConnection;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
@@ -23,6 +21,7 @@ import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Sending side of tenant migration; {@link TenantMigrationReceiver} handles the requests. Callers hold the tenant's lock.
@@ -31,7 +30,7 @@ import org.tallystick.support.AtomicFiles;
  * From then on, only that receiver's response can reopen or delete it here.
  */
 record TenantMigrationSender(Tenants tenants, HostLink link) {
-    private static final Logger LOG = LoggerFactory.getLogger(TenantMigrationSender.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(TenantMigrationSender.class);
 
     private TenantRegistry register() {
         return tenants.registry();

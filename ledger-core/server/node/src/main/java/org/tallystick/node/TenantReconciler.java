@@ -9,8 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.internal.tenant.ElasticThreadPool;
 import org.tallystick.node.internal.tenant.HostExecutors;
@@ -19,13 +17,14 @@ import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Reconciliation loop that runs every second: opens and reopens tenants, resumes interrupted operations, and migrates each
  * tenant to its pod.
  */
 final class TenantReconciler {
-    private static final Logger LOG = LoggerFactory.getLogger(TenantReconciler.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(TenantReconciler.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
     private static final int PARALLEL_MOVES = 2;
@@ -101,6 +100,7 @@ final class TenantReconciler {
     /** Runs one reconciliation pass at the given {@link System#nanoTime}. Failures are isolated per tenant. */
     void round(long now) {
         warnings = refreshPodsAndWarnings();
+        threads.logScope().reportDue();
         openExecutor.resize(now);
         migrationSender.link().closeTimedOut(now);
         List<TenantRecord> all = List.copyOf(tenants.registry().tenants());
@@ -112,6 +112,7 @@ final class TenantReconciler {
             if (slot.open().isPresent() && !isItsTurn && !isMisplaced(tenant)) {
                 continue;
             }
+            slot.logScope.reportDue();
             try {
                 reconcile(tenant, slot, now);
             } catch (RuntimeException | LinkageError e) {

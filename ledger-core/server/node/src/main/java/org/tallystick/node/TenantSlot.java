@@ -2,22 +2,24 @@ package org.tallystick.node;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.internal.ReadinessAnnouncer;
 import org.tallystick.support.Backoff;
+import org.tallystick.support.LogScope;
+import org.tallystick.support.ThrottledLogger;
 
 /** Runtime state of a tenant: its ledger, its last failure, and the lock that serialises changes. */
 final class TenantSlot {
-    private static final Logger LOG = LoggerFactory.getLogger(TenantSlot.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(TenantSlot.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     /** An open ledger with its settings. */
@@ -29,6 +31,7 @@ final class TenantSlot {
     }
 
     final String name;
+    final LogScope logScope;
     final ReentrantLock lock = new ReentrantLock();
 
     /** Whether a background step is queued or running. */
@@ -41,6 +44,7 @@ final class TenantSlot {
 
     TenantSlot(String name) {
         this.name = name;
+        this.logScope = SystemRuntime.newLogScope(Map.of(LogScope.TENANT, name));
     }
 
     Optional<Open> open() {
@@ -81,7 +85,7 @@ final class TenantSlot {
 
     /** Records a restart after a failure, so that a crash loop cannot keep the host busy. */
     void recordRestart(String why) {
-        LOG.warn("reopening tenant {}: {}", name, why);
+        LOG.in(logScope).warn("reopening tenant {}: {}", name, why);
         retryAt = System.nanoTime() + BACKOFF.max().toNanos();
     }
 
@@ -94,13 +98,11 @@ final class TenantSlot {
         failures.set(0);
     }
 
-    /** Records a failure, logs it unless it repeats the previous one, and doubles the backoff. */
+    /** Records a failure, logs it, and doubles the backoff. */
     void failed(Throwable failure) {
         String text = SafeText.line(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
-        if (!problem.equals(Optional.of(text))) {
-            LOG.warn("the tenant {} has a problem: {}", name, text);
-            LOG.debug("tenant failure details", SafeText.thrown(failure));
-        }
+        LOG.in(logScope).warn("the tenant {} has a problem: {}", name, text);
+        LOG.in(logScope).debug("tenant failure details", SafeText.thrown(failure));
         problem = Optional.of(text);
         retryAt = System.nanoTime() + BACKOFF.delay(failures.incrementAndGet()).toNanos();
     }

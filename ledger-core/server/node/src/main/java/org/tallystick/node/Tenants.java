@@ -53,9 +53,13 @@ final class Tenants {
         return Optional.ofNullable(slots.get(name)).flatMap(TenantSlot::open);
     }
 
-    /** Runs a step under the tenant's lock. I/O failures are thrown as {@link LedgerException}. */
+    /** Runs a step under the tenant's lock and in its log scope. I/O failures are thrown as {@link LedgerException}. */
     void change(String name, TenantSlot.Step step) {
         TenantSlot slot = slot(name);
+        slot.logScope.run(() -> runLocked(slot, step));
+    }
+
+    private void runLocked(TenantSlot slot, TenantSlot.Step step) {
         slot.lock.lock();
         try {
             if (closing) {
@@ -63,7 +67,7 @@ final class Tenants {
             }
             step.run(slot);
         } catch (IOException e) {
-            throw new LedgerException(name + ": " + (e.getClass() == IOException.class ? e.getMessage() : e), e);
+            throw new LedgerException(slot.name + ": " + (e.getClass() == IOException.class ? e.getMessage() : e), e);
         } finally {
             slot.lock.unlock();
         }

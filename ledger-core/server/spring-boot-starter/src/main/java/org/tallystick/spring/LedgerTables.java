@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.Environment;
 import org.tallystick.contract.Contract;
@@ -16,10 +14,11 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
 import org.tallystick.projection.SqlProjection;
+import org.tallystick.support.ThrottledLogger;
 
 /** The application's projection, whose tables {@link MigrationHooks} creates before the node opens. */
 final class LedgerTables {
-    private static final Logger LOG = LoggerFactory.getLogger(LedgerTables.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(LedgerTables.class);
 
     private final NodeSettings settings;
     private final ObjectProvider<SqlProjection> own;

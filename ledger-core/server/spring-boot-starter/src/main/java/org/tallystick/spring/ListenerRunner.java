@@ -6,8 +6,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
@@ -27,6 +25,7 @@ import org.tallystick.model.SafeText;
 import org.tallystick.node.SettingException;
 import org.tallystick.spring.ListenerPositions.Cursor;
 import org.tallystick.support.Backoff;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Delivers events to one {@link LedgerEventListener} on a dedicated thread.
@@ -36,7 +35,7 @@ import org.tallystick.support.Backoff;
  * application moves the cursor, or when a restore changes the database or the chain.
  */
 final class ListenerRunner implements Runnable {
-    private static final Logger LOG = LoggerFactory.getLogger(ListenerRunner.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ListenerRunner.class);
     private static final int BLOCKS_BETWEEN_MARKS = 64; // keeps the cursor ahead of pruning when events are rare
     private static final long POLL_MS = 20;
     private static final int POLLS_WHILE_AHEAD = 100; // another instance may legitimately be this far ahead
@@ -103,7 +102,8 @@ final class ListenerRunner implements Runnable {
             } catch (Exception | Error e) { // a transaction callback can throw undeclared checked exceptions
                 context.warnings().report(name, describe(e));
                 Duration delay = BACKOFF.delay(++failures);
-                LOG.warn("the listener {} failed; retrying in {} s", name, delay.toSeconds(), SafeText.thrown(e));
+                LOG.about(name)
+                        .warn("the listener {} failed; retrying in {} s", name, delay.toSeconds(), SafeText.thrown(e));
                 pause(delay.toMillis());
             }
         }
@@ -202,7 +202,10 @@ final class ListenerRunner implements Runnable {
                             + ", whose event it has handled; delete what it has written and its row in listener_positions"
                             + remedy);
         }
-        LOG.warn("the ledger has lost events that the listener {} has handled; it is reset and starts again", name);
+        LOG.about(name)
+                .warn(
+                        "the ledger has lost events that the listener {} has handled; it is reset and starts again",
+                        name);
         advance(firstCursor(), () -> reset.get().invoke());
         return Optional.empty();
     }

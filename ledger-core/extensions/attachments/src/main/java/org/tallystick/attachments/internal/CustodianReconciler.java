@@ -8,12 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentRecords.Duties;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.spi.attachments.AttachmentLink;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Reconciles a node's files with the on-chain registry. Rounds do not overlap, and have these steps:
@@ -28,7 +27,7 @@ import org.tallystick.spi.attachments.AttachmentLink;
  */
 final class CustodianReconciler {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CustodianReconciler.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(CustodianReconciler.class);
 
     /**
      * Interval between checks of the volume, the vault and the node's organisation. Under a second, so that every heartbeat

@@ -18,8 +18,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerService;
@@ -38,12 +36,14 @@ import org.tallystick.node.NodeApplication;
 import org.tallystick.node.Setting;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.LogScope;
 import org.tallystick.support.Scheduler;
+import org.tallystick.support.ThrottledLogger;
 import org.tallystick.support.Throwables;
 
 /** Connects an application to a ledger, a projection and a gateway, and owns its threads. Thread-safe. */
 public final class ApplicationService implements LedgerService, WebApplication {
-    private static final Logger LOG = LoggerFactory.getLogger(ApplicationService.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ApplicationService.class);
     private static final int WORKERS = OperationDispatcher.WORKERS;
     static final int MAX_WORKERS_PER_KEY = 16; // also the limit across all of a person's keys
     private static final int DOCUMENT_WORKERS = 4;
@@ -169,7 +169,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
     }
 
     private Thread thread(Runnable task) {
-        Thread thread = new Thread(task, "tallystick-application");
+        Thread thread = new Thread(LogScope.propagate(task), "tallystick-application");
         thread.setDaemon(true);
         threads.removeIf(old -> old.getState() == Thread.State.TERMINATED);
         threads.add(thread);

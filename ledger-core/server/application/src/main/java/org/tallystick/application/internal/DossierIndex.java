@@ -12,8 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract;
@@ -34,6 +32,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * SQL search index over an organisation's current versions and drafts. It follows the numbered changes in the contract's state
@@ -44,7 +43,7 @@ import org.tallystick.model.SafeText;
  * each search on that shelf first tries to fill the gap. Searches on other shelves are not affected.
  */
 final class DossierIndex {
-    private static final Logger LOG = LoggerFactory.getLogger(DossierIndex.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(DossierIndex.class);
     private static final int MAX_BATCHES_PER_REQUEST = 100;
     private static final int LOCK_TIMEOUT_SECONDS = 5;
 

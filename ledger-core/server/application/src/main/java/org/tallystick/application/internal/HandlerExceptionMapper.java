@@ -14,10 +14,12 @@ import org.tallystick.application.DossierContract;
 import org.tallystick.application.Operation;
 import org.tallystick.application.internal.json.TypedJson;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import org.tallystick.internal.runtime.ThrottledErrorLog;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
+import org.tallystick.support.ThrottledLogger;
 import org.tallystick.support.Throwables;
 
 /**
@@ -30,7 +32,7 @@ final class HandlerExceptionMapper {
     /** Revert codes that indicate an incomplete or revoked mandate; these are logged for the operator. */
     private static final Set<String> MANDATE_REVERTS = Set.of("MissingRole", "UnknownClass", "MayNotRead", "NoCustody");
 
-    private final ThrottledErrorLog log = ThrottledErrorLog.of(HandlerExceptionMapper.class);
+    private final ThrottledLogger log = SystemRuntime.newLogger(HandlerExceptionMapper.class);
 
     /**
      * Returns the exception to pass to the gateway.
@@ -47,7 +49,7 @@ final class HandlerExceptionMapper {
         } else if (failure instanceof Amount.OutOfRangeException) {
             return Operation.rejection("OutOfRange");
         } else if (failure instanceof LedgerException) {
-            log.add("the ledger cannot serve " + operation + " now", Throwables.withoutMessages(failure));
+            log.about(operation).warn("the ledger cannot serve {} now", operation, Throwables.withoutMessages(failure));
             return new LedgerBusyException("the ledger is temporarily unavailable");
         }
         return new IllegalStateException(
@@ -59,7 +61,12 @@ final class HandlerExceptionMapper {
             return new LedgerBusyException("another server has filed a dossier concurrently");
         }
         if (MANDATE_REVERTS.contains(reverted.code())) {
-            log.add(operation + " was rejected with " + reverted.code(), reverted.getMessage());
+            log.about(operation + reverted.code())
+                    .warn(
+                            "{} was rejected with {}: {}",
+                            operation,
+                            reverted.code(),
+                            SafeText.line(reverted.getMessage()));
         }
         Map<String, Object> values = new LinkedHashMap<>();
         if (isStaff) {
@@ -75,7 +82,7 @@ final class HandlerExceptionMapper {
 
     /** Logs a failure of an order's notes, which recurs each time the order is viewed. */
     void logNotesFailure(Hash order, RuntimeException failure) {
-        log.add(
+        log.warn(
                 "the notes of an order failed",
                 new LedgerException("the order " + order, Throwables.withoutMessages(failure)));
     }

@@ -10,8 +10,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.SqlTables;
 import org.tallystick.application.SqlTables.RowMapper;
-import org.tallystick.internal.runtime.ThrottledErrorLog;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.SafeText;
 import org.tallystick.projection.SqlProjection;
+import org.tallystick.support.ThrottledLogger;
 
 /** {@link SqlTables} over the projection's database. */
 record ProjectedSqlTables(
@@ -19,7 +21,7 @@ record ProjectedSqlTables(
         SqlProjection projection,
         SqlConnections database,
         Queue<String> missingIndexes,
-        ThrottledErrorLog errorLog)
+        ThrottledLogger errorLog)
         implements SqlTables {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final int MAX_POLLS = 1_000;
@@ -28,7 +30,12 @@ record ProjectedSqlTables(
     private static final List<String> QUERY_ERROR_STATES = List.of("22", "42", "9001");
 
     ProjectedSqlTables(ServiceAccount link, SqlProjection projection, SqlConnections database) {
-        this(link, projection, database, new ConcurrentLinkedQueue<>(), ThrottledErrorLog.of(ProjectedSqlTables.class));
+        this(
+                link,
+                projection,
+                database,
+                new ConcurrentLinkedQueue<>(),
+                SystemRuntime.newLogger(ProjectedSqlTables.class));
     }
 
     void index(String table, List<String> columns) {
@@ -49,7 +56,7 @@ record ProjectedSqlTables(
                 try {
                     database.write(connection -> SqlConnections.update(connection, sql));
                 } catch (SQLException e) {
-                    errorLog.add("cannot create an index (" + sql + ")", e.getMessage());
+                    errorLog.about(sql).warn("cannot create an index ({}): {}", sql, SafeText.line(e.getMessage()));
                     missingIndexes.add(sql);
                 }
             });
@@ -65,7 +72,8 @@ record ProjectedSqlTables(
         } catch (SQLException e) {
             if (QUERY_ERROR_STATES.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
                 // The message contains only on-chain data.
-                errorLog.add("invalid query (SQL state " + e.getSQLState() + ")", e.getMessage());
+                errorLog.about(e.getSQLState())
+                        .warn("invalid query (SQL state {}): {}", e.getSQLState(), SafeText.line(e.getMessage()));
                 throw new IllegalStateException("invalid query (SQL state " + e.getSQLState() + ")", e);
             }
             throw SqlConnections.busy(e);

@@ -29,7 +29,9 @@ import org.tallystick.application.internal.openid.OpenIdSettings;
 import org.tallystick.application.internal.openid.ProviderDiscovery;
 import org.tallystick.application.internal.openid.ProviderHttp;
 import org.tallystick.application.internal.signin.SignInFailure;
-import org.tallystick.internal.runtime.ThrottledErrorLog;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.SafeText;
+import org.tallystick.support.ThrottledLogger;
 
 /** The authorization code flow of OpenID Connect. No code, token or claim reaches the log. Thread-safe. */
 final class RelyingParty implements IdentityProvider {
@@ -42,7 +44,7 @@ final class RelyingParty implements IdentityProvider {
     private final ProviderHttp http;
     private final ProviderDiscovery discovery;
     private final IdTokenVerifier tokenVerifier;
-    private final ThrottledErrorLog errorLog = ThrottledErrorLog.of(RelyingParty.class);
+    private final ThrottledLogger errorLog = SystemRuntime.newLogger(RelyingParty.class);
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT_REQUESTS);
 
     /** @param clock wall-clock time, which must match the provider's */
@@ -107,19 +109,24 @@ final class RelyingParty implements IdentityProvider {
         }
     }
 
+    /** @param format has placeholders for the issuer and the detail */
+    private void warn(String format, String detail) {
+        errorLog.warn(format, settings.issuer(), SafeText.line(detail));
+    }
+
     private Authenticated identifyOrReject(OIDCProviderMetadata provider, Attempt attempt, String code) {
         try {
             return identify(provider, attempt, redeem(provider, attempt, code));
         } catch (IOException e) {
-            errorLog.add("Staff cannot sign in: " + settings.issuer() + " is not available", e.toString());
+            warn("Staff cannot sign in: {} is not available: {}", e.toString());
             throw SignInFailure.PROVIDER_UNAVAILABLE.exception();
         } catch (BadJOSEException | JOSEException e) {
-            errorLog.add("A token of " + settings.issuer() + " was rejected", e.getMessage());
+            warn("A token of {} was rejected: {}", e.getMessage());
             throw SignInFailure.BAD_TOKEN.exception();
         } catch (ParseException | java.text.ParseException | IllegalArgumentException e) {
             // A parser's error message may contain the token.
-            errorLog.add(
-                    "A response from " + settings.issuer() + " does not conform to OpenID Connect",
+            warn(
+                    "A response from {} does not conform to OpenID Connect: {}",
                     e.getClass().getSimpleName());
             throw SignInFailure.BAD_TOKEN.exception();
         }
@@ -141,7 +148,7 @@ final class RelyingParty implements IdentityProvider {
         }
         String error = response.toErrorResponse().getErrorObject().getCode();
         if (!"invalid_grant".equals(error)) { // which any client can cause with a forged code
-            errorLog.add(settings.issuer() + " rejects this client; check its id and its key or secret", error);
+            warn("{} rejects this client; check its id and its key or secret: {}", error);
         }
         throw SignInFailure.PROVIDER_REFUSED.exception();
     }

@@ -93,3 +93,25 @@ groups:
         expr: time() - (tallystick_attachments_shortened_timestamp_seconds > 0) < 86400
         labels: {severity: ticket}
         annotations: {summary: "Attachments of {{ $labels.organisation }} now have a shorter retention or cancellation period", runbook: "operating.md#a-proposal-or-an-erasure-is-pending"}
+      - alert: TallystickDiskNearlyFull
+        expr: tallystick_disk_free_bytes / tallystick_disk_size_bytes < 0.1
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "Less than 10% of the disk is free", runbook: "operating.md#the-process-is-short-of-resources"}
+      # Other programs export the following series too. Concurrent collectors also count time in which the node keeps working.
+      - alert: TallystickHeapPressure
+        expr: sum without (gc) (rate(jvm_gc_collection_seconds_sum{gc!~".*(Concurrent|Cycles).*"}[5m])) > 0.25
+          and on (job, instance) tallystick_build_info
+        for: 10m
+        labels: {severity: ticket}
+        annotations: {summary: "Garbage collection takes over a quarter of the time", runbook: "operating.md#the-process-is-short-of-resources"}
+      - alert: TallystickFileDescriptorsLow
+        expr: process_open_fds / process_max_fds > 0.8 and on (job, instance) tallystick_build_info
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "Over 80% of the file descriptors are in use", runbook: "operating.md#the-process-is-short-of-resources"}
+      - alert: TallystickRestarting
+        expr: changes(process_start_time_seconds[30m]) > 3 and on (job, instance) last_over_time(tallystick_build_info[30m])
+        for: 1m
+        labels: {severity: ticket}
+        annotations: {summary: "The node keeps restarting", runbook: "operating.md#the-process-is-short-of-resources"}

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
@@ -21,6 +20,7 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.Governance;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Validator;
+import org.tallystick.support.ThrottledLogger;
 import org.tallystick.support.Throwables;
 
 /**
@@ -82,7 +82,7 @@ public final class DevelopmentReleases {
             if (obstacle().isEmpty()) {
                 new ReleaseProposer(ledger, account, changed).step();
                 await(versions -> changed.stream().allMatch(code -> isActive(code, versions)));
-                LoggerFactory.getLogger(DevelopmentReleases.class).info("development mode has released {}", changed);
+                ThrottledLogger.of(DevelopmentReleases.class).info("development mode has released {}", changed);
             }
         } catch (CompletionException | IllegalArgumentException | IllegalStateException e) {
             throw ReleaseErrors.of(Throwables.unwrap(e));

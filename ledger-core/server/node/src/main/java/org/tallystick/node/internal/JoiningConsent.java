@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * An operator's advance consent to the code that the governors release until its node becomes a validator. It is a file in the
@@ -69,7 +69,7 @@ public final class JoiningConsent {
             return Optional.empty();
         }
         return next.map(code -> {
-            LoggerFactory.getLogger(JoiningConsent.class).info("Accepting the code {}, as {} allows.", code, file);
+            ThrottledLogger.of(JoiningConsent.class).info("Accepting the code {}, as {} allows.", code, file);
             return ledger.governance().acceptCode(code);
         });
     }

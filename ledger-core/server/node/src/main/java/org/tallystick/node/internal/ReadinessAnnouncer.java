@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.governance.Change;
@@ -14,6 +13,7 @@ import org.tallystick.contract.governance.Readiness;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.model.PublicKey;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Submits the readiness statement with which an approved validator joins the validator set after catching up. Before that, it
@@ -86,7 +86,7 @@ public final class ReadinessAnnouncer {
     }
 
     private static Void warn(Throwable fault) {
-        LoggerFactory.getLogger(ReadinessAnnouncer.class)
+        ThrottledLogger.of(ReadinessAnnouncer.class)
                 .warn("cannot submit this node's validator readiness statement: {}", fault.getMessage());
         return null;
     }

@@ -25,15 +25,13 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.support.ThrottledLogger;
 
 /** OAuth client credentials, with which the application authenticates to the identity provider. Thread-safe. */
 public abstract sealed class ClientCredentials {
     static final int MIN_RSA_BITS = 2048;
-
-    private static final Logger LOG = LoggerFactory.getLogger(ClientCredentials.class);
 
     private final ClientID id;
 
@@ -98,10 +96,10 @@ public abstract sealed class ClientCredentials {
     public abstract ClientAuthentication authentication(URI tokenEndpoint);
 
     private static final class Reloading extends ClientCredentials {
+        private final ThrottledLogger log = SystemRuntime.newLogger(ClientCredentials.class);
         private final Path file;
         private final Function<String, ClientCredentials> parser;
-        private ClientCredentials last; // guarded by this, like the next field
-        private boolean hasWarned;
+        private ClientCredentials last; // guarded by this
 
         Reloading(Path file, Function<String, ClientCredentials> parser, ClientCredentials first) {
             super(first.id().getValue());
@@ -113,12 +111,8 @@ public abstract sealed class ClientCredentials {
         private synchronized ClientCredentials current() {
             try {
                 last = parser.apply(OwnerOnlyFile.readSecretText(file));
-                hasWarned = false;
             } catch (IOException | IllegalArgumentException e) {
-                if (!hasWarned) {
-                    LOG.warn("cannot use {}; keeping its previous content: {}", file, e.getMessage());
-                }
-                hasWarned = true;
+                log.warn("cannot use {}; keeping its previous content: {}", file, e.getMessage());
             }
             return last;
         }

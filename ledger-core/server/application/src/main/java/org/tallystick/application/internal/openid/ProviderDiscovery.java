@@ -10,9 +10,9 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Cache of the provider's metadata (OpenID Connect Discovery 1.0). It is loaded lazily, so an application can start while its
@@ -23,8 +23,7 @@ public final class ProviderDiscovery {
     static final Duration CACHE_TTL = Duration.ofMinutes(5);
     static final Duration FAILURE_BACKOFF = Duration.ofSeconds(5);
 
-    private static final Logger LOG = LoggerFactory.getLogger(ProviderDiscovery.class);
-
+    private final ThrottledLogger log = SystemRuntime.newLogger(ProviderDiscovery.class);
     private final URI issuer;
     private final ProviderHttp http;
     private final Clock clock;
@@ -49,7 +48,7 @@ public final class ProviderDiscovery {
             try {
                 last = new CachedMetadata(Optional.of(read()), clock.instant().plus(CACHE_TTL));
             } catch (IOException | ParseException | IllegalArgumentException e) {
-                LOG.warn(
+                log.warn(
                         "Staff cannot sign in: the metadata of {} is not usable: {}",
                         issuer,
                         SafeText.line(e.toString()));

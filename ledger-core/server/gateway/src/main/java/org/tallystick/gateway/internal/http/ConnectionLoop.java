@@ -28,6 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
+import org.tallystick.support.LogScope;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.Scheduler;
 
@@ -68,9 +69,9 @@ final class ConnectionLoop {
     private volatile Optional<Thread> thread = Optional.empty();
     private volatile Optional<Channel> acceptor = Optional.empty();
 
-    ConnectionLoop(String threadName) {
+    ConnectionLoop(String threadName, LogScope logScope) {
         this.loop = newLoop(body -> {
-            Thread created = new FastThreadLocalThread(body, threadName);
+            Thread created = new FastThreadLocalThread(() -> logScope.run(body), threadName);
             created.setDaemon(true);
             thread = Optional.of(created);
             return created;

@@ -27,9 +27,11 @@ import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.gateway.internal.shares.GroupWorkers;
 import org.tallystick.gateway.internal.shares.JobQueue;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
-import org.tallystick.internal.runtime.ThrottledErrorLog;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Dispatches a request in two steps. {@link #admit} performs admission control on the head alone: routing, authorization and
@@ -45,7 +47,7 @@ final class Dispatcher {
     private final NodeRuntime runtime;
     private final WorkBudgets budgets;
     private final RequestCharges charges;
-    private final ThrottledErrorLog errorLog;
+    private final ThrottledLogger errorLog;
     private final LongConsumer minHeightCheck;
     private final Map<RouteWorker, JobQueue> workers = new EnumMap<>(RouteWorker.class);
     private final Map<String, JobQueue> workersByProvider = new HashMap<>();
@@ -73,7 +75,7 @@ final class Dispatcher {
         this.runtime = runtime;
         this.budgets = budgets;
         this.charges = new RequestCharges(budgets);
-        this.errorLog = ThrottledErrorLog.of(Dispatcher.class, runtime::nanoTime);
+        this.errorLog = ThrottledLogger.of(Dispatcher.class).in(SystemRuntime.logScopeOf(runtime));
         this.minHeightCheck = minHeightCheck;
         workers.put(RouteWorker.INLINE, new FairWorker("bodies", runtime, budgets)); // only for large bodies
         workers.put(RouteWorker.BLOCKS, new FairWorker("blocks", runtime, budgets));
@@ -107,9 +109,9 @@ final class Dispatcher {
                 });
     }
 
-    /** Maps an exception to an error response. Unexpected exceptions are logged, with a rate limit. */
+    /** Maps an exception to an error response. Unexpected exceptions are logged. */
     HttpProblem problemOf(Throwable failure) {
-        return HttpProblem.of(failure, unexpected -> errorLog.add("a request failed", unexpected));
+        return HttpProblem.of(failure, unexpected -> errorLog.warn("a request failed", SafeText.thrown(unexpected)));
     }
 
     /** Completes if the client of an open stream may still read it, and otherwise fails with an {@link HttpProblem}. */

@@ -35,8 +35,6 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Metrics;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -46,6 +44,7 @@ import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * The gateway's TLS certificate, hot-reloaded from a PKCS #12 file that a renewal job replaces.
@@ -55,7 +54,7 @@ import org.tallystick.support.TaskWarnings;
  * certificate. Thread-safe.
  */
 public final class GatewayCertificate implements Supplier<SSLContext>, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(GatewayCertificate.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(GatewayCertificate.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final int MAX_FILE_BYTES = 1 << 20;
     private static final char BYTE_ORDER_MARK = 0xfeff;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.tallystick.support.LogScope;
 
 /** The socket of a gateway, and the I/O threads that all accept connections from it. */
 final class ListeningSocket {
@@ -23,9 +24,9 @@ final class ListeningSocket {
     private final List<ConnectionLoop> loops;
 
     /** @param name the thread name prefix */
-    ListeningSocket(String name) {
+    ListeningSocket(String name, LogScope logScope) {
         this.loops = IntStream.range(0, IO_THREADS)
-                .mapToObj(index -> new ConnectionLoop(name + "/io-" + index))
+                .mapToObj(index -> new ConnectionLoop(name + "/io-" + index, logScope))
                 .toList();
     }
 

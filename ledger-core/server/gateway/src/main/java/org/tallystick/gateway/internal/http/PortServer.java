@@ -35,7 +35,7 @@ final class PortServer {
             addresses.markPublic();
         }
         this.capacity = new GatewayCapacity(settings.limits(), runtime::nanoTime);
-        this.socket = new ListeningSocket(threadName);
+        this.socket = new ListeningSocket(threadName, SystemRuntime.logScopeOf(runtime));
         this.bound = settings.local();
     }
 

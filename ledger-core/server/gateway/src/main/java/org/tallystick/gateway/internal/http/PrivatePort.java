@@ -3,8 +3,6 @@ package org.tallystick.gateway.internal.http;
 import io.netty.handler.codec.http.HttpRequest;
 import java.net.URI;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics.Series;
 import org.tallystick.crypto.SignatureProvider;
@@ -12,10 +10,11 @@ import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.internal.remote.WebOrigins;
 import org.tallystick.spi.transport.TransportException;
+import org.tallystick.support.ThrottledLogger;
 
 /** A dedicated port that serves one ledger's gateway at its root. Thread-safe. */
 public final class PrivatePort implements RunningGateway, SiteRouter {
-    private static final Logger LOG = LoggerFactory.getLogger(PrivatePort.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(PrivatePort.class);
 
     private final PortServer port;
     private final GatewayServer gateway;

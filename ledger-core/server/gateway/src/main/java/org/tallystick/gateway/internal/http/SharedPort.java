@@ -15,8 +15,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Metrics.Series;
@@ -32,6 +30,7 @@ import org.tallystick.spi.transport.TransportException;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * A port that hosts the gateways of many ledgers. Thread-safe.
@@ -41,7 +40,7 @@ import org.tallystick.support.RetryPolicy;
  * absent ledgers therefore return identical responses, produced by the same code.
  */
 public final class SharedPort implements SiteRouter {
-    private static final Logger LOG = LoggerFactory.getLogger(SharedPort.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(SharedPort.class);
     private static final String THREAD_NAME = "tallystick-http-port";
     private static final Duration TRIM_INTERVAL = Duration.ofMinutes(1);
     private static final Duration TOKEN_INTERVAL = Duration.ofSeconds(1);

@@ -15,7 +15,6 @@ import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.ssl.SslHandler;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -26,15 +25,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Connection pool to the ports of other processes. Each I/O thread has its own connections, and calls the methods for them.
@@ -46,7 +44,7 @@ final class UpstreamPool {
     /** The name of the last handler in each pipeline. */
     static final String LAST_HANDLER = "last";
 
-    private static final Logger LOG = LoggerFactory.getLogger(UpstreamPool.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(UpstreamPool.class);
 
     /** The maximum idle connections per I/O thread and process. Further connections are closed after their request. */
     private static final int MAX_IDLE = 16;
@@ -56,8 +54,6 @@ final class UpstreamPool {
     /** For a response head, in which a redirect can repeat the entire request target. */
     private static final int MAX_HEAD_BYTES = 2 * SizeLimits.MAX_HEAD_BYTES;
 
-    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
-
     private final Optional<Supplier<SSLContext>> tls;
     private final String certifiedName;
     private final GatewayTimeouts timeouts;
@@ -65,7 +61,6 @@ final class UpstreamPool {
     private final Executor lookUpThreads;
     private final Map<InetSocketAddress, CompletableFuture<InetSocketAddress>> lookUps = new ConcurrentHashMap<>();
     private final Map<LoopAndProcess, Deque<IdleUpstream>> idle = new ConcurrentHashMap<>();
-    private final AtomicLong nextWarningAtNanos;
 
     private record LoopAndProcess(EventLoop loop, InetSocketAddress process) {}
 
@@ -92,7 +87,6 @@ final class UpstreamPool {
         this.timeouts = settings.timeouts();
         this.runtime = runtime;
         this.lookUpThreads = runtime.callbacks("names");
-        this.nextWarningAtNanos = new AtomicLong(runtime.nanoTime());
     }
 
     /** Takes the most recently used open connection, if any. */
@@ -215,10 +209,8 @@ final class UpstreamPool {
     }
 
     private void warnOf(InetSocketAddress process, Throwable failure) {
-        long now = runtime.nanoTime();
-        long due = nextWarningAtNanos.get();
-        if (now - due >= 0 && nextWarningAtNanos.compareAndSet(due, now + WARNING_INTERVAL.toNanos())) {
-            LOG.warn("requests cannot be forwarded to {}: {}", process, failure.getMessage());
-        }
+        LOG.in(SystemRuntime.logScopeOf(runtime))
+                .about(process)
+                .warn("requests cannot be forwarded to {}: {}", process, failure.getMessage());
     }
 }

@@ -15,12 +15,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.support.LogScope;
 
 @Timeout(120)
 class ConnectionLoopTest {
     private static final String THREAD = "loop-under-test";
 
-    private final ConnectionLoop loop = new ConnectionLoop(THREAD);
+    private final ConnectionLoop loop = new ConnectionLoop(THREAD, new LogScope(System::nanoTime));
     private final BlockingQueue<RecordedConnection> accepted = new LinkedBlockingQueue<>();
     private ServerSocketChannel socket;
 

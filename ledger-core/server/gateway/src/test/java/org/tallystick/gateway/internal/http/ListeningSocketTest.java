@@ -17,10 +17,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.support.LogScope;
 
 @Timeout(120)
 class ListeningSocketTest {
-    private final ListeningSocket socket = new ListeningSocket("test");
+    private final ListeningSocket socket = new ListeningSocket("test", new LogScope(System::nanoTime));
     private final CompletableFuture<InetSocketAddress> bound = new CompletableFuture<>();
     private final BlockingQueue<String> acceptingThreads = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> release = new CompletableFuture<>();

@@ -2,6 +2,7 @@ package org.tallystick.node.internal.tenant;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -12,26 +13,27 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.LogScope;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.Scheduler;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Executors with which a host opens, closes and migrates tenants. They are outside the tenants' thread budget, so a host can
  * close a tenant that has exhausted it. Idle threads exit within seconds. Thread-safe.
  */
 public final class HostExecutors implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(HostExecutors.class);
+    private static final ThrottledLogger LOG = ThrottledLogger.of(HostExecutors.class);
     private static final long IDLE_SECONDS = 2;
     private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(2);
 
     private final Queue<ExecutorService> pools = new ConcurrentLinkedQueue<>();
     private final Queue<BackgroundTask> tasks = new ConcurrentLinkedQueue<>();
+    private final LogScope logScope = SystemRuntime.newLogScope(Map.of());
     private final TaskWarnings warnings = new TaskWarnings();
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
@@ -77,10 +79,15 @@ public final class HostExecutors implements AutoCloseable {
         return warnings;
     }
 
+    /** Returns the log scope of these threads. The host reports its counts. */
+    public LogScope logScope() {
+        return logScope;
+    }
+
     private ThreadFactory factory(String name) {
         return body -> {
             threads.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
-            Thread thread = new Thread(body, "tallystick-host/" + name);
+            Thread thread = new Thread(() -> logScope.run(body), "tallystick-host/" + name);
             thread.setDaemon(true);
             thread.setUncaughtExceptionHandler(this::onUncaught);
             threads.add(thread);
@@ -90,7 +97,7 @@ public final class HostExecutors implements AutoCloseable {
 
     private void onUncaught(Thread thread, Throwable failure) {
         warnings.uncaughtException(thread, failure);
-        LOG.error("a task failed on {}", thread.getName(), SafeText.thrown(failure));
+        LOG.in(logScope).error("a task failed on {}", thread.getName(), SafeText.thrown(failure));
     }
 
     /** Completes submitted tasks, and waits up to two minutes for the threads to exit. */

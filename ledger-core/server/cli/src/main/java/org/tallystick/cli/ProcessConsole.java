@@ -1,0 +1,115 @@
+package org.tallystick.cli;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.PrintStream;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.event.Level;
+import org.tallystick.cli.internal.log.ConsoleLog;
+import org.tallystick.cli.internal.log.LogFormat;
+import org.tallystick.cli.internal.log.LogLevels;
+import org.tallystick.node.Setting;
+import org.tallystick.node.SettingException;
+import org.tallystick.node.SettingsFile;
+import org.tallystick.support.LogScope;
+
+/** The standard streams and the log of the CLI's own process. An application that runs a command in its JVM keeps its own. */
+final class ProcessConsole {
+    /** Makes commands other than {@code run} log, with the syntax of {@link Setting#LOG_LEVEL}. */
+    private static final String LEVEL_PROPERTY = "tallystick.log.level";
+
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
+
+    private final StandardStream out = new StandardStream(new FileOutputStream(FileDescriptor.out));
+    private final StandardStream err = new StandardStream(new FileOutputStream(FileDescriptor.err));
+    private final Optional<ConsoleLog> log;
+
+    /** Takes over {@code System.out}, {@code System.err} and SLF4J. */
+    ProcessConsole() {
+        System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
+        System.setOut(System.err); // keep library and contract output out of the result
+        log = ConsoleLog.install();
+        try {
+            log.ifPresent(own -> own.setLevels(LogLevels.parse(System.getProperty(LEVEL_PROPERTY, "off"))));
+        } catch (IllegalArgumentException e) {
+            System.err.println("tallystick: " + LEVEL_PROPERTY + " is ignored: " + e.getMessage());
+        }
+    }
+
+    Writer out() {
+        return new OutputStreamWriter(out, StandardCharsets.UTF_8);
+    }
+
+    Writer err() {
+        return new OutputStreamWriter(err, StandardCharsets.UTF_8);
+    }
+
+    /** From now on output never blocks, and only a stop signal terminates the process. */
+    void serveUntil(Runnable stop) {
+        out.detach();
+        err.detach();
+        Signals.ignoreHangUps();
+        Signals.onStop(stop);
+    }
+
+    /** Selects JSON before the settings are validated, so that an error in them is logged as JSON too. */
+    void selectFormatEarly(Path directory, Map<String, String> environment) {
+        try {
+            String format = environment.get(Setting.LOG_FORMAT.variable());
+            if (format == null) {
+                format = SettingsFile.read(directory).getOrDefault(Setting.LOG_FORMAT.key(), "text");
+            }
+            setFormat(LogFormat.parse(format));
+        } catch (IOException | SettingException | IllegalArgumentException expected) {
+            // Reading the settings reports it.
+        }
+    }
+
+    /** Starts the log of a node. */
+    void startLog(LogFormat format, LogLevels levels) {
+        setFormat(format);
+        log.ifPresent(own -> {
+            own.setLevels(levels);
+            own.captureProcessOutput();
+        });
+    }
+
+    private void setFormat(LogFormat format) {
+        log.ifPresent(own -> {
+            own.setFormat(format);
+            if (own.isJson()) {
+                err.formatNoticesWith(text -> own.format(Level.WARN, StandardStream.class.getName(), text, null));
+            }
+        });
+    }
+
+    /** Returns the scope for the messages of the process that belong to no ledger. */
+    Optional<LogScope> logScope() {
+        return log.map(ConsoleLog::processScope);
+    }
+
+    /**
+     * Logs what a command would print, if the log is JSON.
+     *
+     * @param thrown null if there is none
+     * @return whether it was logged
+     */
+    boolean logIfJson(Level level, String text, Throwable thrown) {
+        Optional<ConsoleLog> json = log.filter(ConsoleLog::isJson);
+        json.ifPresent(own -> own.write(level, TallystickCli.class.getName(), text, thrown));
+        return json.isPresent();
+    }
+
+    /** Waits briefly for queued output to be written. */
+    void drain() throws InterruptedException {
+        out.drain(DRAIN_TIMEOUT);
+        err.drain(DRAIN_TIMEOUT);
+    }
+}
