@@ -120,6 +120,7 @@ module org.tallystick.core {
             org.tallystick.client,
             org.tallystick.testkit;
     exports org.tallystick.internal.node to
+            org.tallystick.node,
             org.tallystick.testkit;
     exports org.tallystick.internal.policy to
             org.tallystick.testkit;

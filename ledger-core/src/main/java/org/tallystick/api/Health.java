@@ -414,18 +414,14 @@ public sealed interface Health {
          * This validator is not voting, because it might contradict a signature that its store does not have.
          *
          * @param reason the cause, and when voting resumes
-         * @param lossCode for {@link org.tallystick.api.bootstrap.LedgerBuilder#declareLoss}; present if the store is behind the signing watermark
+         * @param remedy sentences that say who must do what, with commands in backticks; empty if the validator only has to wait
+         * @param lossCode for {@link org.tallystick.api.bootstrap.LedgerBuilder#declareLoss}; present if the remedy names it, with the
+         *     condition under which it is safe
          */
-        record VotingSuspended(String reason, Optional<String> lossCode) implements StallReport {
+        record VotingSuspended(String reason, String remedy, Optional<String> lossCode) implements StallReport {
             @Override
             public String suggestion() {
-                String remedy = lossCode.map(
-                                code -> " Connect a node that has the later blocks, or put back the store that"
-                                        + " this node last used. Only if those blocks are permanently lost on all nodes,"
-                                        + " start it with the setting declare-loss=" + code
-                                        + " (in Java: LedgerBuilder.declareLoss); new blocks then replace them.")
-                        .orElse("");
-                return "This validator does not vote: " + reason + "." + remedy;
+                return ("This validator does not vote: " + reason + ". " + remedy).strip();
             }
         }
 

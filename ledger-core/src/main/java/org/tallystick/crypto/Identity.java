@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.tallystick.internal.crypto.KeyUsageLog;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 
@@ -44,6 +45,9 @@ public final class Identity {
      * includes a validator key, which is unused until the ledger lists its public key. A node whose validator key is unlisted
      * or absent is an observer.
      *
+     * <p>A new key file gets a sibling with the suffix {@code .ledgers}, which lists the ledgers that it is used for. This shows
+     * that the keys have never voted on a new ledger, so a quorum suffices for its first start. A copy of the files does not.
+     *
      * @param passphrase not empty; neither kept nor changed, so the caller should overwrite it
      * @throws KeyFileException when that cannot be done, with the reason
      */
@@ -51,7 +55,8 @@ public final class Identity {
         SortedMap<String, PrivateKey> keys = KeyFile.openOrCreate(
                 file,
                 random -> Map.of(NODE, PrivateKey.generate(random), VALIDATOR, PrivateKey.generate(random)),
-                passphrase);
+                passphrase,
+                new KeyUsageLog(file)::create);
         Identity identity = of(keys, "the key file " + file);
         return new Identity(identity.nodeKey, identity.validatorKey, Optional.of(file.toAbsolutePath()));
     }

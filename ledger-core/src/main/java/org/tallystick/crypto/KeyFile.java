@@ -149,11 +149,12 @@ public final class KeyFile {
         return named(
                 name,
                 "the key file " + file,
-                openOrCreate(file, random -> Map.of(name, PrivateKey.generate(random)), passphrase));
+                openOrCreate(file, random -> Map.of(name, PrivateKey.generate(random)), passphrase, () -> {}));
     }
 
+    /** Calls {@code onCreated} only if this call has written the file. */
     static SortedMap<String, PrivateKey> openOrCreate(
-            Path file, Function<SecureRandom, Map<String, PrivateKey>> newKeys, char[] passphrase) {
+            Path file, Function<SecureRandom, Map<String, PrivateKey>> newKeys, char[] passphrase, Runnable onCreated) {
         try {
             return openAll(file, passphrase);
         } catch (KeyFileException absent) {
@@ -164,6 +165,7 @@ public final class KeyFile {
         Map<String, PrivateKey> keys = newKeys.apply(JdkProvider.random());
         try {
             create(file, keys, passphrase);
+            onCreated.run();
             return new TreeMap<>(keys);
         } catch (KeyFileException raced) {
             if (raced.kind() != Kind.EXISTS) {

@@ -20,7 +20,7 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
  * @param faults the scheduled machine and network faults
  */
 record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
-    /** A ledger's first startup may need all validators, so by default a fault starts after that. */
+    /** By default a fault starts after the ledger's first startup. */
     private static final long DEFAULT_START_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long FAULT_SEED_BOUND = 1L << 62;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.EngineStatus.Role;
@@ -27,6 +28,7 @@ final class BftLostJournalGuard {
     private final boolean[] sawOpen;
     private final boolean hasKey;
     private boolean presenceRecorded;
+    private boolean hasLostVotes;
     private long nonce;
     private final Set<NodeId> queriedPeers = new HashSet<>();
     private long delay = Timers.RESEND_FIRST;
@@ -64,10 +66,15 @@ final class BftLostJournalGuard {
             if (journalComplete && hasKey && !presenceRecorded) {
                 recordPresence(); // abstaining in this epoch leaves the journal complete
             }
-        } else if (replay.lost() || votedInLaterEpoch) {
+        } else if (votedInLaterEpoch) {
             core.setRole(Role.LOST_JOURNAL);
+        } else if (core.journal().hasLostVotes(replay)) {
+            onLostVote(0);
         } else if (!replay.empty()) {
             core.setRole(Role.VALIDATOR);
+            if (replay.lost()) {
+                core.journal().mark(Journal.Kind.CONFIRMED); // the operator has declared the loss
+            }
         } else if (journalComplete) {
             core.setRole(Role.VALIDATOR);
             core.journal().mark(Journal.Kind.CONFIRMED);
@@ -112,8 +119,11 @@ final class BftLostJournalGuard {
         return switch (effectiveRole()) {
             case OBSERVER, VALIDATOR -> Optional.empty();
             case CONFIRMING ->
-                Optional.of("it is waiting for enough directly connected validators to confirm that they hold no"
-                        + " later vote from it, and for their blocks");
+                Optional.of(
+                        core.isVoting()
+                                ? "it is waiting for enough directly connected validators to confirm that they hold no"
+                                        + " later vote from it, and for their blocks"
+                                : missingReports());
             case BELOW_WATERMARK ->
                 Optional.of(
                         "its store is older than its signing watermark. It has signed votes up to view " + signed.view()
@@ -122,11 +132,32 @@ final class BftLostJournalGuard {
                                 + core.committee().epoch());
             case LOST_JOURNAL ->
                 Optional.of(
-                        core.committee().size() > 1
-                                ? "its vote journal is incomplete. It votes again in the next epoch"
+                        hasLostVotes
+                                ? "it has signed votes in epoch "
+                                        + core.committee().epoch() + " that neither its"
+                                        + " journal nor its signing watermark records, as after a restore on a new"
+                                        + " machine. It could contradict them, so it abstains for this epoch"
                                 : "its database does not match its vote journal. Connect a node that has the later"
                                         + " blocks, or restore a backup into an empty directory");
         };
+    }
+
+    private String missingReports() {
+        Committee committee = core.committee();
+        List<String> missing = IntStream.range(0, committee.size())
+                .filter(i -> i != committee.self() && !hasConfirmed(i))
+                .mapToObj(committee::name)
+                .toList();
+        long lacking = requiredResponses() - committee.validators().powerOf(this::hasConfirmed);
+        return "it has no record of its votes in this epoch, and cannot tell a first start from a lost disk. So it does"
+                + " not count itself, and needs a report on its votes and on later blocks from "
+                + (committee.validators().hasPowers() ? "a further voting power of " + lacking : lacking + " more")
+                + " of these validators: " + String.join(", ", missing);
+    }
+
+    /** Whether this validator lacks a record of its votes, and would vote if its operator declared them lost. */
+    boolean canDeclareLoss() {
+        return hasLostVotes || core.role() == Role.CONFIRMING || effectiveRole() == Role.BELOW_WATERMARK;
     }
 
     /**
@@ -177,7 +208,7 @@ final class BftLostJournalGuard {
         }
         Vote own = certificate.of(core.committee().self());
         if (own != null && isGuarding() && !isKnown(own)) {
-            markJournalLost();
+            onLostVote(own.view());
         }
     }
 
@@ -189,13 +220,13 @@ final class BftLostJournalGuard {
         signatureChecks.check(List.of(vote), from, good -> {
             if (good && isGuarding() && !isKnown(vote)) {
                 recordVote(vote);
-                markJournalLost();
+                onLostVote(vote.view());
             }
         });
     }
 
     private boolean isGuarding() {
-        return core.role() == Role.VALIDATOR || core.role() == Role.CONFIRMING;
+        return core.role() == Role.VALIDATOR || core.role() == Role.CONFIRMING || hasLostVotes;
     }
 
     private boolean isKnown(Vote vote) {
@@ -225,8 +256,15 @@ final class BftLostJournalGuard {
                 && (slot == null || slot.own(VoteKind.NULLIFY) == null);
     }
 
-    private void markJournalLost() {
+    /** Abstains for the epoch, and finds the highest lost vote, so that one declared loss covers all of them. */
+    private void onLostVote(long view) {
+        core.journal().raiseLost(view);
+        if (hasLostVotes) {
+            return;
+        }
+        hasLostVotes = true;
         core.setRole(Role.LOST_JOURNAL);
+        checkForRollback();
         core.journal().mark(Journal.Kind.LOST);
         core.out().cancel(Timers.QUERY);
         sendQueries();
@@ -253,6 +291,9 @@ final class BftLostJournalGuard {
         int other = core.committee().indexOf(peer);
         if (other < 0 || other == core.committee().self()) {
             return;
+        }
+        if (hasLostVotes) {
+            core.out().send(peer, List.of(new Item.VoteQuery(core.committee().self(), nonce)), false);
         }
         if (core.role() == Role.VALIDATOR && queriedPeers.add(peer)) {
             core.out().send(peer, List.of(new Item.VoteQuery(core.committee().self(), nonce)), false);
@@ -315,9 +356,11 @@ final class BftLostJournalGuard {
 
     /** Whether the respondents hold a quorum, or are all other validators if those hold less. */
     private boolean hasEnoughResponses(IntPredicate responded) {
-        Committee committee = core.committee();
-        long power = committee.validators().powerOf(responded);
-        return power >= Math.min(committee.quorum(), committee.powerOfOthers());
+        return core.committee().validators().powerOf(responded) >= requiredResponses();
+    }
+
+    private long requiredResponses() {
+        return Math.min(core.committee().quorum(), core.committee().powerOfOthers());
     }
 
     private void recordPresence() {

@@ -29,6 +29,7 @@ final class BftProtocol implements ConsensusProtocol {
     private long lastRequest;
     private SigningWatermark watermark = SigningWatermark.NONE;
     private long nonce;
+    private boolean isKeyUnused; // until the first epoch in which this node is a validator
 
     BftProtocol(EngineContext context) {
         this.context = context;
@@ -45,6 +46,7 @@ final class BftProtocol implements ConsensusProtocol {
             readyTransactions = start.readyTransactions();
             watermark = start.watermark();
             nonce = start.nonce();
+            isKeyUnused = watermark.isUnused();
             startEpoch(start, false, effects);
         } else if (event instanceof EngineEvent.Received received) {
             received(received, effects);
@@ -69,7 +71,9 @@ final class BftProtocol implements ConsensusProtocol {
                 MessageCodec.epochOf(start.certificate()) == epoch.committee().epoch() - 1;
         boundaryHash = start.headHash();
         boundaryCertificate = atTheBeginning && ours ? start.certificate() : Bytes.EMPTY; // else a recovery's
-        epoch.start(start, journalComplete, !laterRecords.isEmpty(), effects);
+        boolean isFirstUse = isKeyUnused && epoch.committee().isMember(); // rule: First start
+        isKeyUnused &= !isFirstUse;
+        epoch.start(start, journalComplete || isFirstUse, !laterRecords.isEmpty(), effects);
     }
 
     /** Called once the epoch's last block is final and on disk: view numbers restart, and the old epoch no longer counts. */

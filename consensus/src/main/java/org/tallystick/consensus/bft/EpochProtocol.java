@@ -299,7 +299,8 @@ final class EpochProtocol {
                 silent,
                 journalGuard.suspension().orElseGet(this::detail),
                 finalHeight(),
-                journalGuard.mayVoteInNextEpoch());
+                journalGuard.mayVoteInNextEpoch(),
+                journalGuard.canDeclareLoss());
     }
 
     private long finalHeight() {

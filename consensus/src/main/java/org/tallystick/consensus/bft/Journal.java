@@ -50,6 +50,9 @@ final class Journal {
 
     private static final int VIEW_BITS = 40;
 
+    /** The watermark's step for a lost vote that a peer has shown. Unlike the steps of vote kinds, it is no upper bound. */
+    private static final int LOST_STEP = 4;
+
     private final Committee committee;
     private final MessageCodec codec;
     private final BftEffects out;
@@ -63,6 +66,7 @@ final class Journal {
     private SigningWatermark watermark = SigningWatermark.NONE; // as it was when the node started
     private boolean belowWatermark; // until the next vote, which records the gap
     private long gapThrough;
+    private long lostThrough; // the highest view of a lost vote that a peer has shown
 
     Journal(Committee committee, MessageCodec codec, BftEffects out) {
         this.committee = committee;
@@ -97,7 +101,7 @@ final class Journal {
     boolean isKnownMissing(Subject subject) {
         SigningPosition position = signingPosition(subject.view(), subject.kind());
         boolean isInGap = belowWatermark ? !position.isAfter(watermark.signed()) : subject.view() <= gapThrough;
-        return isInGap || !position.isAfter(watermark.declaredLost());
+        return isInGap || subject.view() <= lostThrough || !position.isAfter(watermark.declaredLost());
     }
 
     SigningPosition watermarkPosition() {
@@ -163,6 +167,25 @@ final class Journal {
         return belowWatermark || stored.declaredLost().isAfter(epochStart());
     }
 
+    /** Whether votes of this epoch are known to be lost, and the operator has not declared that loss (rule: Lost journal). */
+    boolean hasLostVotes(Replay replay) {
+        SigningPosition signed = watermark.signed();
+        boolean isDeclared =
+                watermark.isLossJustDeclared() && watermark.declaredLost().isAfter(epochStart());
+        return (replay.lost() && !isDeclared) || (signed.step() == LOST_STEP && viewInEpoch(signed) > highestVoted);
+    }
+
+    /** Raises the watermark to a lost vote, so that another restore does not hide the loss and a declaration covers that vote. */
+    void raiseLost(long view) {
+        long recorded = Math.max(viewInEpoch(watermark.signed()), viewInEpoch(watermark.declaredLost()));
+        lostThrough = Math.max(Math.max(lostThrough, view), Math.max(highestVoted, recorded));
+        out.emit(new Effect.RaiseWatermark(new SigningPosition(committee.epoch(), lostThrough, LOST_STEP)));
+    }
+
+    private long viewInEpoch(SigningPosition position) {
+        return position.epoch() == committee.epoch() ? position.view() : 0;
+    }
+
     /** Persists a change of the journal's own status. */
     void mark(Kind kind) {
         append(kind, floor, Bytes.EMPTY);
@@ -214,7 +237,7 @@ final class Journal {
                 long epoch = in.u64("epoch");
                 if (epoch == committee.epoch() - 1) {
                     before |= tag != Kind.PRESENCE.tag;
-                    lostBefore |= tag == Kind.LOST.tag;
+                    lostBefore = tag == Kind.LOST.tag || (lostBefore && tag != Kind.CONFIRMED.tag);
                     presentBefore |= tag == Kind.PRESENCE.tag;
                 }
                 if (epoch != committee.epoch()) {
@@ -234,7 +257,9 @@ final class Journal {
                     presenceRecorded = true;
                 } else if (tag == Kind.GAP.tag) {
                     gapThrough = Math.max(gapThrough, entry.position() - position(0));
-                } else if (tag != Kind.CONFIRMED.tag) {
+                } else if (tag == Kind.CONFIRMED.tag) {
+                    lost = false; // the operator has declared the loss
+                } else {
                     throw new MalformedException("unknown kind of record " + tag);
                 }
             } catch (MalformedException e) {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.consensus.internal.forkchoice.ForkContext;
 import org.tallystick.consensus.internal.forkchoice.ForkTimers;
@@ -25,6 +27,7 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus.Role;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.SigningPosition;
+import org.tallystick.spi.storage.SigningWatermark;
 
 /**
  * Seals blocks, immediately when in-turn and after a delay otherwise. Never seals a height twice, and does not seal while peers
@@ -52,6 +55,8 @@ final class Sealer implements Producer {
     private final Map<Integer, SignedHeader> highestProposals = new TreeMap<>(); // by authority
     private long watermarkHeight; // of the last seal that the watermark records
     private long missingSeal; // the height of the watermark while the store lacks that block, else 0
+    private boolean hasWatermark; // whether it bounds the seals that the journal may lack
+    private boolean isLossDeclared; // and nothing has been signed since
     private Role role = Role.OBSERVER;
     private final Map<NodeId, ReportedHead> awaited = new HashMap<>(); // newly connected peers and their reported heads
     private boolean settling;
@@ -79,7 +84,7 @@ final class Sealer implements Producer {
     }
 
     @Override
-    public void started(SigningPosition watermark) {
+    public void started(SigningWatermark stored) {
         if (core.self() < 0) {
             return;
         }
@@ -88,6 +93,12 @@ final class Sealer implements Producer {
                 .mapToLong(SealedBlock::height)
                 .max()
                 .orElse(0);
+        SigningPosition watermark = stored.signed();
+        hasWatermark = stored.isUnused() || watermark.isAfter(SigningPosition.NONE);
+        isLossDeclared = stored.isLossJustDeclared();
+        if (isLossDeclared) {
+            core.own().lowerTo(Math.max(journaled, highestOwnSeal()));
+        }
         watermarkHeight = watermark.view();
         core.own().raiseProposed(watermark.view() + watermark.step());
         if (journaled > watermark.view()) {
@@ -96,6 +107,11 @@ final class Sealer implements Producer {
             missingSeal = watermark.view();
         }
         settle(true);
+    }
+
+    private long highestOwnSeal() {
+        SignedHeader seal = highestSeals.get(core.self());
+        return seal == null ? 0 : seal.header().height();
     }
 
     /** The step is the distance to the highest proposal. After a rollback of the store, it proves that proposal unsealed. */
@@ -212,7 +228,9 @@ final class Sealer implements Producer {
 
     @Override
     public void lostSignature(long height) {
-        core.own().raise(height);
+        if (!isLossDeclared) {
+            core.own().raise(height);
+        }
     }
 
     @Override
@@ -253,10 +271,7 @@ final class Sealer implements Producer {
         if (role != Role.CONFIRMING || (settling && core.own().isEmpty())) {
             return;
         }
-        long reached = reportedHeights.values().stream()
-                .filter(height -> height <= tree.headHeight())
-                .count();
-        if (reached < PoaHeaderFields.span(core.validators().size()) - 1L) {
+        if (missingReports() > 0) {
             return;
         }
         if (core.own().isEmpty()) {
@@ -269,6 +284,35 @@ final class Sealer implements Producer {
             core.own().confirm();
         }
         role = Role.VALIDATOR;
+    }
+
+    /** Whether this authority may have sealed final blocks of which it has no record. It then does not count itself. */
+    private boolean lacksRecord() {
+        return role == Role.CONFIRMING && core.own().isEmpty() && !hasWatermark && tree.rootHeight() > 0;
+    }
+
+    private long missingReports() {
+        int size = core.validators().size();
+        int majority = PoaHeaderFields.span(size);
+        int required = lacksRecord() ? Math.min(majority, size - 1) : majority - 1;
+        return required
+                - reportedHeights.keySet().stream().filter(this::hasReached).count();
+    }
+
+    private boolean hasReached(int authority) {
+        return reportedHeights.getOrDefault(authority, Long.MAX_VALUE) <= tree.headHeight();
+    }
+
+    /** Whether transactions wait at a height that this authority skips, because it may have lost a seal there. */
+    private boolean hasLostSeal() {
+        return role == Role.VALIDATOR
+                && core.readyTransactions() > 0
+                && core.own().highest() > Math.max(tree.headHeight(), highestOwnSeal());
+    }
+
+    @Override
+    public boolean canDeclareLoss() {
+        return missingSeal > 0 || hasLostSeal() || (lacksRecord() && missingReports() > 0);
     }
 
     @Override
@@ -440,6 +484,7 @@ final class Sealer implements Producer {
     }
 
     private Bytes sign(BlockHeader header, Hash digest) {
+        isLossDeclared = false;
         Signer signer = core.node().signer().orElseThrow();
         return signer.sign(rules.sealMessage(header, digest));
     }
@@ -454,6 +499,18 @@ final class Sealer implements Producer {
         if (missingSeal > 0) {
             return "its store is older than its signing watermark. It has sealed a block at height " + missingSeal
                     + " that is not on its chain";
+        } else if (hasLostSeal()) {
+            return "it has signed at height " + core.own().highest() + ", but neither its journal nor its signing"
+                    + " watermark records whether it sealed that block. It seals again once another authority has sealed"
+                    + " that height";
+        } else if (canDeclareLoss()) {
+            return "it has no record of its seals, as after a restore on a new machine. So it does not count itself, and"
+                    + " needs a report on later blocks from " + missingReports() + " more of these validators: "
+                    + IntStream.range(0, core.validators().size())
+                            .filter(authority -> authority != core.self() && !hasReached(authority))
+                            .mapToObj(authority ->
+                                    core.validators().get(authority).name())
+                            .collect(Collectors.joining(", "));
         }
         int due =
                 PoaHeaderFields.inTurn(tree.headHeight() + 1, core.validators().size());

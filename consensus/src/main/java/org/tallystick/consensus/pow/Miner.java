@@ -14,7 +14,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus.Role;
 import org.tallystick.spi.consensus.ProposedBlock;
-import org.tallystick.spi.storage.SigningPosition;
+import org.tallystick.spi.storage.SigningWatermark;
 
 /**
  * Mines while transactions are pending or not yet final. It has a block template built on the head, then searches nonces in
@@ -50,7 +50,7 @@ final class Miner implements Producer {
     }
 
     @Override
-    public void started(SigningPosition watermark) {}
+    public void started(SigningWatermark watermark) {}
 
     @Override
     public Role role() {

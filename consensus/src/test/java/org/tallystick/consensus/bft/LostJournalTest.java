@@ -137,6 +137,35 @@ class LostJournalTest {
     }
 
     @Test
+    void aDeclaredLossCoversTheHighestVoteShownSoFarAndNoLaterOne() {
+        probe.start();
+        probe.receive(0, probe.vote(3, Subject.nullify(4)));
+        probe.receive(1, new Item.VoteReport(3, 0, 0, Optional.of(probe.vote(3, Subject.nullify(6)))));
+        probe.watermark = probe.watermark.afterDeclaredLoss();
+        probe.restart();
+        probe.receive(1, probe.vote(3, Subject.nullify(6)));
+        assertThat(probe.status().role()).isEqualTo(Role.VALIDATOR);
+
+        probe.receive(1, probe.vote(3, Subject.nullify(7))); // another process has its key
+        probe.restart();
+        assertThat(probe.status().role()).isEqualTo(Role.LOST_JOURNAL);
+    }
+
+    @Test
+    void anUnusedKeyCountsItselfButStillNoticesAVoteOfItsOwn() {
+        probe.watermark = SigningWatermark.UNUSED;
+        probe.start();
+        probe.receive(0, none(3));
+        assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING);
+        probe.receive(1, none(3));
+        assertThat(probe.status().role()).isEqualTo(Role.VALIDATOR);
+
+        probe.receive(2, probe.vote(3, Subject.nullify(1)));
+        probe.restart();
+        assertThat(probe.status().role()).isEqualTo(Role.LOST_JOURNAL);
+    }
+
+    @Test
     void aForgedVoteOfItsOwnIsNoProof() {
         probe.start();
         Vote forged = new Vote(

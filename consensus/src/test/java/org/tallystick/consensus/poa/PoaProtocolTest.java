@@ -354,6 +354,17 @@ class PoaProtocolTest {
     }
 
     @Test
+    void anAuthorityThatSkipsAHeightSealsThereOnceItsLossIsDeclared() {
+        ForkProbe probe = probe(FOUR, 1);
+        ForkProbe peer = ready(2);
+        proposingTo(peer);
+        assertThat(sealsAfterRestart(probe, peer)).isFalse();
+        assertThat(probe.status().canDeclareLoss()).isTrue();
+        probe.watermark = probe.watermark.afterDeclaredLoss();
+        assertThat(sealsAfterRestart(probe, peer)).isTrue();
+    }
+
+    @Test
     void anAuthorityThatCrashedBeforeItSealedProposesAgain() {
         ForkProbe peer = ready(2);
         assertThat(sealsAfterRestart(proposingTo(peer), peer)).isTrue();

@@ -25,6 +25,7 @@ import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.crypto.KeyUsageLog;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.DueCallKeeper;
@@ -256,8 +257,8 @@ public final class LedgerBuilder {
      *
      * <p>A code that health gives for derived data declares that this data is deleted. The node then only stops waiting for it.
      *
-     * <p>The code of {@link Health.StallReport.VotingSuspended} declares that blocks which this validator signed are lost on all
-     * nodes. The validator then continues from its store, which forks the ledger if those blocks still exist.
+     * <p>The code of {@link Health.StallReport.VotingSuspended} declares that no node has a block which this validator signed
+     * and cannot fetch now. The validator then votes without its earlier votes, which can fork the ledger if such a block exists.
      *
      * @param code from the message of {@link #open()} or of the node's health; for a successor that has neither attachments
      *     nor vault, also {@code DutiesOf(account).store().lossCode()} at any node. It names one loss and has no effect on any other.
@@ -428,7 +429,9 @@ public final class LedgerBuilder {
         List<LedgerService> allServices = new ArrayList<>(services);
         keeperAccount.ifPresent(account -> allServices.add(new DueCallKeeper(account, KEEPER_POLL_INTERVAL)));
         WatermarkConfig watermarks = new WatermarkConfig(
-                watermarkStore.orElseGet(() -> WatermarkConfig.defaultStore(identity, storage)), declaredLosses);
+                watermarkStore.orElseGet(() -> WatermarkConfig.defaultStore(identity, storage)),
+                declaredLosses,
+                identity.keyFile().map(KeyUsageLog::new));
         HostResources shared = host.map(LedgerHost::resources).orElseGet(HostResources::unshared);
         Function<RuntimeFactory, Ledger> opener = runtimes -> NodeSupervisor.open(
                 NodeConfig.production(

@@ -26,7 +26,8 @@ import org.tallystick.support.AtomicFiles;
  * @param directory created at the first write
  */
 public record FileWatermarkStore(Path directory) implements WatermarkStore {
-    private static final byte VERSION = 1;
+    private static final byte TAG = 1;
+    private static final byte TAG_UNUSED = 2;
     private static final int POSITION_BYTES = 2 * Long.BYTES + Integer.BYTES;
     private static final int HEADER_BYTES = 1 + Hash.SIZE;
     private static final int FILE_BYTES = HEADER_BYTES + 2 * POSITION_BYTES + Long.BYTES + Integer.BYTES;
@@ -79,7 +80,7 @@ public record FileWatermarkStore(Path directory) implements WatermarkStore {
 
     private static byte[] encode(Hash chainId, SigningWatermark watermark) {
         ByteBuffer out = ByteBuffer.allocate(FILE_BYTES)
-                .put(VERSION)
+                .put(watermark.isUnused() ? TAG_UNUSED : TAG)
                 .put(chainId.toBytes().toArray());
         for (SigningPosition position : List.of(watermark.signed(), watermark.declaredLost())) {
             out.putLong(position.epoch()).putLong(position.view()).putInt(position.step());
@@ -90,14 +91,15 @@ public record FileWatermarkStore(Path directory) implements WatermarkStore {
         return out.putInt((int) checksum.getValue()).array();
     }
 
-    /** Encoding the result again checks the version, the chain and the checksum. */
+    /** Encoding the result again checks the tag, the chain and the checksum. */
     private static Optional<SigningWatermark> decode(Hash chainId, byte[] content) {
         if (content.length != FILE_BYTES) {
             return Optional.empty();
         }
         ByteBuffer in = ByteBuffer.wrap(content).position(HEADER_BYTES);
         try {
-            return Optional.of(new SigningWatermark(readPosition(in), readPosition(in), in.getLong()))
+            return Optional.of(new SigningWatermark(
+                            readPosition(in), readPosition(in), in.getLong(), content[0] == TAG_UNUSED))
                     .filter(watermark -> Arrays.equals(encode(chainId, watermark), content));
         } catch (IllegalArgumentException e) {
             return Optional.empty(); // a negative number

@@ -93,17 +93,42 @@ record HealthMonitor(
         }
     }
 
-    /** Returns the cause and the remedy while the store is older than the signing watermark, and logs them the first time. */
-    Optional<String> reportWatermarkSuspension() {
+    /** Returns the cause and the remedy while this validator lacks a record of its votes, and logs them. */
+    Optional<String> reportSuspension() {
         Optional<String> suspension = Optional.of(driver.status())
-                .filter(status -> status.role() == Role.BELOW_WATERMARK)
-                .map(status -> belowWatermark(status).suggestion());
-        suspension.ifPresent(watermarkTracker::warnOnce);
+                .filter(status ->
+                        status.canDeclareLoss() && (status.role() == Role.BELOW_WATERMARK || isQuorumOnline()))
+                .map(status -> SafeText.line(suspension(status).suggestion()));
+        watermarkTracker.logSuspension(
+                suspension, chain.head().epochInfo().config().validators().size() == 1);
         return suspension;
     }
 
-    private StallReport belowWatermark(EngineStatus status) {
-        return new StallReport.VotingSuspended(status.detail(), Optional.of(watermarkTracker.lossCode()));
+    private StallReport.VotingSuspended suspension(EngineStatus status) {
+        LedgerConfig config = chain.head().epochInfo().config();
+        ValidatorSet validators = config.validators();
+        BitSet voting = present(validators);
+        IntPredicate isOnline = i -> !isOffline(validators.get(i).node());
+        return new SuspensionAdvisor(
+                        config,
+                        validators.indexOf(self).orElse(-1),
+                        isOnline,
+                        i -> isOnline.test(i) && !voting.get(i),
+                        selected -> isQuorum(validators, selected),
+                        watermarkTracker.lossCode())
+                .advise(status);
+    }
+
+    /** Whether enough validators are connected, voting or not. */
+    private boolean isQuorumOnline() {
+        ValidatorSet validators = chain.head().epochInfo().config().validators();
+        return isQuorum(validators, i -> !isOffline(validators.get(i).node()));
+    }
+
+    private boolean isQuorum(ValidatorSet validators, IntPredicate selected) {
+        BitSet members = new BitSet();
+        IntStream.range(0, validators.size()).filter(selected).forEach(members::set);
+        return members.cardinality() >= needed(validators, members);
     }
 
     /** Triggers the loading and announcement of pending versions. */
@@ -239,7 +264,7 @@ record HealthMonitor(
             return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts()));
         }
         if (status.role() == Role.BELOW_WATERMARK) {
-            return new Health.Stalled(belowWatermark(status));
+            return new Health.Stalled(suspension(status));
         }
         BitSet present = present(validators);
         List<String> missing = names(validators, i -> !present.get(i));
@@ -255,6 +280,10 @@ record HealthMonitor(
             blocks.restartWaiting();
             return new Health.Starting();
         }
+        if (status.canDeclareLoss() && isQuorumOnline()) {
+            blocks.restartWaiting();
+            return new Health.Stalled(suspension(status));
+        }
         if (tooFew && blocks.isRecent(height) && !synchronizer.liveness().hasLostPeerRecently()) {
             // The block proves a quorum that the validators' status messages do not show yet.
             missing = names(validators, i -> isOffline(validators.get(i).node()));
@@ -267,7 +296,7 @@ record HealthMonitor(
                     new StallReport.NoQuorum(present.cardinality(), needed, gone.isEmpty() ? missing : gone));
         }
         if (suspended) {
-            return new Health.Stalled(new StallReport.VotingSuspended(status.detail(), Optional.empty()));
+            return new Health.Stalled(suspension(status));
         }
         if (blocks.roundsWaited(height) * ROUND_MS > stallTimeout(config.parameters())) {
             return new Health.Stalled(processor

@@ -202,7 +202,10 @@ public final class NodeFactory {
         store = config.storage().open(chainId, FinalChain.SCHEMA_VERSION);
         opened.add(store);
         watermarkTracker = new WatermarkTracker(
-                config.validatorKeys().isEmpty() ? WatermarkConfig.inMemory() : config.watermarks(), chainId, self);
+                config.validatorKeys().isEmpty() ? WatermarkConfig.inMemory() : config.watermarks(),
+                chainId,
+                self,
+                runtime.random());
         chain = FinalChain.open(
                 store,
                 genesis,

@@ -99,7 +99,7 @@ record NodeParts(
         if (!mempool.dropExpired(now).isEmpty()) {
             coordinator.notifyEngine();
         }
-        Optional<String> suspension = health.reportWatermarkSuspension();
+        Optional<String> suspension = health.reportSuspension();
         if (suspension.isPresent() && isOnlyNode()) {
             submissions.abandonAll("this node cannot finalize it, and has no peers. " + suspension.get());
         } else if (!submissions.isEmpty()) {

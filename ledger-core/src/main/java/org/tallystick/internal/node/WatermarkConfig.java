@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.crypto.Identity;
+import org.tallystick.internal.crypto.KeyUsageLog;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.support.ThrottledLogger;
@@ -16,8 +17,9 @@ import org.tallystick.support.ThrottledLogger;
  *
  * @param store holds the signing watermark
  * @param declaredLosses the operator's loss codes
+ * @param keyUsageLog shows whether the node's keys are new to a ledger; empty if they are not in a file
  */
-public record WatermarkConfig(WatermarkStore store, Set<String> declaredLosses) {
+public record WatermarkConfig(WatermarkStore store, Set<String> declaredLosses, Optional<KeyUsageLog> keyUsageLog) {
     private static final ThrottledLogger LOG = ThrottledLogger.of(WatermarkConfig.class);
 
     public WatermarkConfig {
@@ -30,7 +32,7 @@ public record WatermarkConfig(WatermarkStore store, Set<String> declaredLosses) 
     }
 
     static WatermarkConfig inMemory() {
-        return new WatermarkConfig(new InMemoryWatermarkStore(), Set.of());
+        return new WatermarkConfig(new InMemoryWatermarkStore(), Set.of(), Optional.empty());
     }
 
     /**

@@ -1,7 +1,7 @@
 package org.tallystick.internal.node;
 
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.random.RandomGenerator;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.chain.RecoveryBlock;
@@ -18,25 +18,41 @@ final class WatermarkTracker {
     private static final ThrottledLogger LOG = ThrottledLogger.of(WatermarkTracker.class);
     private static final int CODE_LENGTH = 12;
 
+    /** The rounds for which a suspension must be unchanged before it is logged, since it changes while peers connect. */
+    private static final int STABLE_ROUNDS = 4;
+
     private final WatermarkStore store;
     private final Hash chainId;
     private final NodeId self;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
     private volatile SigningWatermark watermark;
+    private Optional<String> suspension = Optional.empty(); // guarded by this, like the next two
+    private int suspensionRounds;
+    private String loggedSuspension = "";
 
     /** Reads the watermark, and applies a declared loss. Creates a missing one, so that an unwritable location fails early. */
-    WatermarkTracker(WatermarkConfig config, Hash chainId, NodeId self) {
+    WatermarkTracker(WatermarkConfig config, Hash chainId, NodeId self, RandomGenerator random) {
         this.store = config.store();
         this.chainId = chainId;
         this.self = self;
         Optional<SigningWatermark> stored = store.read(chainId);
-        watermark = stored.orElse(SigningWatermark.NONE);
+        // A code that remains in the settings must not apply to the watermark of a later machine.
+        watermark = stored.orElseGet(() -> empty(random.nextLong() >>> 2, false));
         if (stored.isEmpty()) {
-            write(watermark);
+            write(watermark); // first, so that a failure does not use up the keys' first use
+        }
+        boolean isFirstUse =
+                config.keyUsageLog().map(log -> log.recordUse(chainId)).orElse(false);
+        if (stored.isEmpty() && isFirstUse) {
+            write(empty(watermark.declarations(), true));
         } else if (config.declaredLosses().contains(lossCode())) {
             LOG.warn("the history up to {} is declared lost; this validator may sign there again", watermark.signed());
             write(watermark.afterDeclaredLoss());
         }
+    }
+
+    private static SigningWatermark empty(long declarations, boolean isUnused) {
+        return new SigningWatermark(SigningPosition.NONE, SigningPosition.NONE, declarations, isUnused);
     }
 
     SigningWatermark watermark() {
@@ -69,10 +85,19 @@ final class WatermarkTracker {
         return Sha256.hash(content.toArray()).toHex().substring(0, CODE_LENGTH);
     }
 
-    /** Logs why this validator does not vote, once per start. */
-    void warnOnce(String suspension) {
-        if (!hasWarned.getAndSet(true)) {
-            LOG.warn("{}", suspension);
+    /**
+     * Logs why this validator does not vote, once for each cause and remedy. Called in every round.
+     *
+     * @param isSettled whether no peer can change the remedy, so that it is logged at once
+     */
+    synchronized void logSuspension(Optional<String> current, boolean isSettled) {
+        suspensionRounds = current.equals(suspension) ? Math.min(STABLE_ROUNDS, suspensionRounds + 1) : 0;
+        suspension = current;
+        if (current.isPresent()
+                && (isSettled || suspensionRounds == STABLE_ROUNDS)
+                && !current.get().equals(loggedSuspension)) {
+            loggedSuspension = current.get();
+            LOG.about(lossCode()).warn("{}", loggedSuspension);
         }
     }
 

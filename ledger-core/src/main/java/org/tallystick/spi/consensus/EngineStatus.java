@@ -14,6 +14,8 @@ import java.util.List;
  * @param finalHeight the greatest height of which the protocol holds a proof that it is final, whether the node has the
  *     block or not; 0 when it knows of none
  * @param votesNext whether this node would vote from the beginning of the next epoch, were it a validator then
+ * @param canDeclareLoss whether this validator does not vote for lack of a record of its votes, and would after a {@linkplain
+ *     org.tallystick.spi.storage.SigningWatermark#afterDeclaredLoss declared loss}. The detail is then the reason
  */
 public record EngineStatus(
         long epoch,
@@ -23,7 +25,8 @@ public record EngineStatus(
         List<String> silent,
         String detail,
         long finalHeight,
-        boolean votesNext) {
+        boolean votesNext,
+        boolean canDeclareLoss) {
     /** The role of a node in consensus. */
     public enum Role {
         /** Follows without voting. */
@@ -40,7 +43,7 @@ public record EngineStatus(
 
     /** Creates a status for a protocol that holds no proofs for missing blocks, and whose validators vote immediately. */
     public EngineStatus(long epoch, long view, Role role, boolean waiting, List<String> silent, String detail) {
-        this(epoch, view, role, waiting, silent, detail, 0, true);
+        this(epoch, view, role, waiting, silent, detail, 0, true, role == Role.BELOW_WATERMARK);
     }
 
     public EngineStatus {

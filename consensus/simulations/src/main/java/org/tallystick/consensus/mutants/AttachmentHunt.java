@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.testkit.sim.scenario.AttachmentRun;
 
@@ -16,6 +17,16 @@ public final class AttachmentHunt {
 
     /** As {@link Hunt#hunt}, but always on the caller's thread. */
     public static Map<String, Object> hunt(long firstSeed, long maxRuns, long maxProcessorNanos, int threads) {
+        return hunt(
+                firstSeed,
+                maxRuns,
+                maxProcessorNanos,
+                seed -> AttachmentRun.run(seed, new BftSimEngine()).violations());
+    }
+
+    /** Plays consecutive seeds until {@code run} returns a violation. */
+    static Map<String, Object> hunt(
+            long firstSeed, long maxRuns, long maxProcessorNanos, LongFunction<List<String>> run) {
         ThreadMXBean processor = ManagementFactory.getThreadMXBean();
         long began = processor.getCurrentThreadCpuTime();
         Map<String, Object> found = new HashMap<>();
@@ -23,8 +34,7 @@ public final class AttachmentHunt {
         long spentNanos = 0;
         while (runs < maxRuns && spentNanos < maxProcessorNanos && found.isEmpty()) {
             long seed = firstSeed + runs++;
-            List<String> violations =
-                    AttachmentRun.run(seed, new BftSimEngine()).violations();
+            List<String> violations = run.apply(seed);
             spentNanos = processor.getCurrentThreadCpuTime() - began;
             if (!violations.isEmpty()) {
                 found.put("seed", seed);

@@ -195,5 +195,17 @@ final class EngineMutants {
                             "if (core.readyTransactions() == 0 && !evenIfEmpty) { endGathering(); return; }",
                             "evenIfEmpty = true;")));
 
+    /** Bugs that {@link FirstStartHunt} finds. */
+    static final List<Mutant> FIRST_START = List.of(
+            Mutant.of(
+                    "a missing watermark counts as an unused key",
+                    new Edit(
+                            CORE + "internal/node/WatermarkTracker.java",
+                            "if (stored.isEmpty() && isFirstUse) {",
+                            "if (stored.isEmpty()) {")),
+            Mutant.of(
+                    "an unused key needs a quorum of the others",
+                    new Edit(BFT + "BftProtocol.java", "journalComplete || isFirstUse", "journalComplete")));
+
     private EngineMutants() {}
 }

@@ -31,6 +31,7 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
     /** All seeded bugs. */
     static List<Mutant> all() {
         List<Mutant> all = new ArrayList<>(EngineMutants.ALL);
+        all.addAll(EngineMutants.FIRST_START);
         all.addAll(NodeMutants.ALL);
         all.addAll(AttachmentMutants.ALL);
         all.addAll(StakeMutants.COUNTING_HEADS);
@@ -63,6 +64,9 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
                 .findFirst()
                 .orElseThrow();
         Class<?> hunter = AttachmentMutants.ALL.contains(mutant) ? AttachmentHunt.class : Hunt.class;
+        if (EngineMutants.FIRST_START.contains(mutant)) {
+            hunter = FirstStartHunt.class;
+        }
         Class<?> hunt = MutantLoader.of(mutant.sources(root)).loadClass(hunter.getName());
         Map<?, ?> found =
                 (Map<?, ?>) hunt.getMethod(StakeMutants.huntFor(mutant), long.class, long.class, long.class, int.class)

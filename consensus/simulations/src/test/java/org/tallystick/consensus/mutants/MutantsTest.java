@@ -42,6 +42,16 @@ class MutantsTest {
     }
 
     @Test
+    @Tag("slow")
+    void wipedValidatorsThatCountThemselvesAreFoundToFork() throws Exception {
+        MutantHunt hunt = new MutantHunt(MutantHunt.enclosingCheckout(), 1, 10, Duration.ofDays(1), 1);
+        assertThat(hunt.search(EngineMutants.FIRST_START.get(0).name())
+                        .violation()
+                        .orElseThrow())
+                .contains("SAFETY");
+    }
+
+    @Test
     @LongRun
     void eachCheckOfAttachmentsFindsItsSeededBug() throws Exception {
         assumeTrue(RunLength.isFull(), "each bug costs a compilation and a cold run");

@@ -100,6 +100,11 @@ public final class ForkJournal {
         highest = Math.max(highest, height);
     }
 
+    /** Forgets the heights of blocks that this node only may have produced, after its operator has declared them lost. */
+    public void lowerTo(long height) {
+        highest = Math.min(highest, height);
+    }
+
     /** Records the height of a proposal, which may be sent in the same event. */
     void addProposal(long height) {
         if (height > highestProposed) {

@@ -85,12 +85,25 @@ public final class ForkProtocol implements ConsensusProtocol {
         head = start.headHash();
         core.own().replay(start.journal());
         core.own().prune(tree.rootHeight());
-        for (SealedBlock block : core.own().takeReplayed()) {
+        List<SealedBlock> replayed = core.own().takeReplayed();
+        for (SealedBlock block : core.own().isEmpty() && replayed.isEmpty() ? certifyingBlocks(start) : replayed) {
             producer.sealSeen(block);
             insert(block, null);
         }
         exchange.start(start.nonce());
-        producer.started(start.watermark().signed());
+        producer.started(start.watermark());
+    }
+
+    /** A backup has no journal, but the head's certificate holds the empty blocks that made it final. */
+    private List<SealedBlock> certifyingBlocks(EngineEvent.Start start) {
+        if (core.self() < 0 || start.certificate().size() == 0) {
+            return List.of();
+        }
+        try {
+            return HeaderPath.decode(start.certificate(), core.rules().depth()).emptyDescendants();
+        } catch (MalformedException e) {
+            return List.of(); // store repair replaces the certificate, and peers may have the blocks
+        }
     }
 
     private void runRules() {
@@ -250,11 +263,14 @@ public final class ForkProtocol implements ConsensusProtocol {
                 producer.role(),
                 started && isUnfinished(),
                 List.of(),
-                started ? detail() : "not started");
+                started ? detail() : "not started",
+                0,
+                true,
+                producer.canDeclareLoss());
     }
 
     private String detail() {
-        if (producer.role() == EngineStatus.Role.BELOW_WATERMARK) {
+        if (producer.canDeclareLoss()) {
             return producer.detail();
         }
         return "height " + tree.headHeight() + ", final up to " + tree.rootHeight() + "; " + producer.detail();

@@ -9,6 +9,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
  * A depth-based finality certificate: the block's seal, and the headers and seals of its descendants.
@@ -32,6 +33,15 @@ record HeaderPath(Bytes seal, List<Step> above) {
                 .map(block -> new Step(block.header(), block.hash(), block.seal()))
                 .toList();
         return new HeaderPath(blocks.get(0).seal(), above);
+    }
+
+    /** Returns the descendants below the first one with transactions. Their headers determine their bodies. */
+    List<SealedBlock> emptyDescendants() {
+        Bytes emptyBody = new CanonicalWriter(Integer.BYTES).u32(0).toBytes();
+        return above.stream()
+                .takeWhile(step -> step.header().transactionCount() == 0)
+                .map(step -> new SealedBlock(new ProposedBlock(step.header(), step.hash(), emptyBody), step.seal()))
+                .toList();
     }
 
     Bytes encode() {

@@ -6,12 +6,12 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.storage.SigningPosition;
+import org.tallystick.spi.storage.SigningWatermark;
 
 /** The block-producing part of an engine, which also handles engine-specific events. Called on the engine's thread. */
 public interface Producer {
     /** The node has started and the journal has been replayed. It has signed up to the watermark. */
-    void started(SigningPosition watermark);
+    void started(SigningWatermark watermark);
 
     /** Starts any work that is due. Called after every event. */
     void update();
@@ -70,6 +70,11 @@ public interface Producer {
 
     /** The role of the node in consensus. */
     EngineStatus.Role role();
+
+    /** See {@link EngineStatus#canDeclareLoss}. If true, the detail is the reason. */
+    default boolean canDeclareLoss() {
+        return role() == EngineStatus.Role.BELOW_WATERMARK;
+    }
 
     /** A short human-readable status. */
     String detail();

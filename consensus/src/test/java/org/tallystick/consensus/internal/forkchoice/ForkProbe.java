@@ -64,7 +64,7 @@ public final class ForkProbe {
     /** The nonce of the next start; announced heads always echo 0. */
     public long nonce;
 
-    private SigningWatermark watermark = SigningWatermark.NONE;
+    public SigningWatermark watermark = SigningWatermark.NONE;
     private ConsensusProtocol protocol;
 
     /** {@code self} is -1 for an observer. */

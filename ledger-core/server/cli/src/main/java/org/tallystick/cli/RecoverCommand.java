@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.RecoveryResult;
 import org.tallystick.cli.TallystickCli.Remote;
@@ -161,6 +162,12 @@ final class RecoverCommand implements Remote {
         Ledger ledger = node.ledger();
         if (ledger.health().isRunning()) {
             throw Exit.USAGE.because("the ledger works; change its validators with tallystick propose");
+        }
+        if (ledger.health() instanceof Health.Stalled stalled
+                && stalled.report() instanceof Health.StallReport.VotingSuspended suspended
+                && suspended.lossCode().isEmpty()
+                && !suspended.remedy().isEmpty()) {
+            throw Exit.USAGE.because("a recovery would fork this node from the ledger. " + suspended.remedy());
         }
         Governance activeGovernance = node.governance()
                 .activeConfig(ledger.head().height() + 1)

@@ -15,9 +15,11 @@ import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.cli.TallystickCli.Local;
 import org.tallystick.cli.TallystickCli.Remote;
 import org.tallystick.cli.TallystickCli.Reply;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -101,9 +103,21 @@ final class StoreCommands {
                 Path staging = Files.exists(store) ? store.resolve("restoring") : settings.file("restoring");
                 restoreAtomically(settings, staging, store, genesis);
             }
-            return Reply.ok(
-                            "Restored. Next: tallystick run\nA validator votes again once it has caught up; see: tallystick status")
+            return Reply.ok("Restored. Next: tallystick run\n" + validatorAdvice(settings, genesis))
                     .with("store", store);
+        }
+
+        /** The remedy depends on the other validators, which only the running node can ask. */
+        private static String validatorAdvice(NodeSettings settings, Genesis genesis) {
+            Path watermark = settings.path(Setting.WATERMARKS)
+                    .resolve(GenesisCodec.chainId(genesis).toHex());
+            if (Files.exists(watermark)) {
+                return "A validator votes again once it has caught up with its signing watermark.\nIf no node has its"
+                        + " later blocks, tallystick status says so, and prints the remedy.";
+            }
+            return "There is no signing watermark " + watermark + ".\nIf this is a validator and the old machine still"
+                    + " has that file, move it here first; the node then resumes by itself.\nOtherwise it may not vote."
+                    + " Start all validators; tallystick status then prints the remedy that fits, and who applies it.";
         }
 
         /** Restores into a staging directory, so that a bad backup or a signal leaves no partial store. */

@@ -194,7 +194,9 @@ final class TenantCommands {
         @Override
         public Reply run(RunningHost running) {
             running.host().restore(name, file);
-            return Reply.ok(name + " is restored, and fetches later blocks from its peers.");
+            return Reply.ok(
+                    name
+                            + " is restored, and fetches later blocks from its peers. If it then does not vote, its status gives the remedy.");
         }
     }
 

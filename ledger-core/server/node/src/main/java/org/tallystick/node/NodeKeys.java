@@ -16,9 +16,11 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.KeyFile;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.KeyUsageLog;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -111,8 +113,9 @@ final class NodeKeys {
     Identity createIdentity() {
         createDirectory();
         Path file = settings.path(Setting.KEYS);
-        if (votingDevice().isPresent()) {
-            KeyFile.openOrCreate(file, NODE_KEY, passphraseForNewFile());
+        if (votingDevice().isPresent() && !Files.exists(file)) {
+            KeyFile.create(file, NODE_KEY, PrivateKey.generate(JdkProvider.random()), passphraseForNewFile());
+            new KeyUsageLog(file).create(); // peers accept the voting key only from the node that the ledger lists
         }
         return Identity.openOrCreate(file, passphraseForNewFile());
     }

@@ -3,7 +3,6 @@ package org.tallystick.testkit.sim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.tallystick.api.Ledger;
@@ -95,7 +94,7 @@ public final class LedgerNodes implements SimNodes {
                         SimContracts.policy(
                                 parts.consents(),
                                 SimClient.accountId(SimOperators.lateGovernor(parts.crypto(), parts.genesis()))),
-                        new WatermarkConfig(parts.watermarks(), Set.of())),
+                        new WatermarkConfig(parts.watermarks(), parts.declaredLosses(), Optional.empty())),
                 parts.retention(),
                 custodian);
     }

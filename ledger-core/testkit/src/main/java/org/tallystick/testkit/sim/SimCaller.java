@@ -74,6 +74,16 @@ public final class SimCaller {
 
     /** Submits a call that is expected not to enter a block, and returns the node's response. */
     public SubmitResult offer(Signer key, Call<?> call) {
+        return awaitResponse(ledger -> ledger.submit(firstTransaction(key, call)));
+    }
+
+    /** Submits an account's only call to every running node, and returns without advancing time. */
+    public void submit(Signer key, Call<?> call) {
+        SignedTransaction transaction = firstTransaction(key, call);
+        cluster.running().forEach(machine -> machine.asApplication(ledger -> ledger.submit(transaction)));
+    }
+
+    private SignedTransaction firstTransaction(Signer key, Call<?> call) {
         EncodedCall encoded = SimContracts.encode(call);
         Transaction body = SimFees.offering(
                 cluster.genesis(),
@@ -82,7 +92,7 @@ public final class SimCaller {
                         .laneAndSequence(6, 0)
                         .validUntil(now().plusSeconds(600))
                         .call(new ContractId(encoded.contract()), encoded.call()));
-        return awaitResponse(ledger -> ledger.submit(TransactionCodec.sign(body, List.of(key))));
+        return TransactionCodec.sign(body, List.of(key));
     }
 
     /** Queries the node with the highest block. */

@@ -34,7 +34,7 @@ public final class SimChecks implements SimDisk.Observer {
     private final boolean[] honest;
     private final long[] persisted;
     private final Map<Long, Hash> blocks = new TreeMap<>(); // height → hash, as first committed by an honest node
-    private final Map<Hash, Receipt> acknowledged = new HashMap<>(); // looked up, never iterated
+    private final Map<Hash, Receipt> acknowledged = new HashMap<>(); // its order is never used
     private final List<Hash> acknowledgedInOrder = new ArrayList<>();
     private final Map<PublicKey, Integer> voters = new HashMap<>(); // looked up, never iterated
     private final List<String> violations = new ArrayList<>();
@@ -296,6 +296,15 @@ public final class SimChecks implements SimDisk.Observer {
     /** Records that a machine's store was replaced. Its watermark is intact, so it still must not equivocate. */
     void storeReplaced(int machine, long height) {
         persisted[machine] = height;
+    }
+
+    /** Forgets the blocks that no machine has any more, and their receipts, so that new blocks may replace them. */
+    public void forgetLostBlocks() {
+        head = Math.max(0, Arrays.stream(persisted).max().orElseThrow());
+        acknowledgedHeight = Math.min(acknowledgedHeight, head);
+        blocks.keySet().removeIf(height -> height > head);
+        acknowledgedInOrder.removeIf(id -> acknowledged.get(id).height() > head);
+        acknowledged.values().removeIf(receipt -> receipt.height() > head);
     }
 
     /** Records that a machine's disk was wiped. */

@@ -11,12 +11,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
+import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.UncheckedContract;
 import org.tallystick.testkit.store.InMemoryStorage;
@@ -124,11 +127,13 @@ public final class SimCluster {
         for (int i = 0; i < honest.length; i++) {
             honest[i] = identityOf(i) == i && i >= shape.faulty();
         }
+        Hash chainId = GenesisCodec.chainId(genesis);
         checks = new SimChecks(scheduler, honest);
         network = new SimNetwork(shape.machines(), scheduler, trace, random.nextLong());
         for (int i = 0; i < shape.machines(); i++) {
             int identity = identityOf(i);
             SimDisk disk = new SimDisk(i, scheduler, trace, random.nextLong(), checks);
+            disk.watermarks().write(chainId, SigningWatermark.UNUSED); // the keys were created on this machine
             machines.add(new SimMachine(i, identity, disk, new SimClock()));
             if (!honest[i]) {
                 network.disableRelay(i);
@@ -242,6 +247,7 @@ public final class SimCluster {
                 voteKeys(keys),
                 machine.externalStorage().orElse(machine.disk()),
                 machine.disk().watermarks(),
+                machine.declaredLosses(),
                 machine.retention(),
                 machine.checkpoint(),
                 new SimTransport(network, machine.number(), life),
@@ -355,6 +361,20 @@ public final class SimCluster {
         crash(copy.machine());
         machine(copy.machine()).disk().replaceStore(copy.content());
         checks.storeReplaced(copy.machine(), copy.height());
+    }
+
+    /**
+     * Crashes a machine's node, and restores a copy of its store as a backup, which has no vote journal.
+     *
+     * @param isNewMachine whether the signing watermark is lost too
+     */
+    public void restoreBackup(StoreCopy copy, boolean isNewMachine) {
+        if (isNewMachine) {
+            wipe(copy.machine());
+        }
+        InMemoryStorage content = copy.content().copy();
+        content.loseJournal();
+        replaceStore(new StoreCopy(copy.machine(), content, copy.height()));
     }
 
     /** Partitions the network into groups; machines in no group are isolated. */

@@ -1,6 +1,7 @@
 package org.tallystick.testkit.sim;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
@@ -14,6 +15,7 @@ public final class SimMachine {
     private final int identity;
     private final SimDisk disk;
     private final SimClock clock;
+    private Set<String> declaredLosses = Set.of();
     private SimRuntime runtime;
     private Ledger ledger;
     private int startCount;
@@ -64,6 +66,15 @@ public final class SimMachine {
 
     Optional<Checkpoint> checkpoint() {
         return checkpoint;
+    }
+
+    /** Sets the code with which the operator declares a loss, from the node's next start. */
+    public void declareLoss(String code) {
+        declaredLosses = Set.of(code);
+    }
+
+    Set<String> declaredLosses() {
+        return declaredLosses;
     }
 
     /** Its wall clock. */

@@ -2,6 +2,7 @@ package org.tallystick.testkit.sim;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.crypto.PrivateKey;
@@ -46,6 +47,7 @@ public interface SimNodes {
      * @param voteKeys its voting keys; it uses the one that the ledger lists
      * @param storage its disk
      * @param watermarks holds its signing watermark
+     * @param declaredLosses the loss codes that its operator has set
      * @param retention its pruning policy
      * @param checkpoint its operator's checkpoint, if any
      * @param transport its transport
@@ -63,6 +65,7 @@ public interface SimNodes {
             List<Signer> voteKeys,
             Storage storage,
             WatermarkStore watermarks,
+            Set<String> declaredLosses,
             Retention retention,
             Optional<Checkpoint> checkpoint,
             Transport transport,

@@ -35,7 +35,8 @@ public abstract class AbstractWatermarkStoreContractTest {
         SigningWatermark highest =
                 SIGNED.raisedTo(new SigningPosition(Long.MAX_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE));
         WatermarkStore store = open();
-        for (SigningWatermark watermark : List.of(SIGNED, highest, highest, highest.afterDeclaredLoss())) {
+        for (SigningWatermark watermark :
+                List.of(SigningWatermark.UNUSED, SIGNED, highest, highest, highest.afterDeclaredLoss())) {
             store.write(CHAIN, watermark);
             assertThat(open().read(CHAIN)).contains(watermark);
         }

@@ -31,7 +31,7 @@ class StakingCallPlannerTest {
     private long steadyMs;
 
     private static EngineStatus status(Role role, boolean votesNext) {
-        return new EngineStatus(0, 1, role, false, List.of(), "", 0, votesNext);
+        return new EngineStatus(0, 1, role, false, List.of(), "", 0, votesNext, false);
     }
 
     private StakingCallPlanner node(int number) {

@@ -186,10 +186,9 @@ class HealthTest {
     @Test
     void aValidatorThatNeverCameIsNamedAtNetworkCreation() {
         make(SimRuns.nodes(), 0);
-        for (int machine = 0; machine < 3; machine++) {
-            cluster.start(machine);
-        }
-        awaitHealth(without(0, "v3"), 3 * SECOND, 0, 1, 2);
+        cluster.start(0);
+        cluster.start(1);
+        awaitHealth(without(0, "v2", "v3"), 3 * SECOND, 0, 1);
     }
 
     @Test

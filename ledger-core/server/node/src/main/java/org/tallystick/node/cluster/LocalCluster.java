@@ -3,6 +3,7 @@ package org.tallystick.node.cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -20,12 +23,14 @@ import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.bootstrap.LedgerBuilder;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.node.FileWatermarkStore;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
@@ -35,6 +40,7 @@ import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.KeyVault;
+import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.storage.attachments.FileAttachmentStore;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -70,9 +76,10 @@ public final class LocalCluster implements AutoCloseable {
     private final Duration timeout;
     private final PortReservations ports;
     private final StartedNodes started;
+    private final Set<String> unusedKeys = ConcurrentHashMap.newKeySet(); // by node name
     private final ClusterSettings settings;
 
-    private LocalCluster(Builder builder, PortReservations ports) {
+    private LocalCluster(Builder builder, PortReservations ports, boolean isNew) {
         this.directory = builder.directory;
         this.file = ClusterFile.load(directory);
         this.genesis = GenesisFile.load(directory.resolve(ClusterPlan.GENESIS_FILE));
@@ -85,6 +92,9 @@ public final class LocalCluster implements AutoCloseable {
         this.ports = ports;
         this.started = new StartedNodes(file.names(), timeout);
         this.settings = ClusterSettings.load(directory);
+        if (isNew) {
+            unusedKeys.addAll(file.names());
+        }
     }
 
     /** Returns a builder for a cluster that stores all its files in the given directory. */
@@ -104,12 +114,12 @@ public final class LocalCluster implements AutoCloseable {
      * @throws UncheckedIOException if the directory has no cluster
      */
     public static LocalCluster attach(Path directory) {
-        return new LocalCluster(new Builder(directory), new PortReservations());
+        return new LocalCluster(new Builder(directory), new PortReservations(), false);
     }
 
     /**
      * Starts all nodes in this JVM and returns this cluster, or closes it on failure. On a new ledger, blocks until the
-     * validators are running, because all must connect once before the network tolerates a fault.
+     * validators are running, so that a test can stop any of them.
      */
     public LocalCluster startAll() {
         try {
@@ -144,6 +154,7 @@ public final class LocalCluster implements AutoCloseable {
      */
     public ChildJvm spawn(int index) {
         stop(index);
+        markUnusedKeys(index);
         AtomicReference<NodeProgress> progress = new AtomicReference<>(NodeProgress.STARTING);
         try {
             ChildJvm child = SpawnedNodeMain.command(directory(index))
@@ -280,6 +291,7 @@ public final class LocalCluster implements AutoCloseable {
      * {@linkplain Builder#setting settings}, the node has its extensions and gateway.
      */
     public LedgerBuilder builder(int index) {
+        markUnusedKeys(index);
         List<InetSocketAddress> peers = IntStream.range(0, size())
                 .filter(peer -> peer != index)
                 .mapToObj(this::address)
@@ -300,6 +312,14 @@ public final class LocalCluster implements AutoCloseable {
         }
         settings.installInto(builder, contracts, directory(index), () -> organisationKey(index));
         return builder;
+    }
+
+    /** Tells a new node that its keys have never signed, so that a quorum suffices for the first start. */
+    private void markUnusedKeys(int index) {
+        if (unusedKeys.remove(name(index)) && !Files.exists(directory(index))) {
+            new FileWatermarkStore(directory(index).resolve("watermarks"))
+                    .write(GenesisCodec.chainId(genesis), SigningWatermark.UNUSED);
+        }
     }
 
     private PrivateKey organisationKey(int index) {
@@ -521,9 +541,10 @@ public final class LocalCluster implements AutoCloseable {
             try {
                 ClusterSettings chosen = new ClusterSettings(settings);
                 plan.extensionContracts = chosen.contractsBesides(contracts, directory);
+                boolean isNew = !ClusterFile.existsIn(directory);
                 plan.createOrResume(directory, ports);
                 chosen.save(directory);
-                return new LocalCluster(this, ports);
+                return new LocalCluster(this, ports, isNew);
             } catch (IOException e) {
                 ports.close();
                 throw new UncheckedIOException("cannot create a cluster in " + directory, e);

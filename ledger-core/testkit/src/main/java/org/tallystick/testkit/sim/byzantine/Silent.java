@@ -11,7 +11,7 @@ import org.tallystick.testkit.SimCrypto;
 
 /**
  * Stops sending after about five blocks but stays connected, so it is indistinguishable from a slow validator. It responds
- * until then, because a ledger first starts only when q other validators have confirmed each validator's empty journal.
+ * until then, so that it also falls silent in a running ledger.
  */
 public record Silent() implements ByzantineBehaviour {
     private static final int BLOCKS_BEFORE_SILENCE = 5;
