@@ -1,5 +1,5 @@
 # Helpers for scripts that need external tools; set root first. Defines the functions tools, java_25, vault_program, anvil_program,
-# kubernetes_programs, gradle_program, sshd_program, belenios_program and acceptance_tools.
+# kubernetes_programs, conda_program, gradle_program, sshd_program, belenios_program and acceptance_tools.
 # shellcheck shell=sh disable=SC2086,SC2154
 for bin in /usr/lib/postgresql/*/bin; do PATH=$PATH:$bin; done
 export PATH="$root/target/tools/usr/bin:$PATH"
@@ -67,16 +67,10 @@ find_java_25() {
 
 # Puts HashiCorp's vault on the path, for the tests of keys in its transit engine. Debian has none.
 vault_program() {
-    PATH=$PATH:$root/target/tools/vault/bin
-    command -v vault >/dev/null 2>&1 && return 0
-    if command -v micromamba >/dev/null 2>&1; then
-        echo "Installing Vault from conda-forge" >&2
-        micromamba create -q -y -p "$root/target/tools/vault" -c conda-forge vault >/dev/null && return 0
-    fi
-    echo "No vault found, so VaultKeysIT will be skipped: put it on the path." >&2
+    conda_program vault vault "keys in Vault"
 }
 
-# Puts the control plane of Kubernetes, kubectl and etcd on the path, for the test of the manifests. Debian has no API server.
+# Puts the control plane of Kubernetes, kubectl and etcd on the path, for the tests of the Helm chart. Debian has no API server.
 kubernetes_programs() {
     PATH=$PATH:$root/target/tools/kubernetes/bin
     has_kubernetes && return 0
@@ -92,6 +86,17 @@ has_kubernetes() {
     for program in kube-apiserver kube-controller-manager kubectl etcd; do
         command -v "$program" >/dev/null 2>&1 || return 1
     done
+}
+
+# Puts a program on the path that Debian lacks, or has only in an old version: conda_program PROGRAM PACKAGE WHAT_IT_TESTS
+conda_program() {
+    PATH=$PATH:$root/target/tools/$1/bin
+    command -v "$1" >/dev/null 2>&1 && return 0
+    if command -v micromamba >/dev/null 2>&1; then
+        echo "Installing $1 from conda-forge" >&2
+        micromamba create -q -y -p "$root/target/tools/$1" -c conda-forge "$2" >/dev/null && return 0
+    fi
+    echo "No $1 found, so the tests of $3 will be skipped: put it on the path." >&2
 }
 
 # Puts Gradle on the path, for the test of the packaging guide. Debian's is too old.
@@ -170,6 +175,8 @@ acceptance_tools() {
     java_25
     vault_program
     kubernetes_programs
+    conda_program helm kubernetes-helm "the Helm chart"
+    conda_program docker-compose docker-compose "the Compose file"
     anvil_program
     belenios_program
 }

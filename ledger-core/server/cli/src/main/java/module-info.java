@@ -5,6 +5,8 @@ module org.tallystick.cli {
     requires info.picocli;
     requires java.logging;
     requires java.naming;
+    requires org.bouncycastle.pkix;
+    requires org.bouncycastle.provider;
     requires org.postgresql.jdbc;
     requires org.slf4j;
     requires org.tallystick.anchor;

@@ -31,8 +31,7 @@ final class ControlPlane implements AutoCloseable {
 
     static boolean isInstalled() {
         return Stream.of("etcd", "kube-apiserver", "kube-controller-manager", "kubectl")
-                .allMatch(program -> Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .anyMatch(place -> Files.isExecutable(Path.of(place, program))));
+                .allMatch(Programs::isInstalled);
     }
 
     /** Returns when the namespace exists, in which only pods of the standard {@code restricted} are admitted. */
@@ -88,12 +87,13 @@ final class ControlPlane implements AutoCloseable {
                 .start());
     }
 
-    /** The output of a line of the shell, in which kubectl reaches this API server. It must succeed. */
+    /** The output of a line of the shell, in which kubectl and helm reach this API server. It must succeed. */
     String shell(Path workingDirectory, String line) throws Exception {
         ProcessBuilder command = new ProcessBuilder("sh", "-ec", line).directory(workingDirectory.toFile());
         command.environment().put("KUBECONFIG", directory.resolve("config").toString());
         command.environment().put("HOME", directory.toString()); // for its cache
         command.environment().put("NO_PROXY", "*");
+        command.environment().put("CHART", DeployGuide.CHART.toString());
         return Programs.standardOutput(command);
     }
 

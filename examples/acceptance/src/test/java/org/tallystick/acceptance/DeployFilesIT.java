@@ -2,7 +2,9 @@ package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
@@ -14,14 +16,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
 import org.tallystick.fixtures.Town;
@@ -30,15 +34,20 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.ExtensionRegistry;
 import org.tallystick.node.ProcessMetrics;
+import org.tallystick.node.Setting;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.testkit.store.InMemoryAttachments;
-import org.yaml.snakeyaml.Yaml;
 
 /** The files of {@code examples/deploy}, as far as they can be checked without an engine or a cluster. */
 class DeployFilesIT {
     private static final Path DEPLOY = Path.of("../deploy");
     private static final Path MONITORING =
             Path.of("../../ledger-core/server/cli/src/main/resources/org/tallystick/cli/monitoring");
+    private static final String NODE = "Kubernetes";
+    private static final String TENANTS = "Many ledgers in a StatefulSet";
+
+    @TempDir
+    private Path scratch;
 
     /** The model of Kubernetes, without the place in which it keeps unknown fields. */
     private static HasMetadata strictly(String yaml) throws IOException {
@@ -53,19 +62,83 @@ class DeployFilesIT {
                 .readValue(yaml, lenient.getClass());
     }
 
+    /** Returns the command that renders the chart with the values of a section of the guide. */
+    private ProcessBuilder helm(String action, String section, String... options) throws IOException {
+        assumeThat(Programs.isInstalled("helm")).as("helm is on the path").isTrue();
+        Path values = Files.writeString(
+                scratch.resolve("values.yaml"), DeployGuide.section(section).values());
+        ProcessBuilder command =
+                new ProcessBuilder("helm", action, DeployGuide.CHART.toString(), "-f", values.toString());
+        command.command().addAll(List.of(options));
+        return command;
+    }
+
+    private static List<String> documentsOf(ProcessBuilder helm) throws Exception {
+        return Stream.of(Programs.standardOutput(helm).split("(?m)^---\n"))
+                .filter(document -> document.contains("\nkind: "))
+                .toList();
+    }
+
     @Test
-    void theManifestsHaveOnlyKnownFieldsAndSettings() throws IOException {
-        String[] documents = Files.readString(DEPLOY.resolve("kubernetes.yaml")).split("\n---\n");
-        for (String document : documents) {
-            strictly(document);
+    void theManifestsHaveOnlyKnownFieldsAndSettings() throws Exception {
+        for (String section : List.of(NODE, TENANTS)) {
+            Programs.run(helm("lint", section, "--strict"));
+            List<String> documents = documentsOf(helm("template", section));
+            List<String> variables = new ArrayList<>();
+            for (String document : documents) {
+                if (strictly(document) instanceof ConfigMap map
+                        && map.getMetadata().getName().endsWith("-environment")) {
+                    variables.addAll(map.getData().keySet());
+                }
+            }
+            assertThat(documents)
+                    .filteredOn(document -> document.contains("readOnlyRootFilesystem"))
+                    .singleElement()
+                    .satisfies(set -> assertThatThrownBy(
+                                    () -> strictly(set.replace("readOnlyRootFilesystem", "readOnlyRoot")))
+                            .hasMessageContaining("Unrecognized field"));
+            assertThat(ExtensionRegistry.discover().settings().stream().map(Setting::variable))
+                    .containsAll(variables);
         }
-        assertThatThrownBy(() -> strictly(documents[1].replace("readOnlyRootFilesystem", "readOnlyRoot")))
-                .hasMessageContaining("Unrecognized field");
-        ((ConfigMap) strictly(documents[0]))
-                .getData()
-                .keySet()
-                .forEach(name -> assertThat(ExtensionRegistry.discover().settings())
-                        .anyMatch(setting -> name.equals(setting.variable())));
+    }
+
+    @Test
+    void wrongValuesAreRejectedWithTheirName() throws Exception {
+        Map<String, String> ofNode = Map.of(
+                "existingSecret=", "set existingSecret",
+                "passphrase=secret", "passphrase",
+                "peers={breda.example}", "peers",
+                "settings.watermarks=/data", "remove settings.watermarks",
+                "database.url=jdbc:postgresql://db/x?password=1", "remove the password from database.url",
+                "mode=testnet", "testnet.nodes is empty",
+                "mode=tenants", "remove genesisConfigMap, peers and announce");
+        for (Map.Entry<String, String> wrong : ofNode.entrySet()) {
+            Programs.Ended ended = Programs.attempt(helm("template", NODE, "--set", wrong.getKey()));
+            assertThat(ended.code()).as(wrong.getKey()).isNotZero();
+            assertThat(ended.output()).contains(wrong.getValue());
+        }
+        assertThat(Programs.attempt(helm("template", TENANTS, "--set", "tenants.activePods=3"))
+                        .output())
+                .contains("raise tenants.replicas");
+    }
+
+    @Test
+    void theChartHasTheAlertsAndTheDashboardOfTheCli() throws Exception {
+        Map<String, JsonNode> objects = new HashMap<>();
+        String all = "monitoring.serviceMonitor=true,monitoring.prometheusRule=true,monitoring.dashboard=true";
+        for (String document :
+                documentsOf(helm("template", TENANTS, "--set", all, "-s", "templates/monitoring.yaml"))) {
+            JsonNode object = new YAMLMapper().readTree(document);
+            objects.put(object.get("kind").asText(), object);
+        }
+        assertThat(objects.get("PrometheusRule").get("spec"))
+                .isEqualTo(new YAMLMapper()
+                        .readTree(MONITORING.resolve("alerts.yaml").toFile()));
+        assertThat(objects.get("ConfigMap").at("/data/tallystick.json").asText())
+                .isEqualTo(Files.readString(MONITORING.resolve("dashboard.json")));
+        JsonNode endpoint = objects.get("ServiceMonitor").at("/spec/endpoints/0");
+        assertThat(endpoint.at("/tlsConfig/serverName").asText()).isEqualTo("ledgers.assen.example");
+        assertThat(endpoint.at("/authorization/credentials/key").asText()).isEqualTo("metrics-token");
     }
 
     @Test
@@ -81,52 +154,6 @@ class DeployFilesIT {
         assertThat(unit.lines())
                 .as("a node ends with 0 after any SIGTERM, and with 143 while Java starts")
                 .contains("Restart=always", "SuccessExitStatus=143");
-    }
-
-    record Compose(Map<String, ComposeService> services, Map<String, Object> volumes) {}
-
-    record ComposeService(
-            String image,
-            String pull_policy,
-            boolean read_only,
-            List<String> tmpfs,
-            List<String> cap_drop,
-            List<String> security_opt,
-            String mem_limit,
-            String restart,
-            String stop_grace_period,
-            Map<String, Map<String, String>> depends_on,
-            List<String> volumes,
-            List<String> entrypoint,
-            Map<String, String> environment) {}
-
-    @Test
-    void theComposeFileCreatesAFourNodeNetwork(@TempDir Path volume) throws Exception {
-        Map<String, Object> file = new Yaml().load(Files.readString(DEPLOY.resolve("compose.yaml")));
-        file.keySet().removeIf(name -> name.startsWith("x-"));
-        Map<String, ComposeService> services =
-                new ObjectMapper().convertValue(file, Compose.class).services();
-        String program =
-                "tallystick() (java=java classpath=\"$0/target/cli.jar:$0/target/lib/*\"; . \"$0/launch.sh\")\n";
-        Programs.run(new ProcessBuilder(
-                        "sh",
-                        "-ec",
-                        program
-                                + services.remove("founding")
-                                        .entrypoint()
-                                        .get(2)
-                                        .replace("$$", "$"),
-                        Path.of("../../ledger-core/server/cli").toRealPath().toString())
-                .directory(volume.toFile()));
-        assertThat(services.values())
-                .hasSize(4)
-                .allSatisfy(node -> assertThat(GenesisFile.load(volume.resolve(
-                                        node.environment()
-                                                        .get("TALLYSTICK_DIRECTORY")
-                                                        .replace("/data/", "") + "/genesis.json"))
-                                .validators()
-                                .size())
-                        .isEqualTo(4));
     }
 
     @Test

@@ -20,19 +20,22 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Fake kubelet and DNS: runs each pod of the StatefulSet {@code hosts} as a process, by its specification in the API
+ * Fake kubelet and DNS: runs each node pod of the Helm chart as a process, by its specification in the API
  * server. A pod has a loopback address of its own. A volume is a directory, and paths below a mount point are rewritten to it.
  */
 final class FakeKubelet implements AutoCloseable {
-    private static final String SET = "hosts";
     private static final int FIRST_POD = 10;
 
     private final ControlPlane cluster;
     private final Path directory;
     private final String network;
     private final Map<String, JsonNode> specifications = new TreeMap<>();
-    private final Map<String, Map<String, String>> data = new HashMap<>(); // by "ConfigMap/NAME" or "Secret/NAME"
+    private final Map<String, Map<String, byte[]>> data = new HashMap<>(); // by "ConfigMap/NAME" or "Secret/NAME"
     private final Map<String, Process> running = new HashMap<>();
+    private final Map<String, String> runningUids = new HashMap<>();
+    private final Map<String, String> addresses = new HashMap<>();
+    private final Map<String, String> redirections = new HashMap<>();
+    private int replacements;
 
     /** Takes the first three numbers of the pods' addresses, with a dot after each. */
     FakeKubelet(ControlPlane cluster, Path directory, String network) throws IOException {
@@ -42,7 +45,22 @@ final class FakeKubelet implements AutoCloseable {
     }
 
     String ipOf(String pod) {
-        return network + (FIRST_POD + Integer.parseInt(pod.substring(SET.length() + 1)));
+        addresses.putIfAbsent(pod, network + (FIRST_POD + addresses.size()));
+        return addresses.get(pod);
+    }
+
+    /** Replaces a text in the pods' variables, for a server that the test runs elsewhere. */
+    void redirect(String from, String to) {
+        redirections.put(from, to);
+    }
+
+    /** How often a process was restarted because the controller had replaced its pod. */
+    int replacements() {
+        return replacements;
+    }
+
+    private String uidOf(String pod) {
+        return specifications.get(pod).at("/metadata/uid").asText();
     }
 
     List<String> names() {
@@ -51,16 +69,20 @@ final class FakeKubelet implements AutoCloseable {
 
     /** Waits until the controller has made some pods, then makes processes, names and volumes follow the API server. */
     void follow(int count) throws Exception {
-        await().atMost(KubernetesIT.TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> read() == count);
+        await().atMost(KubernetesIT.TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> isRolledOut() && read() == count);
         StringBuilder names = new StringBuilder("127.0.0.1 localhost\n");
         for (String pod : names()) {
-            String service =
-                    specifications.get(pod).at("/spec/subdomain").asText() + "." + ControlPlane.NAMESPACE + ".svc";
+            String shortName = specifications.get(pod).at("/spec/subdomain").asText();
+            String service = shortName + "." + ControlPlane.NAMESPACE + ".svc";
+            names.append(ipOf(pod) + " " + shortName + "\n");
             names.append(ipOf(pod) + " " + pod + "." + service + "\n" + ipOf(pod) + " " + service + "\n");
         }
         replace(directory.resolve("dns"), names.toString());
         for (String pod : List.copyOf(running.keySet())) {
-            if (!specifications.containsKey(pod)) {
+            if (!specifications.containsKey(pod) || !uidOf(pod).equals(runningUids.get(pod))) {
+                replacements += specifications.containsKey(pod) ? 1 : 0;
                 running.get(pod).destroy();
                 assertThat(running.remove(pod).waitFor())
                         .as("exit code after SIGTERM")
@@ -75,19 +97,43 @@ final class FakeKubelet implements AutoCloseable {
         }
     }
 
+    /** Whether all pods have their set's latest revision. */
+    private boolean isRolledOut() throws Exception {
+        for (JsonNode set : cluster.get("statefulsets")) {
+            JsonNode status = set.get("status");
+            if (status.path("observedGeneration").asInt()
+                            != set.at("/metadata/generation").asInt()
+                    || status.path("updatedReplicas").asInt()
+                            != set.at("/spec/replicas").asInt()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private int read() throws Exception {
         specifications.clear();
         for (JsonNode item : cluster.get("pods,configmaps,secrets")) {
             String name = item.at("/metadata/name").asText();
             String kind = item.get("kind").asText();
-            if (kind.equals("Pod") && name.startsWith(SET + "-")) {
+            if (kind.equals("Pod")
+                    && item.at("/metadata/labels/app.kubernetes.io~1name")
+                            .asText()
+                            .equals("tallystick")) {
                 specifications.put(name, item);
             }
-            Map<String, String> values = new HashMap<>();
-            item.path("data")
-                    .properties()
-                    .forEach(
-                            entry -> values.put(entry.getKey(), entry.getValue().asText()));
+            Map<String, byte[]> values = new HashMap<>();
+            for (String field : List.of("data", "binaryData")) {
+                boolean isText = kind.equals("ConfigMap") && field.equals("data");
+                for (Map.Entry<String, JsonNode> entry : item.path(field).properties()) {
+                    String text = entry.getValue().asText();
+                    values.put(
+                            entry.getKey(),
+                            isText
+                                    ? text.getBytes(StandardCharsets.UTF_8)
+                                    : Base64.getDecoder().decode(text));
+                }
+            }
             data.put(kind + "/" + name, values);
         }
         return specifications.size();
@@ -108,20 +154,26 @@ final class FakeKubelet implements AutoCloseable {
                 replace(files.resolve(file.getKey()), file.getValue());
             }
             for (var file : dataOf("Secret", volume.at("/secret/secretName")).entrySet()) {
-                replace(files.resolve(file.getKey()), Base64.getDecoder().decode(file.getValue()));
+                replace(files.resolve(file.getKey()), file.getValue());
             }
             volumes.put(name, files);
         }
         Map<String, Path> mounts = new HashMap<>();
-        container(pod)
-                .get("volumeMounts")
-                .forEach(mount -> mounts.put(
-                        mount.get("mountPath").asText(),
-                        volumes.get(mount.get("name").asText())));
+        for (JsonNode mount : container(pod).get("volumeMounts")) {
+            Path volume = volumes.get(mount.get("name").asText());
+            Path mountPath = Path.of(mount.get("mountPath").asText());
+            if (mount.has("subPath")) { // a single file, inside an earlier volume
+                replace(
+                        mounts.get(mountPath.getParent().toString()).resolve(mountPath.getFileName()),
+                        Files.readAllBytes(volume.resolve(mount.get("subPath").asText())));
+            } else {
+                mounts.put(mountPath.toString(), volume);
+            }
+        }
         return mounts;
     }
 
-    private Map<String, String> dataOf(String kind, JsonNode name) {
+    private Map<String, byte[]> dataOf(String kind, JsonNode name) {
         return name.isMissingNode() ? Map.of() : data.get(kind + "/" + name.asText());
     }
 
@@ -152,9 +204,10 @@ final class FakeKubelet implements AutoCloseable {
 
     private Map<String, String> environment(String pod) throws IOException {
         Map<String, String> variables = new LinkedHashMap<>();
-        container(pod)
-                .get("envFrom")
-                .forEach(source -> variables.putAll(dataOf("ConfigMap", source.at("/configMapRef/name"))));
+        for (JsonNode source : container(pod).get("envFrom")) {
+            dataOf("ConfigMap", source.at("/configMapRef/name"))
+                    .forEach((name, value) -> variables.put(name, new String(value, StandardCharsets.UTF_8)));
+        }
         for (JsonNode variable : container(pod).get("env")) {
             String field = variable.at("/valueFrom/fieldRef/fieldPath").asText();
             String value = field.equals("status.podIP")
@@ -170,7 +223,9 @@ final class FakeKubelet implements AutoCloseable {
             variables.put(variable.get("name").asText(), value);
         }
         for (Map.Entry<String, String> variable : variables.entrySet()) {
-            variable.setValue(inPod(pod, variable.getValue()));
+            variable.setValue(inPod(pod, variable.getValue()).replace("0.0.0.0:", ipOf(pod) + ":"));
+            redirections.forEach(
+                    (from, to) -> variable.setValue(variable.getValue().replace(from, to)));
         }
         return variables;
     }
@@ -178,6 +233,7 @@ final class FakeKubelet implements AutoCloseable {
     private void start(String pod) throws IOException {
         List<String> arguments = new ArrayList<>();
         container(pod).get("args").forEach(word -> arguments.add(word.asText()));
+        runningUids.put(pod, uidOf(pod));
         running.put(pod, launch(pod, environment(pod), arguments));
     }
 

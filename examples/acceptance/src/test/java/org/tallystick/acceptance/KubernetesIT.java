@@ -1,6 +1,7 @@
 package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,6 +42,7 @@ class KubernetesIT {
     static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final List<String> TENANTS = List.of("pair", "delft", "ede", "goes");
+    private static final DeployGuide SECTION = DeployGuide.section("Many ledgers in a StatefulSet");
     private static final String SITE = "ledgers.assen.example";
 
     /** Makes a move last long enough for a kill to come in the middle of it. */
@@ -49,7 +51,7 @@ class KubernetesIT {
     @TempDir
     private Path directory;
 
-    /** A loopback network of its own, so that the ports of the manifest are free. */
+    /** A loopback network of its own, so that the ports of the chart are free. */
     private final String network = "127." + new Random().nextInt(1, 255) + "." + new Random().nextInt(255) + ".";
 
     private final Map<String, JsonNode> lastStatus = new HashMap<>();
@@ -68,11 +70,8 @@ class KubernetesIT {
         assumeThat(ControlPlane.isInstalled())
                 .as("Kubernetes and etcd are on the path")
                 .isTrue();
-        guide = Files.readString(Path.of("../../ledger-core/docs/run/deploy.md"))
-                .replaceAll("(?s).*## Many ledgers in a StatefulSet|## systemd.*", "")
-                .lines()
-                .filter(line -> line.startsWith("kubectl "))
-                .iterator();
+        assumeThat(Programs.isInstalled("helm")).as("helm is on the path").isTrue();
+        guide = SECTION.commands("kubectl", "helm").iterator();
         try (Postgres lists = new Postgres();
                 ControlPlane started = new ControlPlane(directory.resolve("control"), network + 1);
                 FakeKubelet played = new FakeKubelet(started, directory.resolve("pods"), network)) {
@@ -80,7 +79,7 @@ class KubernetesIT {
             pods = played;
             cluster.start();
             prepareFiles(lists);
-            typeThrough("--replicas=2");
+            typeThrough("helm install");
             pods.follow(2);
             Process breda = pods.launch(
                     "breda",
@@ -96,7 +95,7 @@ class KubernetesIT {
             }
             assertThat(cluster.get("pods").findValuesAsText("name"))
                     .as("admitted too")
-                    .contains("lists-0");
+                    .contains("hosts-database-0");
         }
     }
 
@@ -111,18 +110,13 @@ class KubernetesIT {
                         + "/breda/card.json=breda.example:30303");
         Files.writeString(assen.resolve("metrics-token"), UUID.randomUUID().toString());
         Files.writeString(assen.resolve("database-password"), lists.source().getPassword());
+        cluster.shell(assen, DeployGuide.newCertificate("DNS:" + SITE + ",DNS:*." + SITE));
         cluster.shell(
-                assen,
-                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj /CN=test"
-                        + " -addext 'subjectAltName=DNS:" + SITE + ",DNS:*." + SITE
-                        + "' -keyout key.pem -out certificate.pem\n"
-                        + "openssl pkcs12 -export -in certificate.pem -inkey key.pem -passout file:passphrase -out gateway.p12");
-        String database = "127.0.0.1:" + lists.source().getPortNumbers()[0] + "/postgres?user=test";
-        Files.writeString(
-                assen.resolve("kubernetes-tenants.yaml"),
-                Files.readString(Path.of("../deploy/kubernetes-tenants.yaml"))
-                        .replace("10.244.0.0/16", "127.0.0.0/8")
-                        .replace("lists:5432/postgres?user=postgres", database));
+                assen, DeployGuide.section("Kubernetes").commands("openssl").get(0));
+        Files.writeString(assen.resolve("values.yaml"), SECTION.values().replace("10.244.0.0/16", "127.0.0.0/8"));
+        pods.redirect(
+                "hosts-database:5432/postgres?user=postgres",
+                "127.0.0.1:" + lists.source().getPortNumbers()[0] + "/postgres?user=test");
     }
 
     /** Types the next commands of the guide, up to the first that has a text. */
@@ -174,11 +168,12 @@ class KubernetesIT {
         Files.write(
                 pods.volumeOf(podOf(moving.get(0), 2)).resolve("tenants/" + moving.get(0) + "/ballast"),
                 new byte[BALLAST_BYTES]);
-        typeThrough("\"count\":\"3\"");
+        typeThrough("tenants.activePods=3");
         pods.follow(3);
         awaitArrivalOf(moving.get(0), "hosts-2");
         pods.killAndRestart("hosts-2"); // the receiver
         checkTenants(3);
+        assertThat(pods.replacements()).as("scaling restarts no pod").isZero();
         assertThat(type(pods.volumeOf("hosts-2"), founding("delft")).output())
                 .as("a pod that has never heard of a ledger asks the others")
                 .contains("has this ledger already");
@@ -189,12 +184,15 @@ class KubernetesIT {
                 .filter(tenant -> podOf(tenant, 3).equals("hosts-2"))
                 .findFirst()
                 .orElseThrow();
-        typeThrough("\"count\":\"2\"");
+        assertThatThrownBy(() -> cluster.shell(directory.resolve("assen"), "helm upgrade hosts $CHART -f values.yaml"))
+                .as("the original values would remove a pod that has tenants")
+                .hasMessageContaining("3 pods have tenants; keep tenants.replicas=3, lower tenants.activePods");
+        typeThrough("tenants.activePods=2");
         pods.follow(3);
         awaitArrivalOf(heavy, podOf(heavy, 2));
         pods.killAndRestart("hosts-2"); // the sender
         awaitWithTimeout().untilAsserted(() -> ok(pods.volumeOf("hosts-2"), "tenant list"));
-        typeThrough("--replicas=2");
+        typeThrough("tenants.replicas=2");
         pods.follow(2);
         checkTenants(2);
         assertThat(pods.volumeOf("hosts-2").resolve("tenants")).isEmptyDirectory();

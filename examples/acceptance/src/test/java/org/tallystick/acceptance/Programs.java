@@ -51,6 +51,11 @@ final class Programs {
         }
     }
 
+    static boolean isInstalled(String name) {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .anyMatch(place -> Files.isExecutable(Path.of(place, name)));
+    }
+
     static Path find(String name) {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .map(place -> Path.of(place, name))

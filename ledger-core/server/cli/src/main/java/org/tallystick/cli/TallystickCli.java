@@ -43,6 +43,7 @@ import picocli.CommandLine.ScopeType;
 public final class TallystickCli {
     private static final List<Class<?>> COMMANDS = List.of(
             NewProjectCommand.class,
+            TestnetCommand.class,
             NetworkSetupCommands.Init.class,
             NetworkSetupCommands.CreateNetwork.class,
             NetworkSetupCommands.Join.class,

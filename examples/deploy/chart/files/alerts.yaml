@@ -1,0 +1,1 @@
+../../../../ledger-core/server/cli/src/main/resources/org/tallystick/cli/monitoring/alerts.yaml

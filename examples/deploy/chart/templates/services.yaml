@@ -1,0 +1,47 @@
+{{- $isTenants := eq .Values.mode "tenants" }}
+{{- range $name := include "tallystick.names" . | splitList " " }}
+---
+# Names each pod, and resolves to all of them.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ quote $name }}
+  labels:
+    {{- include "tallystick.labels" $ | nindent 4 }}
+    app.kubernetes.io/component: headless
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true # a node becomes ready only after connecting to its peers, and its metrics matter most before that
+  selector:
+    {{- include "tallystick.selector" $ | nindent 4 }}
+    app.kubernetes.io/component: {{ quote $name }}
+  ports:
+    - {name: peers, port: 30303}
+    - {name: https, port: 8443}
+    {{- if $isTenants }}
+    - {name: moves, port: 30304}
+    {{- end }}
+{{- end }}
+{{- if ne .Values.mode "testnet" }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ .Release.Name }}-public
+  labels: {{- include "tallystick.labels" . | nindent 4 }}
+  {{- with .Values.service.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  type: {{ .Values.service.type }}
+  {{- if ne .Values.service.type "ClusterIP" }}
+  externalTrafficPolicy: Local # the network policy and the rate limits need the client's own address
+  {{- end }}
+  publishNotReadyAddresses: {{ not $isTenants }}
+  selector: {{- include "tallystick.selector" . | nindent 4 }}
+  ports:
+    - {name: https, port: 8443}
+    {{- if not $isTenants }}
+    - {name: peers, port: 30303}
+    {{- end }}
+{{- end }}

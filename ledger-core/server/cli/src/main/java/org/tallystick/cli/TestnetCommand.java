@@ -1,0 +1,153 @@
+package org.tallystick.cli;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.cli.TallystickCli.Local;
+import org.tallystick.cli.TallystickCli.Reply;
+import org.tallystick.cli.TestnetLayout.Platform;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.ContractRef;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.support.AtomicFiles;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Writes a test network with gateways and monitoring. It starts nothing, and leaves no files if it fails. */
+@Command(name = "testnet", description = "Write a test network with monitoring, for processes, Compose or Helm.")
+final class TestnetCommand implements Local {
+    @Parameters(paramLabel = "DIR", description = "A new or empty directory. It gets the keys of all nodes.")
+    private Path directory;
+
+    @Option(names = "--for", paramLabel = "PLATFORM", description = "processes, compose or helm. Default: processes.")
+    private Platform platform = Platform.PROCESSES;
+
+    @Option(names = "--validators", paramLabel = "N", description = "Default: 4.")
+    private int validators = 4;
+
+    @Option(names = "--observers", paramLabel = "N", description = "Nodes that do not vote. Default: 0.")
+    private int observers;
+
+    @Option(names = "--engine", paramLabel = "NAME", description = "bft, poa or pow. Default: bft.")
+    private String engine = BftEngine.NAME;
+
+    @Option(names = "--closed", description = "Let only admitted accounts make calls. Default: any account.")
+    private boolean closed;
+
+    @Option(
+            names = "--jar",
+            paramLabel = "JAR",
+            description = "Include this jar's contracts in the genesis. Repeatable.")
+    private List<Path> jars = new ArrayList<>();
+
+    @Mixin
+    private JarOptions jarOptions;
+
+    @Option(
+            names = "--hosts",
+            paramLabel = "HOST",
+            split = ",",
+            description = "For processes: the machines, which get the nodes in turn. Default: loopback.")
+    private List<String> hosts = new ArrayList<>();
+
+    @Option(
+            names = "--base-port",
+            paramLabel = "PORT",
+            description = "Prometheus listens here, the gateways on the next ports; Grafana and the peer ports are 100"
+                    + " higher. Default: 8700.")
+    private Integer basePort;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Of the ledger, the Compose project and the Helm release. Default: testnet.")
+    private String name = "testnet";
+
+    @Option(
+            names = "--image",
+            paramLabel = "IMAGE",
+            description = "The node's image, for compose and helm. Default: tallystick:latest.")
+    private String image;
+
+    @Override
+    public Reply run(TallystickCli program) throws IOException, GeneralSecurityException {
+        validate();
+        TestnetLayout layout =
+                new TestnetLayout(name, platform, validators, observers, hosts, basePort == null ? 8700 : basePort);
+        TestnetFiles files = new TestnetFiles(directory, layout, image == null ? "tallystick" : image);
+        TestNetworkWriter writer = newWriter();
+        boolean existed = Files.exists(directory);
+        AtomicFiles.createOwnerOnlyDirectory(directory);
+        try {
+            Genesis genesis = writer.write(layout.nodes().stream()
+                    .map(node -> new TestNetworkWriter.Node(node.name(), node.isValidator(), layout.settingsOf(node)))
+                    .toList());
+            files.write();
+            return reply(layout, genesis, files.instructions());
+        } catch (IOException | GeneralSecurityException | RuntimeException e) {
+            deleteOutput(existed, e);
+            throw e;
+        }
+    }
+
+    private void validate() throws IOException {
+        if (!hosts.isEmpty() && platform != Platform.PROCESSES) {
+            throw Exit.USAGE.because("--hosts applies only to --for processes; leave it out");
+        } else if (image != null && platform == Platform.PROCESSES) {
+            throw Exit.USAGE.because("--image applies only to containers; add --for compose or --for helm");
+        } else if (basePort != null && platform == Platform.HELM) {
+            throw Exit.USAGE.because("--base-port does not apply to pods, whose ports are fixed; leave it out");
+        } else if (Files.exists(directory)
+                && !(Files.isDirectory(directory)
+                        && AtomicFiles.namesIn(directory).isEmpty())) {
+            throw Exit.USAGE.because(directory + " is not an empty directory; choose a new one");
+        }
+    }
+
+    private TestNetworkWriter newWriter() throws IOException {
+        TestNetworkWriter writer = new TestNetworkWriter(directory, name).engine(engine);
+        if (closed && !TestNetworkWriter.hasGovernors(engine)) {
+            throw Exit.USAGE.because("--closed needs governors, which " + engine + " lacks; use --engine bft");
+        } else if (closed) {
+            writer.genesis(Genesis.Builder::closedNetwork);
+        }
+        List<ContractCode> contracts = jarOptions.packageAll(jars);
+        return writer.genesis(genesis -> contracts.forEach(code -> genesis.contract(ContractRef.of(code))));
+    }
+
+    /** The directory was empty or absent, so everything in it is this command's. */
+    private void deleteOutput(boolean keepsDirectory, Exception failure) {
+        try {
+            for (String entry : AtomicFiles.namesIn(directory)) {
+                AtomicFiles.deleteTree(directory.resolve(entry));
+            }
+            if (!keepsDirectory) {
+                Files.delete(directory);
+            }
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    private Reply reply(TestnetLayout layout, Genesis genesis, String instructions) {
+        Hash id = GenesisCodec.chainId(genesis);
+        List<Map<String, Object>> nodes = layout.nodes().stream()
+                .map(node ->
+                        object("name", node.name(), "validator", node.isValidator(), "gateway", layout.gatewayOf(node)))
+                .toList();
+        return Reply.ok(NetworkSetupCommands.summary(genesis) + "Chain id:   " + id + "\n\n" + instructions)
+                .with("id", id)
+                .with("nodes", nodes);
+    }
+}
