@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Health;
@@ -33,6 +32,7 @@ import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.DevelopmentReleases;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * The options of a {@link Tallystick} ledger; see {@link Tallystick#builder}. All have defaults. They override the file
@@ -306,7 +306,7 @@ public final class TallystickBuilder {
             Class<? extends LedgerService> type = Class.forName(CONTROL_SERVER).asSubclass(LedgerService.class);
             return Optional.of(type.getConstructor(NodeSettings.class).newInstance(settings));
         } catch (ReflectiveOperationException e) {
-            LoggerFactory.getLogger(TallystickBuilder.class).debug("the CLI cannot reach this node", e);
+            ThrottledLogger.of(TallystickBuilder.class).debug("the CLI cannot reach this node", e);
             return Optional.empty();
         }
     }

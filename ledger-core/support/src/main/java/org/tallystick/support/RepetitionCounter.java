@@ -15,6 +15,9 @@ final class RepetitionCounter {
     /** A message that has not occurred for this long is new again. */
     static final Duration EXPIRY = Duration.ofMinutes(10);
 
+    /** A report says how old the last occurrence is, so that it is not mistaken for the current state. */
+    private static final Duration MIN_REPORTED_AGE = Duration.ofSeconds(2);
+
     static final int MAX_ENTRIES = 512;
     static final int MAX_VARIANTS = 10;
 
@@ -106,7 +109,9 @@ final class RepetitionCounter {
         String what = key.variant.equals(OTHER_VARIANTS) ? "this or a similar message repeated " : "repeated ";
         long seconds = Math.max(1, Duration.ofNanos(now - entry.writtenAt).toSeconds());
         String times = entry.count == 1 ? "1 time" : entry.count + " times";
-        reports.add(entry.latest.withSuffix(" (" + what + times + " in the last " + seconds + " s)"));
+        Duration silence = Duration.ofNanos(now - entry.seenAt);
+        String age = silence.compareTo(MIN_REPORTED_AGE) < 0 ? "" : ", last " + silence.toSeconds() + " s ago";
+        reports.add(entry.latest.withSuffix(" (" + what + times + " in the last " + seconds + " s" + age + ")"));
         entry.count = 0;
         entry.latest = null;
         entry.writtenAt = now;
