@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
@@ -55,6 +56,7 @@ public sealed interface Health {
     sealed interface Warning
             permits Forked,
                     ValidatorsOffline,
+                    Diagnosis.Finding,
                     StoreCorruption,
                     ClockDifference,
                     MissingVersion,
@@ -85,9 +87,10 @@ public sealed interface Health {
     }
 
     /**
-     * Some validators are offline. The ledger continues with reduced fault tolerance.
+     * Some validators do not vote. The ledger continues with reduced fault tolerance. The {@link Diagnosis.Finding} warnings
+     * that follow give the causes and remedies.
      *
-     * @param names the names of the offline validators; never empty
+     * @param names the names of those validators; never empty
      */
     record ValidatorsOffline(List<String> names) implements Warning {
         /** Copies the list. */
@@ -97,8 +100,7 @@ public sealed interface Health {
 
         @Override
         public String suggestion() {
-            return "Validators are offline: " + String.join(", ", names)
-                    + ". Start or reconnect them; if one is running, check its health status.";
+            return "Validators are not voting: " + String.join(", ", names) + ".";
         }
     }
 
@@ -220,6 +222,11 @@ public sealed interface Health {
 
         @Override
         public String suggestion() {
+            return evidence() + " " + remedy();
+        }
+
+        /** Describes the version, and when it is needed. */
+        public String evidence() {
             String left = timeLeft.filter(time -> !time.isZero())
                     .map(time -> ", in about " + time.toString().substring(2).toLowerCase(Locale.ROOT))
                     .orElse("");
@@ -227,14 +234,15 @@ public sealed interface Health {
                     + (height == 0
                             ? "once the validators are ready or its grace period has ended"
                             : "from block " + height + left)
-                    + ". Without it this node stops executing blocks, and only serves reads. " + remedy();
+                    + ". Without it this node stops executing blocks, and only serves reads.";
         }
 
-        private String remedy() {
+        /** Describes what this node's operator must do. */
+        public String remedy() {
             if (awaitsConsent()) {
                 return "Its operator has not consented to the code " + code.orElseThrow()
-                        + ". Review it, then approve its proposal through this node, or accept that hash"
-                        + " (LedgerGovernance.acceptCode); no restart is needed.";
+                        + ". Review it, then approve its proposal through this node, or run `tallystick accept "
+                        + code.orElseThrow() + "` (LedgerGovernance.acceptCode); no restart is needed.";
             }
             return problem.map(
                             why -> "Its code " + code.orElseThrow() + " cannot be loaded here: " + why
@@ -244,7 +252,7 @@ public sealed interface Health {
     }
 
     /**
-     * Clock skew of more than 5 s between the host's clock and ledger time.
+     * Clock skew of more than 5 s between the host's clock and ledger time, or the median of the validators' clocks.
      *
      * @param ahead how far the host's clock is ahead, to the nearest 10 s; negative when it is behind
      */
@@ -253,7 +261,12 @@ public sealed interface Health {
         public String suggestion() {
             return "This host's clock is " + ahead.abs().toSeconds() + " s "
                     + (ahead.isNegative() ? "behind" : "ahead of")
-                    + " the ledger's time. Compare it with a time server. If it is right, the "
+                    + " the ledger's time. " + remedy();
+        }
+
+        /** Describes what this node's operator must do. */
+        public String remedy() {
+            return "Compare it with a time server. If it is right, the "
                     + (ahead.isNegative()
                             ? "validators' clocks were ahead, or the genesis is dated ahead: until that time has come, count"
                                     + " valid-until from the timestamp of Ledger.head()."
@@ -353,6 +366,10 @@ public sealed interface Health {
         /** Describes the cause and the suggested fix, for operators. */
         String suggestion();
 
+        private static String describe(List<Diagnosis.Finding> findings) {
+            return findings.stream().map(Diagnosis.Finding::suggestion).collect(Collectors.joining(" "));
+        }
+
         /**
          * Too few validators are participating to finalise a block.
          *
@@ -360,12 +377,20 @@ public sealed interface Health {
          * @param needed the number required
          * @param missing names of unreachable, frozen or failed validators; if there are none, of validators whose voting is
          *     suspended
+         * @param findings the causes and remedies; at most eight
          */
-        record NoQuorum(int present, int needed, List<String> missing) implements StallReport {
+        record NoQuorum(int present, int needed, List<String> missing, List<Diagnosis.Finding> findings)
+                implements StallReport {
+            /** Copies the lists. */
+            public NoQuorum {
+                missing = List.copyOf(missing);
+                findings = List.copyOf(findings);
+            }
+
             @Override
             public String suggestion() {
-                return "No quorum of validators: " + present + " of the " + needed + " needed. Start, restart or"
-                        + " reconnect: " + String.join(", ", missing) + ".";
+                return "No quorum of validators: " + needed + " must vote. Missing: " + String.join(", ", missing)
+                        + ". " + (findings.isEmpty() ? "Their operators run `tallystick status`." : describe(findings));
             }
         }
 
@@ -373,19 +398,32 @@ public sealed interface Health {
          * No peers are connected.
          *
          * @param attempts the result of the last connection attempt for each configured address; at most 32
+         * @param findings the causes that are more specific than an unreachable address; at most eight
          */
-        record NoPeers(List<String> attempts) implements StallReport {
-            /** Copies the list. */
+        record NoPeers(List<String> attempts, List<Diagnosis.Finding> findings) implements StallReport {
+            /** Copies the lists. */
             public NoPeers {
                 attempts = List.copyOf(attempts);
+                findings = List.copyOf(findings);
             }
 
             @Override
             public String suggestion() {
+                if (!findings.isEmpty()) {
+                    return "No peer is connected. " + describe(findings);
+                }
                 return attempts.isEmpty()
                         ? "No peer is connected, and no bootstrap address is configured. Configure at least one."
                         : "No peer is connected. Last attempts: " + String.join("; ", attempts)
                                 + ". Check these addresses, the firewall, and that the other nodes run.";
+            }
+        }
+
+        /** Another process with this node's key is connected to the validators, which therefore reject this one. */
+        record DuplicateKey(Diagnosis.Finding finding) implements StallReport {
+            @Override
+            public String suggestion() {
+                return "Another process runs with this node's key. " + finding.suggestion();
             }
         }
 
@@ -433,7 +471,18 @@ public sealed interface Health {
         record StorageUnavailable(String reason) implements StallReport {
             @Override
             public String suggestion() {
-                return "The disk cannot be written: " + reason + ". Free disk space or restore write access. The node"
+                return evidence() + " " + remedy();
+            }
+
+            /** Describes the error. */
+            public String evidence() {
+                return "The disk cannot be written: " + reason + ".";
+            }
+
+            /** Describes what this node's operator must do. */
+            public String remedy() {
+                return "Free disk space, for example with `tallystick prune --keep-blocks 256`"
+                        + " (LedgerOperations.prune), or restore write access. The node"
                         + " resumes within about 10 seconds. Until then it gets no blocks, and so no erasure orders.";
             }
         }
@@ -519,12 +568,23 @@ public sealed interface Health {
          *
          * @param silent names of validators that have not voted on the pending block, if the engine knows them
          * @param detail the engine's state
+         * @param findings the problems of validators and links, which are the likely causes; at most eight
          */
-        record ConsensusDelayed(List<String> silent, String detail) implements StallReport {
+        record ConsensusDelayed(List<String> silent, String detail, List<Diagnosis.Finding> findings)
+                implements StallReport {
+            /** Copies the lists. */
+            public ConsensusDelayed {
+                silent = List.copyOf(silent);
+                findings = List.copyOf(findings);
+            }
+
             @Override
             public String suggestion() {
-                return "Calls are pending, but no new block is final (" + detail + "). Check the clocks and load of the"
-                        + " validators"
+                String stall = "Calls are pending, but no new block is final (" + detail + "). ";
+                if (!findings.isEmpty()) {
+                    return stall + describe(findings);
+                }
+                return stall + "Check the load and the latency of the validators"
                         + (silent.isEmpty() ? "." : ", starting with: " + String.join(", ", silent) + ".");
             }
         }

@@ -41,6 +41,9 @@ public interface LedgerOperations {
     /** Returns this node's current metrics. May block while reading the store's size. */
     Metrics metrics();
 
+    /** Returns the state of each validator, and the cause and remedy of each problem. Does not block. */
+    Diagnosis diagnosis();
+
     /** Returns the currently connected peers. */
     Collection<PeerInfo> peers();
 

@@ -27,9 +27,8 @@ class HealthWarningsTest {
         assertThat(running().describe()).isEqualTo("The node is finalizing transactions.");
         assertThat(running(OFFLINE, DAMAGE).describe())
                 .isEqualTo(
-                        "The node is finalizing transactions. Validators are offline: delft, gouda. Start or reconnect them; if one"
-                                + " is running, check its health status. The store has 3 corrupt records. Check the disk, and"
-                                + " repair the store.");
+                        "The node is finalizing transactions. Validators are not voting: delft, gouda. The store has 3"
+                                + " corrupt records. Check the disk, and repair the store.");
     }
 
     @Test

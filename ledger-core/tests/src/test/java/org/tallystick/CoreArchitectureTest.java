@@ -97,6 +97,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "lifecycle, execution",
         "chain,     state trie execution",
         "peers,     state chain execution",
+        "diagnosis, lifecycle peers",
         "mempool,   state execution lifecycle chain peers",
         "quota,     state execution mempool",
         "staking,   state execution lifecycle chain mempool",

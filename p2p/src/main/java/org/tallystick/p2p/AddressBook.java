@@ -29,6 +29,9 @@ import org.tallystick.model.NodeId;
  * <p>The capacity for discovered addresses is shared fairly among nodes, since one node can listen on any number of them.
  */
 final class AddressBook {
+    /** The outcome for an address whose link carries this ledger's channel. */
+    static final String CONNECTED = "connected";
+
     private static final int MAX_ATTEMPTS = 32;
 
     /** A validator with at most this many addresses retains them all, even while they fail. */
@@ -178,6 +181,9 @@ final class AddressBook {
         return literal == null ? InetSocketAddress.createUnresolved(host, port) : new InetSocketAddress(literal, port);
     }
 
+    /** A failed attempt; {@code code} is null if the connection broke, and {@code at} is in monotonic nanoseconds. */
+    record DialFailure(DisconnectReason code, long at) {}
+
     /** An address, or a name with a port, and its dialling state. All of that state is eventually re-checked. */
     static final class Entry {
         /** Unresolved for a host name, which only resolves to other entries. */
@@ -186,16 +192,18 @@ final class AddressBook {
         volatile Entry source;
         /** The human-readable result of the last attempt; empty for a name that has addresses. */
         volatile String outcome = "no response yet";
+        /** The last failure to establish a link; null once there is one. */
+        volatile DialFailure failure;
         /** The peer from which it was learned, or null. */
         NodeId advertisedBy;
         /** The node that last responded there, or null. */
-        NodeId node;
+        volatile NodeId node;
         /** Until when that mapping is trusted, although the node is connected by another route. */
         long trustedUntil;
         /** Whether any node has ever responded there. */
         boolean reached;
         /** The node that last claimed to listen there, or null. */
-        NodeId claimant;
+        volatile NodeId claimant;
         /** Whether an essential node was reached there, or claimed the address. */
         boolean needed;
         /** The number of consecutive failures. */
@@ -209,6 +217,10 @@ final class AddressBook {
 
         Entry(InetSocketAddress address) {
             this.address = address;
+        }
+
+        boolean isConnected() {
+            return outcome.equals(CONNECTED);
         }
 
         boolean isConfigured() {

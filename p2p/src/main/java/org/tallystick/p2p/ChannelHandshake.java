@@ -63,7 +63,15 @@ final class ChannelHandshake {
             offer(link, ledger).offeredTo(member.get());
         } else if (!link.introductions().canIntroduce(ownNode)) {
             offer(link, ledger); // with one key per ledger, an introduction would reveal as much
-        } else if (link.introductions().addOwn(ownNode)) {
+        } else {
+            introduce(link, ledger);
+        }
+    }
+
+    /** Proves the ledger's node key, once per link. */
+    private static void introduce(PeerLink link, LedgerPeers ledger) {
+        NodeId ownNode = ledger.context().self();
+        if (link.introductions().canIntroduce(ownNode) && link.introductions().addOwn(ownNode)) {
             Bytes proof = link.proofs().prove(ledger.context().nodeKey());
             link.send(Frames.control(
                     FrameType.INTRODUCE,
@@ -164,6 +172,25 @@ final class ChannelHandshake {
         examineAll(link);
         inviteAll(link);
         logRejections(link);
+        if (!link.wasUsed()) { // otherwise normal: the ledger is in another process of this organisation
+            link.channels().all().forEach(this::checkForResponse);
+        }
+    }
+
+    /**
+     * Reports an overdue offer, which indicates a node with another genesis. That node cannot read the proof in the offer, so
+     * it gets an introduction, and can then report this node in turn.
+     */
+    private void checkForResponse(PeerChannel channel) {
+        PeerLink link = channel.link();
+        LedgerPeers ledger = channel.ledger();
+        if (channel.stage() == PeerChannel.Stage.OFFERED
+                && io.now() - channel.openedAt() > ledger.responseTimeoutNanos()) {
+            introduce(link, ledger);
+            link.proofs()
+                    .findProven(ledger::admits)
+                    .ifPresent(node -> ledger.problems().onUnanswered(link, node));
+        }
     }
 
     private void examineAll(PeerLink link) {
@@ -232,6 +259,7 @@ final class ChannelHandshake {
                             .setChannel(channel.number())
                             .setProof(proofFor(channel))
                             .setListen(listenAddress)
+                            .setUnknownFields(ChannelFeatures.own())
                             .build()));
         }
     }
@@ -254,12 +282,14 @@ final class ChannelHandshake {
         }
         link.proofs().noteProven(node);
         channel.acceptedBy(node);
-        if (!closeIfRejected(channel)) {
+        if (!closeIfRejected(channel) && !closeIfKeyIsInUse(channel)) {
+            channel.setAcceptsReports(ChannelFeatures.acceptsReports(message));
             link.send(Frames.control(
                     FrameType.CONFIRM,
                     Wire.Confirm.newBuilder()
                             .setChannel(channel.number())
                             .setListen(listenAddress)
+                            .setUnknownFields(ChannelFeatures.own())
                             .build()));
             channel.ledger().establish(channel, message.getListen());
         }
@@ -267,7 +297,8 @@ final class ChannelHandshake {
 
     void onConfirm(PeerLink link, Wire.Confirm message) throws ProtocolViolation {
         PeerChannel channel = awaiting(link, message.getChannel(), PeerChannel.Stage.ACCEPTED);
-        if (channel != null && !closeIfRejected(channel)) {
+        if (channel != null && !closeIfRejected(channel) && !closeIfKeyIsInUse(channel)) {
+            channel.setAcceptsReports(ChannelFeatures.acceptsReports(message));
             channel.ledger().establish(channel, message.getListen());
         }
     }
@@ -317,6 +348,13 @@ final class ChannelHandshake {
     /** Closes a channel, with the reason, if the ledger does not currently accept its peer. */
     private static boolean closeIfRejected(PeerChannel channel) {
         Optional<DisconnectCause> rejectionCause = channel.ledger().rejectionOf(channel.peer());
+        rejectionCause.ifPresent(disconnectCause -> channel.end(disconnectCause.code(), disconnectCause.text()));
+        return rejectionCause.isPresent();
+    }
+
+    /** Checked only after both sides have proven their keys, so that the rejected process knows which node rejected it. */
+    private static boolean closeIfKeyIsInUse(PeerChannel channel) {
+        Optional<DisconnectCause> rejectionCause = channel.ledger().rivalryOf(channel);
         rejectionCause.ifPresent(disconnectCause -> channel.end(disconnectCause.code(), disconnectCause.text()));
         return rejectionCause.isPresent();
     }

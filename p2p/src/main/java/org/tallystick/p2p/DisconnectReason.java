@@ -33,7 +33,9 @@ enum DisconnectReason {
     /** TLS or the first frames failed, or took too long. */
     HANDSHAKE_FAILED(14, false),
     /** No channel has been up on the link for too long. */
-    UNUSED(15, false);
+    UNUSED(15, false),
+    /** Another live process with the same node key is connected. */
+    KEY_IN_USE(16, true);
 
     private final int code;
     private final boolean persistent;

@@ -26,6 +26,7 @@ enum FrameType {
     ATTACHMENT(23, Frames.withPayload(MessageKind.ATTACHMENT.maxBytes()), SendPriority.BULK),
     PEERS(24, 4 << 10, SendPriority.PROMPT),
     BLOCK_DATA(25, Frames.withPayload(MessageKind.CONSENSUS.maxBytes()), SendPriority.PROPOSALS),
+    REPORT(26, Frames.withPayload(MessageKind.REPORT.maxBytes()), SendPriority.PROMPT),
     ANNOUNCE(32, Frames.withPayload(Frames.MAX_IDS * 32), SendPriority.PROMPT),
     REQUEST(33, Frames.withPayload(Frames.MAX_IDS * 32), SendPriority.PROMPT),
     MISSING(34, Frames.withPayload(Frames.MAX_IDS * 32), SendPriority.PROMPT),
@@ -85,6 +86,7 @@ enum FrameType {
             case SYNC_REQUEST -> SYNC_REQUEST;
             case SYNC_RESPONSE -> SYNC_RESPONSE;
             case ATTACHMENT -> ATTACHMENT;
+            case REPORT -> REPORT;
         };
     }
 

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -40,6 +41,7 @@ final class LedgerPeers {
     private final AddressBook book;
     private final PeerSearch search;
     private final RecentRejections rejections;
+    private final ConnectionProblems problems;
     private final ThrottledLogger log;
     private final PeerReputation penalties;
     private final Gossip gossip;
@@ -66,6 +68,7 @@ final class LedgerPeers {
         this.rejections =
                 new RecentRejections(name, port.knownHosts(), context.runtime()::wallClockMillis, io.logScope());
         this.log = LOG.in(io.logScope());
+        this.problems = new ConnectionProblems(context.self(), peers, book, port.timings(), io::now);
         this.penalties = new PeerReputation(port.timings().ban());
         this.gossip = new Gossip(io, port, peers, this.listener);
         this.relays = new Relays(io, context.runtime(), peers, this.listener);
@@ -107,6 +110,10 @@ final class LedgerPeers {
 
     RecentRejections rejections() {
         return rejections;
+    }
+
+    ConnectionProblems problems() {
+        return problems;
     }
 
     Gossip gossip() {
@@ -169,6 +176,33 @@ final class LedgerPeers {
         return Optional.empty();
     }
 
+    /**
+     * Returns the reason, if any, why a channel cannot replace the one to another process with the same node key. The
+     * connected process stays as long as it responds to a probe, so that two processes never displace each other. A process
+     * that arrives both before and after that response ran at the same time as the connected one, which no restart does.
+     */
+    Optional<DisconnectCause> rivalryOf(PeerChannel newcomer) {
+        PeerChannel current = peers.get(newcomer.peer());
+        if (current == null) {
+            return Optional.empty();
+        }
+        boolean isNew = current.addRival(newcomer.link().port());
+        OptionalLong unanswered = current.link().unansweredProbe();
+        if (unanswered.isEmpty()) {
+            current.link().probe(io.now());
+        } else if (io.now() - unanswered.getAsLong() > responseTimeoutNanos()) {
+            return Optional.empty();
+        }
+        return isNew || unanswered.isPresent()
+                ? rejection(DisconnectReason.DUPLICATE, "checking whether this node's previous process still runs")
+                : rejection(DisconnectReason.KEY_IN_USE, "another process with this node key is connected");
+    }
+
+    /** How long a live peer may take to respond to a probe or an offer. */
+    long responseTimeoutNanos() {
+        return port.timings().keepAlive().toNanos() / 2;
+    }
+
     private static Optional<DisconnectCause> rejection(DisconnectReason code, String text) {
         return Optional.of(new DisconnectCause(true, code, text));
     }
@@ -210,7 +244,7 @@ final class LedgerPeers {
         channels.add(channel);
     }
 
-    /** Establishes an agreed channel, replacing any channel to the same node in another process. */
+    /** Establishes an agreed channel, replacing any channel to an unresponsive process of the same node. */
     void establish(PeerChannel channel, Wire.Address listenAddress) {
         NodeId peer = channel.peer();
         PeerChannel old = peers.get(peer);
@@ -223,6 +257,7 @@ final class LedgerPeers {
         gone.ifPresent(other -> other.end(DisconnectReason.FULL, "replaced by a node that the ledger requires"));
         recordHostOf(channel);
         search.onUp(channel);
+        problems.onUp(peer);
         logAbout(peer)
                 .info(
                         "{}: connected with {} at {}, {}",
@@ -256,6 +291,7 @@ final class LedgerPeers {
             case SYNC_REQUEST -> deliver(from, MessageKind.SYNC_REQUEST, body);
             case SYNC_RESPONSE -> deliver(from, MessageKind.SYNC_RESPONSE, body);
             case ATTACHMENT -> deliver(from, MessageKind.ATTACHMENT, body);
+            case REPORT -> deliver(from, MessageKind.REPORT, body);
             case RELAY -> relays.onRelay(from, body);
             case RELAYED -> relays.onRelayed(from, body);
             case UNREACHABLE -> relays.onUnreachable(from, body);
@@ -273,6 +309,7 @@ final class LedgerPeers {
 
     void onEnded(PeerChannel channel, boolean wasUp, DisconnectCause disconnectCause) {
         channels.remove(channel);
+        problems.onEnded(channel, wasUp, disconnectCause);
         if (wasUp) {
             peers.remove(channel);
             gossip.onDown(channel);

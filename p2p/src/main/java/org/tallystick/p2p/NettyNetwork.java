@@ -14,6 +14,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.spi.transport.ConnectionProblem;
 import org.tallystick.spi.transport.LinkStatus;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
@@ -57,7 +58,7 @@ final class NettyNetwork implements Network {
         requireFits(payload, kind.maxBytes(), kind);
         PeerChannel peer = peers.get(to);
         if (peer != null) {
-            return peer.offer(Frames.direct(kind, payload));
+            return (kind != MessageKind.REPORT || peer.acceptsReports()) && peer.offer(Frames.direct(kind, payload));
         }
         if (kind != MessageKind.CONSENSUS || peers.size() == 0 || to.equals(self)) {
             return false;
@@ -146,6 +147,11 @@ final class NettyNetwork implements Network {
     @Override
     public List<String> attempts() {
         return ledger.book().attempts();
+    }
+
+    @Override
+    public List<ConnectionProblem> problems() {
+        return ledger.problems().list();
     }
 
     @Override

@@ -1,9 +1,12 @@
 package org.tallystick.p2p;
 
 import io.netty.buffer.ByteBuf;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
 import org.tallystick.p2p.wire.Wire;
 import org.tallystick.spi.transport.PeerInfo;
 
@@ -24,6 +27,8 @@ final class PeerChannel implements FrameAssembler.Sink {
         ENDED
     }
 
+    private static final int MAX_RIVALS = 8;
+
     private final PeerLink link;
     private final LedgerPeers ledger;
     private final int number;
@@ -37,7 +42,10 @@ final class PeerChannel implements FrameAssembler.Sink {
     private NodeId peer;
     private NodeId addressee; // the expected responder; null if the offer is for any node
     private Wire.Address listenAddress;
-    private long upSince;
+    private final long openedAt;
+    private final Set<PublicKey> rivals = new HashSet<>(0); // other ports that have proven the peer's key
+    private volatile long upSince;
+    private volatile boolean acceptsReports;
     private int creditHeldBack;
     private boolean starved;
     private long starvedSince;
@@ -56,6 +64,7 @@ final class PeerChannel implements FrameAssembler.Sink {
         this.link = link;
         this.ledger = ledger;
         this.number = number;
+        this.openedAt = ledger.io().now();
         this.peer = offeredBy;
         this.addressee = offeredBy;
         this.stage = offeredBy == null ? Stage.OFFERED : Stage.ACCEPTED;
@@ -93,6 +102,31 @@ final class PeerChannel implements FrameAssembler.Sink {
     /** The peer's advertised address; without a host, its link's address applies. */
     Wire.Address listenAddress() {
         return listenAddress;
+    }
+
+    /** The node that has proven its key on the link, and that this channel is with or was offered to; or null. */
+    NodeId provenPeer() {
+        return peer != null ? peer : addressee;
+    }
+
+    boolean acceptsReports() {
+        return acceptsReports;
+    }
+
+    void setAcceptsReports(boolean accepts) {
+        acceptsReports = accepts;
+    }
+
+    /** Records another port that has proven the peer's key; returns whether it is new. */
+    boolean addRival(PublicKey port) {
+        if (rivals.size() == MAX_RIVALS && !rivals.contains(port)) {
+            rivals.clear();
+        }
+        return rivals.add(port);
+    }
+
+    long openedAt() {
+        return openedAt;
     }
 
     long upSince() {

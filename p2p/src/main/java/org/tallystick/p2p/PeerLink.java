@@ -9,6 +9,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -78,6 +79,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     private boolean direct;
     private boolean wasUsed;
     private boolean paused;
+    private OptionalLong probeSentAt = OptionalLong.empty(); // also its nonce
 
     /** Creates an unstarted link; {@code dialled} is null for an inbound link. */
     PeerLink(LinkEvents events, LongSupplier clock, DialTarget dialled) {
@@ -216,6 +218,17 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         return true;
     }
 
+    /** Sends a PING, whose PONG proves that the peer's process was alive after this call. */
+    void probe(long now) {
+        probeSentAt = OptionalLong.of(now);
+        send(Frames.ping(now));
+    }
+
+    /** When the last {@link #probe} was sent; empty once it has a response. */
+    OptionalLong unansweredProbe() {
+        return probeSentAt;
+    }
+
     // --- the stages ---
 
     @Override
@@ -306,10 +319,17 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
                 send(Frames.control(
                         FrameType.PONG, Wire.Pong.newBuilder().setNonce(nonce).build()));
             }
-            case PONG -> writer.onPong(Frames.read(Wire.Pong.parser(), body).getNonce(), clock.getAsLong());
+            case PONG -> onPong(Frames.read(Wire.Pong.parser(), body).getNonce());
             case CREDIT -> LOG.trace("credit for a channel that has ended");
             default -> events.onFrame(this, type, body);
         }
+    }
+
+    private void onPong(long nonce) {
+        if (probeSentAt.equals(OptionalLong.of(nonce))) {
+            probeSentAt = OptionalLong.empty();
+        }
+        writer.onPong(nonce, clock.getAsLong());
     }
 
     private boolean takeCredit(Wire.Credit credit) {

@@ -48,13 +48,14 @@ final class PeerSearch {
         if (link == null) {
             return;
         }
+        entry.failure = null;
         PeerChannel channel = link.channels().of(ledger);
         if (channel == null && entry.retry == null && hasSlotFor(entry)) {
             entry.outcome = entry.rejections == 0 ? UNANSWERED : entry.outcome;
             entry.failures = Math.max(1, entry.failures); // until there is a response
             port.handshake().requestChannel(link, ledger);
         } else if (channel != null && channel.isUp()) {
-            entry.outcome = "connected";
+            entry.outcome = AddressBook.CONNECTED;
             entry.failures = 0;
             entry.reached = true;
             entry.needed = peers.isEssential(channel.peer());
@@ -85,7 +86,8 @@ final class PeerSearch {
         AddressBook.Entry entry = book.get(address);
         boolean isServed =
                 isConnected(entry.node) && peers.get(entry.node).link().isDirect() && io.now() - entry.trustedUntil < 0;
-        return !isServed && hasSlotFor(entry);
+        // After a failure, only another attempt shows whether the node is reachable in both directions.
+        return (!isServed || entry.failure != null) && hasSlotFor(entry);
     }
 
     /** The node that is charged for an attempt at an address; none for a configured address. */
@@ -122,6 +124,7 @@ final class PeerSearch {
         entry.failures++;
         if (disconnectCause.code() != DisconnectReason.UNUSED) { // UNUSED is less informative than the offer's result
             entry.outcome = disconnectCause.asOutcome();
+            entry.failure = new AddressBook.DialFailure(disconnectCause.code(), io.now());
         }
         if (shouldGiveUp(entry) && !entry.reached && peers.size() > 0) {
             book.remove(entry);

@@ -100,10 +100,14 @@ class LedgerPeersTest {
     }
 
     @Test
-    void aChannelFromAnotherPortReplacesTheOldOne() {
+    void aChannelFromAnotherPortReplacesAnOldOneThatDoesNotRespond() {
         FakeLink old = port.accept();
         old.join(LEDGER, PEER, 0);
         FakeLink fresh = port.accept();
+        fresh.join(LEDGER, PEER, 0);
+        assertThat(ledger.peers().get(idOf(PEER)).link()).isSameAs(old.link);
+
+        port.advance(TIMINGS.keepAlive());
         fresh.join(LEDGER, PEER, 0);
         assertThat(old.received()).containsExactly("CLOSE REPLACED");
         old.hangUp();

@@ -107,16 +107,6 @@ class TopologyTest extends TransportTestBase {
     }
 
     @Test
-    void aChannelOfARestartedProcessReplacesTheOldOne() throws Exception {
-        TestNode node = start(1, transport());
-        RawPeer old = peerOf(node, 2);
-        peerOf(node, 2);
-        assertThat(old.readGoodbye()).isEqualTo(DisconnectReason.REPLACED);
-        await("both heard of", () -> node.listener().connected().size() == 2);
-        assertThat(node.listener().disconnected()).hasSize(1);
-    }
-
-    @Test
     void thePortWithTheLargerKeyFollowsTheDecisionOfTheOther() throws Exception {
         TestNode node = start(1, transport());
         PrivateKey smaller = portKey(node, -1);

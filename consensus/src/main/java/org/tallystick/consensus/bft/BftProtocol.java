@@ -2,6 +2,7 @@ package org.tallystick.consensus.bft;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -136,5 +137,10 @@ final class BftProtocol implements ConsensusProtocol {
     @Override
     public EngineStatus status() {
         return epoch.status();
+    }
+
+    @Override
+    public Optional<NodeId> leader() {
+        return Optional.of(epoch.leader());
     }
 }

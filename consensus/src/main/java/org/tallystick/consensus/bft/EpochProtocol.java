@@ -318,6 +318,10 @@ final class EpochProtocol {
         return false;
     }
 
+    NodeId leader() {
+        return core.committee().node(core.committee().leader(core.views().current()));
+    }
+
     private String detail() {
         ViewTable views = core.views();
         String leader = core.committee().name(core.committee().leader(views.current()));

@@ -495,6 +495,15 @@ final class Sealer implements Producer {
     }
 
     @Override
+    public Optional<NodeId> leader() {
+        return Optional.of(core.validators().get(dueAuthority()).node());
+    }
+
+    private int dueAuthority() {
+        return PoaHeaderFields.inTurn(tree.headHeight() + 1, core.validators().size());
+    }
+
+    @Override
     public String detail() {
         if (missingSeal > 0) {
             return "its store is older than its signing watermark. It has sealed a block at height " + missingSeal
@@ -512,9 +521,8 @@ final class Sealer implements Producer {
                                     core.validators().get(authority).name())
                             .collect(Collectors.joining(", "));
         }
-        int due =
-                PoaHeaderFields.inTurn(tree.headHeight() + 1, core.validators().size());
-        return "the next block is due from " + core.validators().get(due).name()
+        return "the next block is due from "
+                + core.validators().get(dueAuthority()).name()
                 + (core.own().highest() > tree.headHeight()
                         ? "; it may have sealed up to height " + core.own().highest()
                                 + " before, and seals only above it"

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.Diagnosis;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -84,7 +86,13 @@ class EmbeddedClusterIT {
 
     @Test
     void validatorsThatFailWhileTheirProcessLivesAreNamedAndTheLedgerIsReadyWhenTheyContinue() throws Exception {
-        Health expected = new Health.Stalled(new Health.StallReport.NoQuorum(2, 3, List.of("node-2", "node-3")));
+        Predicate<Health> isExpected = health -> health instanceof Health.Stalled stalled
+                && stalled.report() instanceof Health.StallReport.NoQuorum report
+                && report.equals(new Health.StallReport.NoQuorum(2, 3, List.of("node-2", "node-3"), report.findings()))
+                && report.findings().stream()
+                        .map(Diagnosis.Finding::cause)
+                        .toList()
+                        .equals(List.of(Diagnosis.Cause.DISK_FULL, Diagnosis.Cause.DISK_FULL));
         List<Health> reported = new CopyOnWriteArrayList<>();
         InMemoryStorage disk = new InMemoryStorage();
         InMemoryStorage other = new InMemoryStorage();
@@ -102,7 +110,7 @@ class EmbeddedClusterIT {
             other.faults(new FullDisk());
             CompletableFuture<SubmitResult> waiting =
                     account.call(TokenContract.ID, TokenCalls.issue("USD", account.id(), 1));
-            await().atMost(Duration.ofSeconds(20)).until(() -> reported.contains(expected));
+            await().atMost(Duration.ofSeconds(20)).until(() -> reported.stream().anyMatch(isExpected));
             CompletableFuture<Void> ready = node.ready();
             assertThat(ready).isNotDone();
             disk.faults(StorageFaults.NONE);

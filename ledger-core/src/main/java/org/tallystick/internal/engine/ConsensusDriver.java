@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -67,6 +68,7 @@ public final class ConsensusDriver {
     // Written by the consensus thread, read by health checks.
     private volatile long eventStartedAt; // when handling of the current event started; 0 between events
     private volatile EngineStatus status;
+    private volatile Optional<NodeId> leader = Optional.empty();
     private volatile boolean started;
 
     public ConsensusDriver(ConsensusProtocol protocol, NodeRuntime runtime, NodeLifecycle lifecycle) {
@@ -158,6 +160,11 @@ public final class ConsensusDriver {
         return started;
     }
 
+    /** The leader as of the latest status. */
+    public Optional<NodeId> leader() {
+        return leader;
+    }
+
     /** The latest status of the protocol. */
     public EngineStatus status() {
         return status;
@@ -203,6 +210,7 @@ public final class ConsensusDriver {
     private void refreshStatus() {
         isStatusRefreshScheduled.set(false);
         status = protocol.status();
+        leader = protocol.leader();
         started = true;
     }
 

@@ -1,6 +1,8 @@
 package org.tallystick.internal.node;
 
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
@@ -45,5 +47,10 @@ final class CheckpointConsensusFilter implements ConsensusProtocol {
     @Override
     public EngineStatus status() {
         return protocol.status();
+    }
+
+    @Override
+    public Optional<NodeId> leader() {
+        return protocol.leader();
     }
 }

@@ -16,6 +16,9 @@ import org.tallystick.api.StoreCorruption;
 import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryConsent;
+import org.tallystick.internal.diagnosis.NodeCondition;
+import org.tallystick.internal.diagnosis.NodeReport;
+import org.tallystick.internal.diagnosis.ReportExchange;
 import org.tallystick.internal.engine.ConsensusDriver;
 import org.tallystick.internal.engine.ForkDetector;
 import org.tallystick.internal.execution.BlockState;
@@ -38,7 +41,8 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.support.TaskWarnings;
 
 /**
- * Derives a node's health from its components, and sends its status to peers. Thread-safe; never blocks.
+ * Derives a node's health from its components, and sends its status and report to peers. The health has no findings yet:
+ * {@link DiagnosisCollector} adds them. Thread-safe; never blocks.
  *
  * @param stakeWarnings the latest warnings about this validator's stake
  * @param taskWarnings the warnings of background tasks that end with this node, not with its supervisor
@@ -59,6 +63,7 @@ record HealthMonitor(
         RecoveryConsent recoveries,
         ForkDetector forkDetector,
         ReleaseWatch releases,
+        ReportExchange reports,
         ChainProgress blocks,
         AtomicReference<List<Health.Warning>> stakeWarnings,
         TaskWarnings taskWarnings,
@@ -91,6 +96,54 @@ record HealthMonitor(
         if (!Arrays.equals(lastSentStatus.getAndSet(status), status) || (validates && !isIdle && round % 2 == 0)) {
             peerNetwork.peers().forEach(peer -> peerNetwork.send(peer.id(), MessageKind.STATUS, status));
         }
+        reports.round(ownState(), isIdle);
+    }
+
+    /** Reports this node's condition at once: to a new peer, or before it leaves the network after a failure. */
+    void sendReports() {
+        reports.sendChanges(ownState());
+    }
+
+    private ReportExchange.OwnState ownState() {
+        Optional<Health.Failure> failure = lifecycle.failure();
+        ValidatorSet validators = chain.head().epochInfo().config().validators();
+        return new ReportExchange.OwnState(
+                failure.map(NodeCondition::of).orElseGet(() -> condition(validators)),
+                failure.isPresent(),
+                validators,
+                synchronizer.liveness()::isAlive);
+    }
+
+    private NodeCondition condition(ValidatorSet validators) {
+        if (isBehind()) {
+            return NodeCondition.BEHIND;
+        } else if (isStuck()) {
+            return NodeCondition.BLOCKED;
+        }
+        EngineStatus status = driver.status();
+        boolean shouldVote = driver.hasStarted()
+                && status.epoch() == validators.epoch()
+                && validators.indexOf(self).isPresent();
+        return switch (status.role()) {
+            case CONFIRMING -> NodeCondition.CONFIRMING;
+            case LOST_JOURNAL -> NodeCondition.LOST_JOURNAL;
+            case BELOW_WATERMARK -> NodeCondition.BELOW_WATERMARK;
+            case OBSERVER -> shouldVote ? NodeCondition.NO_VOTING_KEY : NodeCondition.NORMAL;
+            case VALIDATOR ->
+                releases.missingVersions().stream()
+                        .findFirst()
+                        .map(missing -> NodeCondition.of(new Health.Failure.VersionMissing(missing)))
+                        .orElse(NodeCondition.NORMAL);
+        };
+    }
+
+    /** Returns why this validator does not vote, if it is suspended. */
+    Optional<StallReport.VotingSuspended> suspension() {
+        EngineStatus status = driver.status();
+        return switch (status.role()) {
+            case VALIDATOR, OBSERVER -> Optional.empty();
+            case CONFIRMING, LOST_JOURNAL, BELOW_WATERMARK -> Optional.of(suspension(status));
+        };
     }
 
     /** Returns the cause and the remedy while this validator lacks a record of its votes, and logs them. */
@@ -113,10 +166,21 @@ record HealthMonitor(
                         config,
                         validators.indexOf(self).orElse(-1),
                         isOnline,
-                        i -> isOnline.test(i) && !voting.get(i),
+                        i -> isOnline.test(i)
+                                && !voting.get(i)
+                                && hasLostVotes(validators.get(i).node()),
                         selected -> isQuorum(validators, selected),
                         watermarkTracker.lossCode())
                 .advise(status);
+    }
+
+    /** A validator that is only catching up or confirming its votes will vote again, so it is no reason for a recovery. */
+    private boolean hasLostVotes(NodeId peer) {
+        return reports.observationOf(peer)
+                .report()
+                .map(NodeReport::condition)
+                .map(condition -> condition == NodeCondition.LOST_JOURNAL || condition == NodeCondition.BELOW_WATERMARK)
+                .orElse(true);
     }
 
     /** Whether enough validators are connected, voting or not. */
@@ -236,7 +300,7 @@ record HealthMonitor(
         if (snapshotProblem.isPresent()) {
             return new Health.Stalled(
                     peerNetwork.peers().isEmpty()
-                            ? new StallReport.NoPeers(peerNetwork.attempts())
+                            ? new StallReport.NoPeers(peerNetwork.attempts(), List.of())
                             : new StallReport.SnapshotUnavailable(SafeText.line(snapshotProblem.get())));
         }
         Optional<SnapshotProgress> snapshot = synchronizer.snapshot();
@@ -249,7 +313,7 @@ record HealthMonitor(
             return new Health.Stalled(new StallReport.BlocksPrunedByPeers(height, synchronizer.target()));
         }
         if (synchronizer.isBelowCheckpoint() && peerNetwork.peers().isEmpty()) {
-            return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts()));
+            return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts(), List.of()));
         }
         if (isBehind()) {
             return new Health.CatchingUp(height, synchronizer.target());
@@ -261,7 +325,7 @@ record HealthMonitor(
         ValidatorSet validators = config.validators();
         boolean alone = validators.powerOf(i -> validators.get(i).node().equals(self)) >= validators.quorum();
         if (peerNetwork.peers().isEmpty() && !alone) {
-            return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts()));
+            return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts(), List.of()));
         }
         if (status.role() == Role.BELOW_WATERMARK) {
             return new Health.Stalled(suspension(status));
@@ -292,8 +356,8 @@ record HealthMonitor(
             List<String> gone = names(
                     validators,
                     i -> !present.get(i) && isOffline(validators.get(i).node()));
-            return new Health.Stalled(
-                    new StallReport.NoQuorum(present.cardinality(), needed, gone.isEmpty() ? missing : gone));
+            return new Health.Stalled(new StallReport.NoQuorum(
+                    present.cardinality(), needed, gone.isEmpty() ? missing : gone, List.of()));
         }
         if (suspended) {
             return new Health.Stalled(suspension(status));
@@ -307,7 +371,7 @@ record HealthMonitor(
                             .missingVersion()
                             .filter(version -> version.height() > chain.head().height())
                             .map(StallReport.VersionNeeded::new))
-                    .orElseGet(() -> new StallReport.ConsensusDelayed(status.silent(), status.detail())));
+                    .orElseGet(() -> new StallReport.ConsensusDelayed(status.silent(), status.detail(), List.of())));
         }
         Health.Role role = status.role() == Role.VALIDATOR ? Health.Role.VALIDATOR : Health.Role.OBSERVER;
         return new Health.Running(role, warnings(missing));

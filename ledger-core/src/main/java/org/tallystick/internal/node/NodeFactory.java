@@ -34,6 +34,7 @@ import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.chain.StoreVerifier;
+import org.tallystick.internal.diagnosis.ReportExchange;
 import org.tallystick.internal.engine.CompactSender;
 import org.tallystick.internal.engine.ConsensusDriver;
 import org.tallystick.internal.engine.DurableEffectQueue;
@@ -455,6 +456,7 @@ public final class NodeFactory {
                 forkDetector,
                 new ReleaseWatch(
                         contracts, chain, clock, config.validatorKeys(), admission, runtime.callbacks("releases")),
+                new ReportExchange(self, peers, runtime::wallClockMillis, clock::monotonicMillis),
                 new ChainProgress(chain.head().height()),
                 new AtomicReference<>(List.of()),
                 new TaskWarnings(),
@@ -544,6 +546,7 @@ public final class NodeFactory {
             repairer.close(reason);
             changes.shutDown(reason);
         });
+        lifecycle.onFailure(failure -> health.sendReports());
         BlockState head = chain.head();
         whenActive(this::joinNetwork);
         NodeParts parts = new NodeParts(

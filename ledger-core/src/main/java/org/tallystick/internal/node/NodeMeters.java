@@ -2,13 +2,14 @@ package org.tallystick.internal.node;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.tallystick.api.Diagnosis;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerAttachments;
@@ -26,7 +27,6 @@ import org.tallystick.internal.mempool.RejectionMeter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.PublicKey;
-import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.LedgerStore;
@@ -87,16 +87,12 @@ final class NodeMeters {
         BlockState head = node.chain().head();
         ValidatorSet validators = head.epochInfo().config().validators();
         BitSet present = health.isLive() ? node.health().present(validators) : new BitSet();
-        List<String> names =
-                validators.validators().stream().map(Validator::name).toList();
+        List<String> names = DiagnosisCollector.uniqueNames(validators);
         List<Metrics.Participation> participation = new ArrayList<>();
         for (int i = 0; i < validators.size(); i++) {
             PublicKey key = validators.get(i).key();
-            String suffix = Collections.frequency(names, names.get(i)) == 1
-                    ? ""
-                    : " " + key.encoded().slice(0, 4).toHex();
             participation.add(new Metrics.Participation(
-                    names.get(i) + suffix,
+                    names.get(i),
                     present.get(i),
                     proposed.getOrDefault(key, 0L),
                     signed.getOrDefault(key, 0L),
@@ -123,6 +119,23 @@ final class NodeMeters {
                 withPendingActions(withExecutionFaults(services), head, quotas, ledger),
                 ledger.service(Projection.class).map(Projection::lag),
                 ledger.service(LedgerAttachments.class).map(LedgerAttachments::usage));
+    }
+
+    /** Returns one series for each cause of each validator. */
+    static List<Metrics.Series> seriesOf(List<Diagnosis.Finding> findings) {
+        return findings.stream()
+                .map(finding -> Map.of(
+                        "cause", finding.cause().name(),
+                        "validator", finding.validator().orElse("")))
+                .distinct()
+                .map(labels -> new Metrics.Series(
+                        "tallystick_diagnosis",
+                        Metrics.MetricType.GAUGE,
+                        "1 for each cause that the diagnosis names",
+                        "",
+                        new TreeMap<>(labels),
+                        1))
+                .toList();
     }
 
     private List<Metrics.Series> withExecutionFaults(List<Metrics.Series> services) {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.Diagnosis;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerOperations;
 import org.tallystick.api.Metrics;
@@ -39,6 +40,7 @@ final class NodeOperations implements LedgerOperations {
     @Override
     public Metrics metrics() {
         List<Metrics.Series> series = new ArrayList<>(supervisor.serviceMetrics());
+        series.addAll(NodeMeters.seriesOf(supervisor.diagnose().findings()));
         supervisor.runtimes().tenant().map(TenantMemory::metrics).ifPresent(series::addAll);
         return supervisor.meters().read(supervisor.node(), ledger, List.copyOf(series));
     }
@@ -61,6 +63,11 @@ final class NodeOperations implements LedgerOperations {
     @Override
     public CompletableFuture<RepairReport> repair() {
         return supervisor.change(parts -> parts.repairer().repair());
+    }
+
+    @Override
+    public Diagnosis diagnosis() {
+        return supervisor.diagnose().diagnosis();
     }
 
     @Override

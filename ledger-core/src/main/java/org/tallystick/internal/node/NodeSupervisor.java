@@ -26,6 +26,7 @@ import org.tallystick.api.StoreCorruption;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.RecoveryConsent;
+import org.tallystick.internal.diagnosis.Diagnostician;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.PollingKeeper;
@@ -438,10 +439,14 @@ public final class NodeSupervisor {
     }
 
     Health health() {
-        return withServices(healthOfNode());
+        return withServices(diagnose().health());
     }
 
-    /** Returns the health without the services' warnings, which are the most expensive part. */
+    Diagnostician diagnose() {
+        return new DiagnosisCollector(node.health()).diagnose(healthOfNode());
+    }
+
+    /** Returns the health without the findings and the services' warnings, which are the most expensive part. */
     Health healthOfNode() {
         if (closed) {
             return new Health.Closed();

@@ -114,6 +114,7 @@ final class PeerMessageRouter implements NetworkListener {
         connected.add(peer);
         synchronizer.connected(peer);
         fetcher.connected(peer);
+        health.reports().onConnected(peer);
         synchronized (early) {
             if (!networkOpen) {
                 early.add(peer);
@@ -136,6 +137,7 @@ final class PeerMessageRouter implements NetworkListener {
 
     private void sendInitialMessages(NodeId peer) {
         peerNetwork.send(peer, MessageKind.STATUS, health.status());
+        health.sendReports();
         driver.post(new EngineEvent.PeerConnected(peer));
         evidence.onConnected(peer);
         forkDetector.connected(peer);
@@ -156,6 +158,8 @@ final class PeerMessageRouter implements NetworkListener {
         server.disconnected(peer);
         evidence.disconnected(peer);
         forkDetector.disconnected(peer);
+        health.reports()
+                .onDisconnected(peer, health.chain().head().epochInfo().config().validators());
         onLost.accept(peer);
     }
 
@@ -178,7 +182,11 @@ final class PeerMessageRouter implements NetworkListener {
                 }
             }
             case ATTACHMENT -> attachments.accept(from, payload);
-            case STATUS -> synchronizer.status(from, payload, forkDetector::compare);
+            case STATUS -> {
+                health.reports().onStatus(from, health.chain().head().height());
+                synchronizer.status(from, payload, forkDetector::compare);
+            }
+            case REPORT -> health.reports().onReport(from, payload);
             case SYNC_REQUEST -> server.request(from, gossip.sourceOf(from), payload);
             case SYNC_RESPONSE -> fetcher.response(from, payload, () -> synchronizer.response(from, payload));
         }

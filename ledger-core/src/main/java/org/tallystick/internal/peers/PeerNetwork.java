@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.spi.transport.ConnectionProblem;
 import org.tallystick.spi.transport.LinkStatus;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
@@ -66,6 +67,11 @@ public final class PeerNetwork {
     /** See {@link Network#attempts}. */
     public List<String> attempts() {
         return network.map(Network::attempts).orElse(List.of());
+    }
+
+    /** See {@link Network#problems}. */
+    public List<ConnectionProblem> problems() {
+        return network.map(Network::problems).orElse(List.of());
     }
 
     /** See {@link Network#warnings}. */

@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -97,6 +98,12 @@ public final class ValidatorLiveness {
     public boolean isAlive(NodeId peer) {
         return idle.contains(peer)
                 || round.get() - lastSeen.getOrDefault(peer, Long.MIN_VALUE / 2) <= MAX_SILENT_ROUNDS;
+    }
+
+    /** Returns the height in a connected peer's last status. */
+    public OptionalLong heightOf(NodeId peer) {
+        Long height = heights.get(peer);
+        return height == null ? OptionalLong.empty() : OptionalLong.of(height);
     }
 
     /** Whether a peer has disconnected within about the last two seconds. */

@@ -1,6 +1,8 @@
 package org.tallystick.spi.consensus;
 
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.tallystick.model.NodeId;
 
 /**
  * A consensus protocol as a deterministic state machine: events in, effects out. It has no threads, sockets, clock, files or
@@ -18,4 +20,9 @@ public interface ConsensusProtocol {
 
     /** The state of the protocol, for health and diagnostics. Called on the same thread. */
     EngineStatus status();
+
+    /** The node of the validator that proposes next, for diagnostics; empty by default. Called on the same thread. */
+    default Optional<NodeId> leader() {
+        return Optional.empty();
+    }
 }

@@ -11,7 +11,9 @@ public enum MessageKind {
     /** The response to a sync request. */
     SYNC_RESPONSE(34 << 20),
     /** An attachment request or encrypted response. Lower priority than consensus. */
-    ATTACHMENT(68 << 10);
+    ATTACHMENT(68 << 10),
+    /** A node's report on its own condition, used only for diagnosis. A transport may drop it for a peer of an older version. */
+    REPORT(1 << 10);
 
     private final int maxBytes;
 

@@ -88,6 +88,14 @@ public interface Network extends AutoCloseable {
         return List.of();
     }
 
+    /**
+     * Returns the current reasons why connections fail, for the node's diagnosis. The list is a bounded copy, and empty by
+     * default. Called frequently; must not block.
+     */
+    default List<ConnectionProblem> problems() {
+        return List.of();
+    }
+
     /** Returns warnings for the node's health, such as a failed timer of the transport. Called frequently; must not block. */
     default List<String> warnings() {
         return List.of();

@@ -27,7 +27,7 @@ import org.tallystick.support.TaskWarnings;
 @Timeout(30)
 class HealthWatchTest {
     private static final Health WELL = new Health.Running(Health.Role.VALIDATOR, List.of());
-    private static final Health STALLED = new Health.Stalled(new StallReport.NoPeers(List.of()));
+    private static final Health STALLED = new Health.Stalled(new StallReport.NoPeers(List.of(), List.of()));
 
     private final SystemRuntime runtime = new SystemRuntime("watched", (thread, thrown) -> {});
     private final Executor callbacks = runtime.callbacks("callbacks");

@@ -3,6 +3,7 @@ package org.tallystick.consensus.internal.forkchoice;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.tallystick.codec.MalformedException;
@@ -267,6 +268,11 @@ public final class ForkProtocol implements ConsensusProtocol {
                 0,
                 true,
                 producer.canDeclareLoss());
+    }
+
+    @Override
+    public Optional<NodeId> leader() {
+        return head.equals(Hash.ZERO) ? Optional.empty() : producer.leader();
     }
 
     private String detail() {

@@ -1,6 +1,7 @@
 package org.tallystick.consensus.internal.forkchoice;
 
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -78,4 +79,9 @@ public interface Producer {
 
     /** A short human-readable status. */
     String detail();
+
+    /** The node from which the next block is due; empty if any node may produce it. */
+    default Optional<NodeId> leader() {
+        return Optional.empty();
+    }
 }

@@ -97,13 +97,15 @@ final class StatusCommand implements Remote {
         ledger.state()
                 .schemas()
                 .forEach((name, decoder) -> versions.put(name, decoder.schema().version()));
+        DiagnosisReport diagnosis = new DiagnosisReport(ledger.operations().diagnosis());
         VersionReport report = VersionReport.of(node, health);
         List<String> lines = new ArrayList<>(List.of(
                 health.describe(),
                 "Ledger:     " + ledger.chainId(),
                 "Last block: " + now.head().height() + " of " + now.head().timestamp() + ", epoch " + now.epoch(),
-                "Validators: " + line(validators),
-                "Contracts:  " + line(versions)));
+                "Validators: " + line(validators)));
+        lines.addAll(diagnosis.lines());
+        lines.add("Contracts:  " + line(versions));
         lines.addAll(report.lines());
         lines.add("Version:    " + BuildInfo.current().describe());
         boolean databaseAdvanced = projectedHeight(now) > projectedBefore;
@@ -116,6 +118,7 @@ final class StatusCommand implements Remote {
                 .with("epoch", Long.toString(now.epoch()))
                 .with("peers", now.peers())
                 .with("validators", validators)
+                .with("diagnosis", diagnosis.asJson())
                 .with("contracts", versions)
                 .with("inForce", report.activeAsJson())
                 .with("coming", report.pendingAsJson())

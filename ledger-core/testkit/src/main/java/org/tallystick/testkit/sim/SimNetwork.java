@@ -301,6 +301,9 @@ public final class SimNetwork {
                 return relay(from, to, payload);
             }
         }
+        if (kind == MessageKind.REPORT) {
+            return sendReport(from, to, payload);
+        }
         boolean lies = kind != MessageKind.CONSENSUS && links[from.slot()][to].corruptsSync();
         byte[] content = lies ? corrupt(payload) : payload;
         long what = trace.digestOf(content);
@@ -315,6 +318,27 @@ public final class SimNetwork {
                 receiver().message(from, kind, content, what);
             }
         });
+    }
+
+    /** A report affects only the diagnosis. It draws no random numbers, so that it does not change the course of a run. */
+    private boolean sendReport(SimEndpoint from, int to, byte[] payload) {
+        SimLink link = links[from.slot()][to];
+        Packet packet = new Packet(from, to) {
+            @Override
+            boolean isSurelyIgnored(long time) {
+                return false;
+            }
+
+            @Override
+            void arrive() {
+                receiver().message(from, MessageKind.REPORT, payload, 0);
+            }
+        };
+        if (packet.isConnected() && !link.isBlocked()) {
+            packet.departure = from.runtime().now();
+            scheduleArrival(packet, packet.departure + link.delay(0));
+        }
+        return packet.isConnected();
     }
 
     /** Relays through exactly one peer. Attempts through unsuitable relays are not simulated. */
@@ -502,7 +526,7 @@ public final class SimNetwork {
         static Queueing of(MessageKind kind) {
             SimUplink.Priority priority = switch (kind) {
                 case CONSENSUS -> SimUplink.Priority.URGENT;
-                case STATUS, SYNC_REQUEST -> SimUplink.Priority.PROMPT;
+                case STATUS, SYNC_REQUEST, REPORT -> SimUplink.Priority.PROMPT;
                 case SYNC_RESPONSE, ATTACHMENT -> SimUplink.Priority.BULK;
             };
             return new Queueing(priority, null, () -> false);

@@ -69,7 +69,7 @@ class NodeAndPeersTest {
 
     @Test
     void peerThatConnectsDuringStartupReceivesTheStatus() {
-        assertThat(sent).containsExactly(MessageKind.STATUS);
+        assertThat(sent).containsExactly(MessageKind.STATUS, MessageKind.REPORT);
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.tallystick.consensus.bft.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.Diagnosis;
+import org.tallystick.api.Diagnosis.Cause;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.StallReport;
 import org.tallystick.consensus.bft.BftSimEngine;
@@ -74,7 +77,65 @@ class HealthTest {
     }
 
     private static Predicate<Health> without(int present, String... missing) {
-        return new Health.Stalled(new StallReport.NoQuorum(present, 3, List.of(missing)))::equals;
+        return health -> health instanceof Health.Stalled stalled
+                && stalled.report() instanceof StallReport.NoQuorum report
+                && report.equals(new StallReport.NoQuorum(present, 3, List.of(missing), report.findings()));
+    }
+
+    private Diagnosis diagnosis(int machine) {
+        return cluster.machine(machine).ledger().operations().diagnosis();
+    }
+
+    private void awaitCauses(String validator, List<Cause> causes, int... machines) {
+        boolean held = cluster.runUntil(
+                () -> IntStream.of(machines)
+                        .allMatch(machine ->
+                                diagnosis(machine).causesOf(validator).equals(causes)),
+                8 * SECOND);
+        assertThat(held)
+                .as("%s", IntStream.of(machines).mapToObj(this::diagnosis).toList())
+                .isTrue();
+    }
+
+    @Test
+    void aHealthyNetworkHasALeaderAllLinksAndNoFindings() {
+        open(1);
+        cluster.run(SECOND);
+
+        for (int machine : everyone()) {
+            assertThat(diagnosis(machine).findings()).isEmpty();
+            assertThat(diagnosis(machine).leader()).isPresent();
+            assertThat(diagnosis(machine).validators()).hasSize(4).allSatisfy(validator -> {
+                assertThat(validator.voting()).isTrue();
+                assertThat(validator.lag()).contains(0L);
+                assertThat(validator.connectedTo().orElseThrow()).hasSize(3).doesNotContain(validator.name());
+            });
+        }
+    }
+
+    @Test
+    void aWrongClockIsNamedOnAllNodesWithoutABlock() {
+        open(1);
+
+        cluster.machine(3).clock().setOffset(600_000);
+        awaitCauses("v3", List.of(Cause.CLOCK_SKEW), everyone());
+        assertThat(diagnosis(3).findings()).hasSize(1);
+        assertThat(health(3).warningsOf(Health.ClockDifference.class))
+                .containsExactly(new Health.ClockDifference(Duration.ofMinutes(10)));
+
+        cluster.machine(3).clock().setOffset(0);
+        awaitCauses("v3", List.of(), everyone());
+        assertThat(cluster.machine(0).ledger().head().height()).isZero();
+    }
+
+    @Test
+    void aLinkThatLosesOneDirectionIsNamed() {
+        open(0);
+
+        cluster.network().link(0, 3).setBlocked(true);
+
+        awaitCauses("v3", List.of(Cause.ONE_WAY), 0);
+        assertThat(diagnosis(1).validators().get(3).connectedTo()).contains(List.of("v1", "v2"));
     }
 
     @Test
@@ -84,6 +145,7 @@ class HealthTest {
         awaitHealth(running("v2"), 3 * SECOND, 0, 1, 3, 4);
         cluster.machine(3).pause(30 * SECOND);
         awaitHealth(without(2, "v2", "v3"), 3 * SECOND, 0, 1, 4);
+        awaitCauses("v2", List.of(Cause.UNRESPONSIVE), 0, 1, 4);
         cluster.run(10 * SECOND);
         assertThat(cluster.machine(0).ledger().operations().peers())
                 .as("the links")
@@ -100,6 +162,8 @@ class HealthTest {
         cluster.machine(2).disk().setFailing(true);
         awaitHealth(Health.Failed.class::isInstance, 5 * SECOND, 1, 2);
         awaitHealth(without(2, "v1", "v2"), 3 * SECOND, 0, 3, 4);
+        awaitCauses("v1", List.of(Cause.DISK_FULL), 0, 1, 3, 4);
+        assertThat(health(0).describe()).contains("The operator of v1 frees disk space");
         assertThat(cluster.machine(0).ledger().operations().peers())
                 .as("the links")
                 .hasSize(2);

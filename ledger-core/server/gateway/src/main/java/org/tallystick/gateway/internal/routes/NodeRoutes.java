@@ -3,6 +3,7 @@ package org.tallystick.gateway.internal.routes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.tallystick.api.Diagnosis;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
@@ -61,6 +62,13 @@ public final class NodeRoutes {
                         .access(RouteAccess.ALL)
                         .on(RouteWorker.BLOCKS)
                         .respondJson(NodeStatus.class, request -> status()),
+                Route.get("/v1/diagnosis")
+                        .id("getDiagnosis")
+                        .summary("The state of each validator, with the cause and remedy of each problem")
+                        .access(RouteAccess.ALL)
+                        .on(RouteWorker.BLOCKS)
+                        .respondJson(
+                                Diagnosis.class, request -> ledger.operations().diagnosis()),
                 Route.get("/v1/genesis")
                         .id("getGenesis")
                         .summary("The genesis, as bytes and as a genesis file")

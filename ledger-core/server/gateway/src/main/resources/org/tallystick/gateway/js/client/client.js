@@ -63,6 +63,28 @@ import { encodeCall } from './values.js';
  */
 
 /**
+ * The state of one validator.
+ * @typedef {object} ValidatorState
+ * @property {string} name
+ * @property {any} node its node id
+ * @property {'SELF' | 'INBOUND' | 'OUTBOUND' | 'NONE'} connection between the gateway's node and it
+ * @property {boolean} voting
+ * @property {string} [height] absent if unknown
+ * @property {string} [lag] in blocks; absent if unknown
+ * @property {string[]} [connectedTo] the validators that it reports; absent if unknown
+ */
+
+/**
+ * A problem, with its cause, such as `UNREACHABLE`, and its remedy in English.
+ * @typedef {{validator?: string, cause: string, evidence: string, remedy: string}} Finding
+ */
+
+/**
+ * The response of `GET /v1/diagnosis`.
+ * @typedef {{leader?: string, validators: ValidatorState[], findings: Finding[]}} Diagnosis
+ */
+
+/**
  * One write of a key.
  * @typedef {object} KeyChange
  * @property {any} [value] after the write
@@ -208,6 +230,14 @@ export class Client {
    */
   health() {
     return this.#connection.health();
+  }
+
+  /**
+   * Fetches the state of each validator as the gateway's node sees it. Nothing in it is proven.
+   * @returns {Promise<Diagnosis>}
+   */
+  async diagnosis() {
+    return this.get('/v1/diagnosis');
   }
 
   /**

@@ -1,0 +1,200 @@
+package org.tallystick.internal.diagnosis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.api.Diagnosis.Cause;
+import org.tallystick.api.Diagnosis.Connection;
+import org.tallystick.api.Diagnosis.Finding;
+import org.tallystick.internal.diagnosis.Observations.ObservedValidator;
+import org.tallystick.model.SafeText;
+import org.tallystick.spi.transport.ConnectionProblem;
+import org.tallystick.spi.transport.ConnectionProblem.Kind;
+
+/** Classifies the problems of one other validator. Only this node's observations and that validator's own report count. */
+record PeerClassifier(Observations observed, ClockComparison clocks, ObservedValidator validator) {
+    private static final int MAX_ATTEMPTS = 4;
+    private static final int MAX_DETAIL_LENGTH = 200;
+
+    List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
+        problem(Kind.DUPLICATE_KEY)
+                .ifPresent(problem -> findings.add(finding(
+                        Cause.DUPLICATE_KEY,
+                        "Two running processes have proven its node key. This node stays connected to the first, and"
+                                + " rejects the one at " + hostOf(problem) + ".",
+                        Remedies.stopDuplicate(name()))));
+        if (!validator.isConnected()) {
+            absence().ifPresent(findings::add);
+        } else if (validator.isHeard()) {
+            report().flatMap(this::condition).ifPresent(findings::add);
+            oneWay().ifPresent(findings::add);
+            saturation().ifPresent(findings::add);
+            clockSkew().ifPresent(findings::add);
+        } else if (validator.height().isPresent()) {
+            findings.add(finding(
+                    Cause.UNRESPONSIVE,
+                    "It is connected, but has sent nothing for more than 2 s.",
+                    Remedies.inspect(name())));
+        }
+        return findings;
+    }
+
+    private Optional<Finding> absence() {
+        if (problem(Kind.OWN_KEY_IN_USE).isPresent()) {
+            return Optional.empty(); // it runs and is reachable; this node is the problem
+        }
+        return problem(Kind.OTHER_VERSION)
+                .map(problem -> finding(
+                        Cause.OTHER_VERSION,
+                        "It runs at " + hostOf(problem) + ", but the handshake fails: " + detailOf(problem) + ".",
+                        Remedies.alignVersions(name())))
+                .or(() -> problem(Kind.OTHER_LEDGER)
+                        .map(problem -> finding(
+                                Cause.OTHER_GENESIS,
+                                "It runs at " + hostOf(problem) + " and has proven its key, but does not host this"
+                                        + " ledger, or has not yet admitted this node.",
+                                Remedies.joinAgreedGenesis(name()))))
+                .or(() -> report().filter(last -> !validator.isVoting()).flatMap(this::condition))
+                .or(this::unreachable);
+    }
+
+    private Optional<Finding> unreachable() {
+        if (!validator.isVoting()) {
+            return Optional.of(finding(Cause.UNREACHABLE, "It is not connected." + attempts(), Remedies.start(name())));
+        }
+        boolean validates = observed.validators().stream().anyMatch(other -> other.connection() == Connection.SELF);
+        String evidence = "It votes, as other validators report, but is not connected to this node." + attempts();
+        // An observer needs no connection to each validator.
+        return validates
+                ? Optional.of(finding(Cause.UNREACHABLE, evidence, Remedies.connect(name())))
+                : Optional.empty();
+    }
+
+    /** The failed attempts at its addresses or, if none is known, at the configured addresses of unidentified nodes. */
+    private String attempts() {
+        List<ConnectionProblem> own = problems(Kind.DIAL_FAILED).toList();
+        List<ConnectionProblem> relevant = own.isEmpty()
+                ? observed.problems().stream()
+                        .filter(problem -> problem.node().isEmpty())
+                        .toList()
+                : own;
+        if (relevant.isEmpty()) {
+            return " This node knows no address of it.";
+        }
+        return relevant.stream()
+                .limit(MAX_ATTEMPTS)
+                .map(PeerClassifier::describe)
+                .collect(Collectors.joining("; ", own.isEmpty() ? " Failing addresses: " : " Last attempt: ", "."));
+    }
+
+    private Optional<Finding> condition(NodeReport report) {
+        String name = name();
+        return switch (report.condition()) {
+            case NORMAL -> Optional.empty();
+            case CONFIRMING ->
+                reported(
+                        Cause.SUSPENDED,
+                        "it waits for other validators to confirm its votes",
+                        Remedies.resumeVoting(name));
+            case LOST_JOURNAL ->
+                reported(Cause.SUSPENDED, "it has lost votes of this epoch", Remedies.resumeVoting(name));
+            case BELOW_WATERMARK ->
+                reported(Cause.SUSPENDED, "its store is older than its last vote", Remedies.resumeVoting(name));
+            case NO_VOTING_KEY ->
+                reported(Cause.SUSPENDED, "it does not have its voting key", Remedies.provideVotingKey(name));
+            case BEHIND -> reported(Cause.BEHIND, "it is catching up", Remedies.awaitSync(name));
+            case BLOCKED -> reported(Cause.UNRESPONSIVE, "its consensus thread is blocked", Remedies.inspect(name));
+            case DISK_UNAVAILABLE ->
+                reported(Cause.DISK_FULL, "it cannot write to its disk", Remedies.freeDiskSpace(name));
+            case AWAITS_CONSENT ->
+                reported(
+                        Cause.AWAITING_CONSENT,
+                        "its operator has not consented to released code",
+                        Remedies.consent(name));
+            case LACKS_VERSION ->
+                reported(Cause.OTHER_VERSION, "it cannot run a released version", Remedies.upgrade(name));
+            case FAILED -> reported(Cause.UNRESPONSIVE, "it has failed", Remedies.inspect(name));
+        };
+    }
+
+    private Optional<Finding> reported(Cause cause, String statement, String remedy) {
+        String source = validator.isConnected() ? "It reports that " : "When it left the network, it reported that ";
+        return Optional.of(finding(cause, source + statement + ".", remedy));
+    }
+
+    private Optional<Finding> oneWay() {
+        if (validator.peer().isDeaf()) {
+            return Optional.of(finding(
+                    Cause.ONE_WAY,
+                    "Its messages arrive, but it reports that it receives none from this node.",
+                    Remedies.repairRoute(name())));
+        }
+        return problem(Kind.DIAL_FAILED)
+                .filter(problem -> validator.connection() == Connection.INBOUND)
+                .map(problem -> finding(
+                        Cause.ONE_WAY,
+                        "It has connected to this node, but this node cannot connect to " + describe(problem) + ".",
+                        Remedies.openPort(name())));
+    }
+
+    private Optional<Finding> saturation() {
+        if (validator.peer().isSaturated()) {
+            return Optional.of(finding(
+                    Cause.SATURATED_LINK,
+                    "For several seconds, more data has been queued for it than the link carries.",
+                    Remedies.addBandwidth(name())));
+        }
+        return report().filter(NodeReport::isSaturated)
+                .flatMap(report -> reported(
+                        Cause.SATURATED_LINK,
+                        "it has more data queued for this node than the link carries",
+                        Remedies.addBandwidth(name())));
+    }
+
+    private Optional<Finding> clockSkew() {
+        return clocks.skewOf(validator)
+                .map(ahead -> finding(
+                        Cause.CLOCK_SKEW,
+                        "Its clock is " + ClockComparison.describe(ahead) + " the median of the validators' clocks.",
+                        Remedies.setClock(name())));
+    }
+
+    private String name() {
+        return validator.name();
+    }
+
+    private Optional<NodeReport> report() {
+        return validator.peer().report();
+    }
+
+    private Stream<ConnectionProblem> problems(Kind kind) {
+        return observed.problems().stream()
+                .filter(problem -> problem.kind() == kind && problem.node().equals(Optional.of(validator.node())));
+    }
+
+    private Optional<ConnectionProblem> problem(Kind kind) {
+        return problems(kind).findFirst();
+    }
+
+    private Finding finding(Cause cause, String evidence, String remedy) {
+        return new Finding(Optional.of(name()), cause, evidence, remedy);
+    }
+
+    /** Omits the port, which changes with every inbound attempt. */
+    static String hostOf(ConnectionProblem problem) {
+        int colon = problem.address().lastIndexOf(':');
+        return SafeText.line(colon < 0 ? problem.address() : problem.address().substring(0, colon));
+    }
+
+    static String describe(ConnectionProblem problem) {
+        return SafeText.line(problem.address()) + ": " + detailOf(problem);
+    }
+
+    /** Quoted, since part of it may be a peer's text, and without backticks, which mark commands. */
+    private static String detailOf(ConnectionProblem problem) {
+        return SafeText.quote(SafeText.line(problem.detail().replace('`', '\''), MAX_DETAIL_LENGTH));
+    }
+}

@@ -1,0 +1,75 @@
+package org.tallystick.internal.node;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.api.Diagnosis.Connection;
+import org.tallystick.api.Health;
+import org.tallystick.internal.diagnosis.Diagnostician;
+import org.tallystick.internal.diagnosis.Observations;
+import org.tallystick.internal.diagnosis.Observations.ObservedValidator;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.sync.ValidatorLiveness;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+
+/** Collects the {@link Observations} of a node, which may have failed or be closed. Thread-safe; never blocks. */
+record DiagnosisCollector(HealthMonitor monitor) {
+    /** Diagnoses the node, given its health without findings. */
+    Diagnostician diagnose(Health health) {
+        BlockState head = monitor.chain().head();
+        ValidatorSet validators = head.epochInfo().config().validators();
+        boolean isOnNetwork = monitor.lifecycle().isAlive() && monitor.driver().hasStarted();
+        return new Diagnostician(new Observations(
+                monitor.self(),
+                health,
+                isOnNetwork ? monitor.suspension() : Optional.empty(),
+                validators.epoch(),
+                head.height(),
+                monitor.synchronizer().target(),
+                isOnNetwork ? monitor.driver().leader() : Optional.empty(),
+                isOnNetwork,
+                observe(validators, isOnNetwork ? monitor.present(validators) : new BitSet()),
+                isOnNetwork ? monitor.peerNetwork().problems() : List.of()));
+    }
+
+    private List<ObservedValidator> observe(ValidatorSet validators, BitSet voting) {
+        Map<NodeId, Connection> connections = new HashMap<>();
+        monitor.peerNetwork()
+                .peers()
+                .forEach(peer -> connections.put(peer.id(), peer.inbound() ? Connection.INBOUND : Connection.OUTBOUND));
+        connections.put(monitor.self(), Connection.SELF);
+        ValidatorLiveness liveness = monitor.synchronizer().liveness();
+        List<String> names = uniqueNames(validators);
+        List<ObservedValidator> observed = new ArrayList<>();
+        for (int i = 0; i < validators.size(); i++) {
+            NodeId node = validators.get(i).node();
+            observed.add(new ObservedValidator(
+                    names.get(i),
+                    node,
+                    connections.getOrDefault(node, Connection.NONE),
+                    liveness.isAlive(node),
+                    voting.get(i),
+                    liveness.heightOf(node),
+                    monitor.reports().observationOf(node)));
+        }
+        return observed;
+    }
+
+    /** Returns the validators' names, each followed by a key prefix if it is not unique. */
+    static List<String> uniqueNames(ValidatorSet validators) {
+        Map<String, Integer> counts = new HashMap<>();
+        validators.validators().forEach(validator -> counts.merge(validator.name(), 1, Integer::sum));
+        return validators.validators().stream()
+                .map(validator -> counts.get(validator.name()) == 1 ? validator.name() : withKeyPrefix(validator))
+                .toList();
+    }
+
+    private static String withKeyPrefix(Validator validator) {
+        return validator.name() + " " + validator.key().encoded().slice(0, 4).toHex();
+    }
+}
