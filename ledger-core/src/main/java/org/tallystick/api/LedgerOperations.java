@@ -11,7 +11,7 @@ import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.TaskWarnings;
 
-/** Metrics, peers, backup and repair for a running node. For offline stores, see {@link org.tallystick.api.bootstrap.LedgerStores}. */
+/** Metrics, peers, backup, repair and pruning for a running node. For offline stores, see {@link org.tallystick.api.bootstrap.LedgerStores}. */
 public interface LedgerOperations {
     /**
      * Writes a backup as of the latest final block to a new file, and completes with that block once the file is on disk. One
@@ -27,6 +27,21 @@ public interface LedgerOperations {
      * encounters.
      */
     CompletableFuture<RepairReport> repair();
+
+    /** Calls {@link #prune(Retention)} with this node's own policy. */
+    CompletableFuture<PruneResult> prune();
+
+    /**
+     * Deletes the blocks and historical state that a policy does not retain, and returns their space to the file system at once.
+     * The policy applies to this call only. Blocks that a {@link Projection} has not processed are retained.
+     *
+     * <p>The node keeps running. If its disk is full or at its quota, the store is instead closed, pruned and reopened, and
+     * reads fail meanwhile. A crash at any point loses nothing that the policy retains.
+     *
+     * @return fails with {@link LedgerBusyException} during another call, or if the store must be closed during a backup; with
+     *     {@link org.tallystick.spi.storage.StorageException} if the disk cannot be written; and on a node that has failed for good
+     */
+    CompletableFuture<PruneResult> prune(Retention retention);
 
     /**
      * Ends the {@linkplain org.tallystick.api.bootstrap.LedgerBuilder#standby standby}: the node listens for peers, takes part in

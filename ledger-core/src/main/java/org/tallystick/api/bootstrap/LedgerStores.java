@@ -1,11 +1,15 @@
 package org.tallystick.api.bootstrap;
 
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.Set;
+import org.tallystick.api.PruneResult;
+import org.tallystick.api.Retention;
 import org.tallystick.api.StoreReport;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.NodeFactory;
 import org.tallystick.internal.repair.BackupService;
+import org.tallystick.internal.repair.OfflinePruner;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -14,7 +18,7 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.Storage;
 
-/** Offline restore and verification of stores. */
+/** Offline restore, pruning and verification of stores. */
 public final class LedgerStores {
     private LedgerStores() {}
 
@@ -51,6 +55,18 @@ public final class LedgerStores {
             Set<Hash> recoveries) {
         HostEnvironment.open(() -> DedicatedThread.call(
                 "restore", () -> BackupService.restore(file, storage, genesis, engine, trusted, recoveries)));
+    }
+
+    /**
+     * Deletes the blocks and historical state that a policy does not retain, and returns their space to the file system. Works on
+     * a full disk. Retains the blocks that the node's projection still needed when the node stopped. Blocks until done; after a
+     * crash or a failure the store is intact, and the call can be repeated.
+     *
+     * @throws org.tallystick.spi.storage.StorageException when the store cannot be written, or a node has it open
+     */
+    public static PruneResult prune(Storage storage, Genesis genesis, Retention retention) {
+        return HostEnvironment.open(() -> DedicatedThread.call(
+                "prune", () -> OfflinePruner.prune(storage, genesis, retention, OptionalLong.empty(), () -> false)));
     }
 
     /**

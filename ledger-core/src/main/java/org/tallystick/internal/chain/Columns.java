@@ -26,6 +26,9 @@ final class Columns {
     /** META: the lowest unpruned height. */
     static final byte[] RETAINED = Bytes.utf8("kept").toArray();
 
+    /** META: the first block that a lagging projection needs. */
+    static final byte[] PROJECTION_CURSOR = Bytes.utf8("projection-cursor").toArray();
+
     private Columns() {}
 
     /** META: the configuration of an epoch after the first. */

@@ -354,6 +354,38 @@ public final class FinalChain {
     }
 
     /**
+     * Returns what a policy does not retain as of the current head. Must be called by the thread that extends the chain.
+     *
+     * @param isExhaustive whether to scan the historical state even if little of it has expired
+     */
+    public PruningBacklog backlog(Retention policy, boolean isExhaustive) {
+        return new PruningBacklog(this, store, policy, isExhaustive);
+    }
+
+    /** Returns whether the store has any historical state, even expired. */
+    public boolean hasHistoricalState() {
+        return stateHistory.hasRows();
+    }
+
+    Pruner pruner() {
+        return pruner;
+    }
+
+    StateHistory stateHistory() {
+        return stateHistory;
+    }
+
+    /** Runs a change to the store and to its bounds in memory, so that a view sees both or neither. */
+    void excludingViews(Runnable change) {
+        headLock.writeLock().lock();
+        try {
+            change.run();
+        } finally {
+            headLock.writeLock().unlock();
+        }
+    }
+
+    /**
      * Adds a listener for the height of a corrupt header found when a contract requests a block hash. It runs on the execution
      * thread and must not block.
      */
@@ -379,7 +411,7 @@ public final class FinalChain {
 
     /** Returns whether the retention policy requires the full block; {@code above} is its child's header, if known. */
     public boolean shouldRetain(long height, Optional<BlockHeader> above) {
-        return pruner.shouldRetain(height, above, head.header());
+        return pruner.shouldRetain(retention, height, above, head.header());
     }
 
     /**
@@ -394,7 +426,7 @@ public final class FinalChain {
         if (below != retainedFrom()) {
             return false;
         }
-        Runnable lowered = pruner.lower(blocks, from);
+        Runnable lowered = pruner.moveBoundary(blocks, from, 0);
         store.commit(blocks);
         lowered.run();
         return true;

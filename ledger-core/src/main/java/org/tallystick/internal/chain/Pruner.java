@@ -16,12 +16,13 @@ import org.tallystick.support.ThrottledLogger;
 
 /**
  * Prunes the transactions, receipts, index entries and key history of blocks outside the retention window. A few blocks are pruned in the
- * write batch of each new block, so pruning is atomic across crashes. Confined to the thread that extends the chain.
+ * write batch of each new block, so pruning is atomic across crashes. {@link PruningBacklog} prunes the rest.
+ * Confined to the thread that extends the chain.
  */
 final class Pruner {
     private static final ThrottledLogger LOG = ThrottledLogger.of(Pruner.class);
 
-    /** Maximum number of blocks pruned per new block, so a shorter retention takes effect gradually. */
+    /** Maximum number of blocks pruned per new block, which bounds the work in a commit. */
     static final int MAX_PER_BLOCK = 4;
 
     private static final int MAX_PER_BATCH = 16;
@@ -53,7 +54,7 @@ final class Pruner {
      */
     Runnable prune(WriteBatch batch, BlockHeader head, long alsoRemoved) {
         Columns.Retained next = new Columns.Retained(retained.from(), retained.removedBytes() + alsoRemoved);
-        for (int i = 0; i < MAX_PER_BLOCK && !shouldRetain(next.from(), Optional.empty(), head); i++) {
+        for (int i = 0; i < MAX_PER_BLOCK && !shouldRetain(retention, next.from(), Optional.empty(), head); i++) {
             next = new Columns.Retained(next.from() + 1, next.removedBytes() + remove(batch, next.from()));
         }
         Columns.Retained after = next;
@@ -77,26 +78,45 @@ final class Pruner {
     }
 
     /**
-     * Returns whether a full block should be retained, even if it is not stored yet. The decision uses its child's header, so
+     * Returns whether a policy retains a full block, even if it is not stored yet. The decision uses its child's header, so
      * the lowest retained block may be slightly too old.
      */
-    boolean shouldRetain(long height, Optional<BlockHeader> above, BlockHeader head) {
-        if (retention.keepsAllBlocks()
-                || height > head.height() - retention.blocks().orElse(Retention.MIN_BLOCKS)) {
+    boolean shouldRetain(Retention policy, long height, Optional<BlockHeader> above, BlockHeader head) {
+        if (policy.keepsAllBlocks() || height > head.height() - policy.blocks().orElse(Retention.MIN_BLOCKS)) {
             return true;
         }
-        if (retention.age().isEmpty()) {
+        if (policy.age().isEmpty()) {
             return false;
         }
         BlockHeader header = above.orElseGet(() -> header(height, head));
-        return head.timestamp() - header.timestamp() <= retention.age().get().toMillis();
+        return head.timestamp() - header.timestamp() <= policy.age().get().toMillis();
     }
 
-    /** Lowers the pruning boundary after older blocks were restored. */
-    Runnable lower(WriteBatch batch, long from) {
-        Columns.Retained lower = new Columns.Retained(from, retained.removedBytes());
-        batch.put(ColumnFamily.META, Columns.RETAINED, lower.encode());
-        return () -> retained = lower;
+    /** Adds a new pruning boundary to a batch that removes the given bytes. Returns a callback to run after the commit. */
+    Runnable moveBoundary(WriteBatch batch, long from, long removedBytes) {
+        Columns.Retained next = new Columns.Retained(from, retained.removedBytes() + removedBytes);
+        batch.put(ColumnFamily.META, Columns.RETAINED, next.encode());
+        return () -> retained = next;
+    }
+
+    /** Returns whether a block's transactions are stored, even if they are corrupt. */
+    boolean hasBody(long height) {
+        try {
+            return store.get(ColumnFamily.BODIES, Columns.height(height)) != null;
+        } catch (StorageException e) {
+            e.requireCorrupt();
+            return true;
+        }
+    }
+
+    /** Returns the first height at or above the given one whose transactions are stored. A corrupt row counts as that height's. */
+    Optional<Long> firstBody(long height) {
+        try {
+            return reader.first(ColumnFamily.BODIES, height);
+        } catch (StorageException e) {
+            e.requireCorrupt();
+            return Optional.of(height);
+        }
     }
 
     /**
@@ -114,7 +134,8 @@ final class Pruner {
         return head;
     }
 
-    private long remove(WriteBatch batch, long height) {
+    /** Adds the deletion of a block to a batch, and returns its size in bytes. */
+    long remove(WriteBatch batch, long height) {
         byte[] key = Columns.height(height);
         Optional<byte[]> body = read(ColumnFamily.BODIES, key);
         Optional<byte[]> receipts = read(ColumnFamily.RECEIPTS, key);

@@ -45,6 +45,10 @@ final class StateHistory {
         return new StateHistory(store, enabled, enabled && found.upTo() != head ? found.restartAt(head) : found);
     }
 
+    boolean hasRows() {
+        return extent.rows() > 0;
+    }
+
     /** Returns the lowest height whose post-state can be queried, given the head and the lowest retained block. */
     long lowest(long head, long blocksFrom) {
         return enabled ? extent.lowest(blocksFrom) : head;
@@ -69,8 +73,25 @@ final class StateHistory {
                 store,
                 lowest(head, blocksFrom),
                 head,
-                ROWS_SCANNED_PER_BLOCK + ROWS_SCANNED_PER_CHANGE * changes.size());
+                ROWS_SCANNED_PER_BLOCK + ROWS_SCANNED_PER_CHANGE * changes.size(),
+                /* isForced= */ false);
         StateHistoryExtent next = draft.next(enabled ? head : extent.upTo());
+        batch.put(ColumnFamily.META, StateHistoryExtent.KEY, next.encode());
+        return new Step(draft.removedBytes, () -> extent = next);
+    }
+
+    /**
+     * Adds the next part of a scan to a batch without blocks. Adds nothing once no scan is needed for the rows up to a height.
+     *
+     * @param isForced whether to start a scan even if few rows have expired
+     */
+    Step sweep(WriteBatch batch, long limit, long head, int maxRows, boolean isForced) {
+        Draft draft = new Draft(batch, extent);
+        boolean hasExpiredRows = extent.rows() > 0 && extent.sweep().done() < limit;
+        if (!hasExpiredRows || !draft.sweep(store, limit, head, maxRows, isForced)) {
+            return new Step(0, () -> {});
+        }
+        StateHistoryExtent next = draft.next(extent.upTo());
         batch.put(ColumnFamily.META, StateHistoryExtent.KEY, next.encode());
         return new Step(draft.removedBytes, () -> extent = next);
     }
@@ -105,14 +126,15 @@ final class StateHistory {
          *
          * @param limit rows up to this height are expired
          * @param maxRows maximum number of rows to scan
+         * @return whether any row was scanned
          */
-        void sweep(LedgerStore store, long limit, long head, int maxRows) {
+        boolean sweep(LedgerStore store, long limit, long head, int maxRows, boolean isForced) {
             boolean due = now.rows() > 0 && limit - sweep.done() >= Math.max(1, (head - limit) / 2);
-            if (!sweep.isInProgress() && due) {
+            if (!sweep.isInProgress() && (due || isForced)) {
                 sweep = sweep.start(limit);
             }
             if (!sweep.isInProgress()) {
-                return;
+                return false;
             }
             byte[][] reached = {sweep.cursor()};
             boolean corrupt = false;
@@ -130,6 +152,7 @@ final class StateHistory {
                 rows = 0;
                 sum = 0;
             }
+            return true;
         }
 
         /** Removes the expired rows among the next ones, records its progress, and returns the cursor to resume from. */

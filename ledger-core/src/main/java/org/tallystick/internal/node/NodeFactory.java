@@ -73,6 +73,7 @@ import org.tallystick.internal.query.QueryService;
 import org.tallystick.internal.repair.BackupService;
 import org.tallystick.internal.repair.BlockRepairTask;
 import org.tallystick.internal.repair.PastCertificateVerifier;
+import org.tallystick.internal.repair.PruningTask;
 import org.tallystick.internal.repair.StoreRepairer;
 import org.tallystick.internal.staking.StakingCallPlanner;
 import org.tallystick.internal.staking.StakingCallSender;
@@ -143,6 +144,7 @@ public final class NodeFactory {
     private ChainSynchronizer synchronizer;
     private BlockFetcher fetcher;
     private StoreRepairer repairer;
+    private PruningTask pruning;
     private BlockServer server;
     private EvidencePool evidence;
     private ForkDetector forkDetector;
@@ -191,6 +193,7 @@ public final class NodeFactory {
         repairStore();
         connectPeers();
         announceBlocks();
+        pruneStore();
         runEngine();
         return start();
     }
@@ -511,6 +514,20 @@ public final class NodeFactory {
         });
     }
 
+    private void pruneStore() {
+        pruning = new PruningTask(
+                runtime,
+                ledgerThread::execute,
+                chain,
+                store,
+                retention,
+                supervisor::projectionCursor,
+                health.taskWarnings());
+        committer.onInstalled(() -> pruning.onBlocks(true));
+        committer.addListener(step -> pruning.onBlocks(
+                step.blocks().stream().anyMatch(block -> !block.transactions().isEmpty())));
+    }
+
     private void runEngine() {
         EffectHandler effects = new EffectHandler(
                 config.verifier(),
@@ -544,6 +561,7 @@ public final class NodeFactory {
         lifecycle.onFailure(failure -> {
             LedgerException reason = new LedgerException("the node has failed: " + failure);
             repairer.close(reason);
+            pruning.close(reason);
             changes.shutDown(reason);
         });
         lifecycle.onFailure(failure -> health.sendReports());
@@ -573,6 +591,7 @@ public final class NodeFactory {
                 evidence,
                 recovery,
                 repairer,
+                pruning,
                 new CallbackDispatcher(supervisor.callbacks()),
                 changes);
         whenActive(() -> startMaintenance(parts));
@@ -614,6 +633,7 @@ public final class NodeFactory {
 
     private void startMaintenance(NodeParts parts) {
         parts.scheduleMaintenance();
+        pruning.start();
         if (genesis.staking().isPresent() && !config.validatorKeys().isEmpty()) {
             maintainStake();
         }

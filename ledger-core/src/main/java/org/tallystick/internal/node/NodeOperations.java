@@ -13,7 +13,9 @@ import org.tallystick.api.Diagnosis;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerOperations;
 import org.tallystick.api.Metrics;
+import org.tallystick.api.PruneResult;
 import org.tallystick.api.RepairReport;
+import org.tallystick.api.Retention;
 import org.tallystick.internal.tenant.TenantMemory;
 import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -68,6 +70,16 @@ final class NodeOperations implements LedgerOperations {
     @Override
     public Diagnosis diagnosis() {
         return supervisor.diagnose().diagnosis();
+    }
+
+    @Override
+    public CompletableFuture<PruneResult> prune() {
+        return prune(supervisor.retention());
+    }
+
+    @Override
+    public CompletableFuture<PruneResult> prune(Retention retention) {
+        return supervisor.prune(Objects.requireNonNull(retention, "retention"));
     }
 
     @Override

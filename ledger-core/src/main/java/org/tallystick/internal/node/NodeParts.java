@@ -23,6 +23,7 @@ import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.QueryService;
 import org.tallystick.internal.repair.BackupService;
+import org.tallystick.internal.repair.PruningTask;
 import org.tallystick.internal.repair.StoreRepairer;
 import org.tallystick.internal.tenant.TenantMemory;
 import org.tallystick.model.Genesis;
@@ -57,6 +58,7 @@ record NodeParts(
         EvidencePool evidence,
         GovernanceRecovery recovery,
         StoreRepairer repairer,
+        PruningTask pruning,
         CallbackDispatcher reads,
         CallbackDispatcher changes) {
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofMillis(500);
@@ -140,6 +142,7 @@ record NodeParts(
 
     private void release(RuntimeException reason) {
         try {
+            pruning.close(reason);
             peerNetwork.close();
         } finally {
             try {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
@@ -17,20 +18,24 @@ import org.tallystick.api.Health.Failure;
 import org.tallystick.api.Health.MissingVersion;
 import org.tallystick.api.Health.StallReport;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
+import org.tallystick.api.PruneResult;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreCorruption;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.Backup;
+import org.tallystick.internal.chain.ProjectionCursorStore;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.diagnosis.Diagnostician;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.RetryDelays;
+import org.tallystick.internal.repair.OfflinePruner;
 import org.tallystick.internal.repair.StoreCorruptionTracker;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.NodeResumingException;
@@ -90,11 +95,14 @@ public final class NodeSupervisor {
     private final RecentChanges recent;
     private final Deque<LedgerService> services = new ConcurrentLinkedDeque<>();
     private final TaskWarnings taskWarnings = new TaskWarnings();
+    private final PruningCoordinator pruningCoordinator;
     private final Object closing = new Object();
     private volatile NodeParts node;
     private final EarlyRequestBuffer attachmentRequests = new EarlyRequestBuffer();
     private volatile Optional<CustodianService> attachments = Optional.empty();
     private volatile boolean awaitsAttachments; // the other services are already running and may need attachments
+    private volatile boolean hasStartedServices;
+    private volatile boolean isClosing;
     private volatile boolean closed; // written under this
     private volatile boolean restarting; // no node is open
     private volatile TransientFailure transientFailure = new TransientFailure("");
@@ -118,6 +126,7 @@ public final class NodeSupervisor {
         String name = NodeFactory.threadPrefix(new NodeId(config.nodeKey().publicKey())) + "-supervisor";
         this.runtime = config.runtime().create(name, taskWarnings);
         this.supervisorThread = runtime.serial("revival");
+        this.pruningCoordinator = new PruningCoordinator(this, config.storage(), supervisorThread);
         this.restartedAt = runtime.nanoTime() - BACKOFF_RESET_NANOS;
         this.autoRestart = autoRestart;
         this.meters = new NodeMeters(runtime::nanoTime);
@@ -175,6 +184,7 @@ public final class NodeSupervisor {
                 logScope.run(() -> service.start(ledger));
                 supervisor.services.add(service);
             }
+            supervisor.hasStartedServices = true;
             custodian.ifPresent(
                     setup -> logScope.run(() -> supervisor.startAttachments(provider.orElseThrow(), setup, ledger)));
             return ledger;
@@ -317,6 +327,58 @@ public final class NodeSupervisor {
             } catch (RuntimeException | Error e) {
                 onOpenFailure(e);
             }
+        }
+    }
+
+    Retention retention() {
+        return retention;
+    }
+
+    CompletableFuture<PruneResult> prune(Retention once) {
+        return delayDispatcher.submit(() -> pruningCoordinator.prune(once));
+    }
+
+    /** Returns the first block that the projection has not processed; empty while that is unknown. Never blocks. */
+    OptionalLong projectionCursor() {
+        if (!hasStartedServices || isClosing) {
+            return OptionalLong.empty();
+        }
+        Optional<Projection> projection = service(Projection.class);
+        if (projection.isEmpty()) {
+            return OptionalLong.of(ProjectionCursorStore.NONE);
+        }
+        long projected = node.chain().head().height() - projection.get().lag().blocks();
+        return projected > 0 ? OptionalLong.of(projected + 1) : OptionalLong.empty();
+    }
+
+    /** Closes the node, prunes its store, and reopens it. Runs on the supervisor thread. */
+    synchronized PruneResult pruneOffline(Retention once) {
+        if (closed) {
+            throw new LedgerClosedException();
+        } else if (!autoRestart || permanentFailure.isPresent()) {
+            throw new LedgerException("the node cannot reopen its store; stop it, and prune the store offline");
+        } else if (!restarting && node.backups().isBusy()) {
+            throw new LedgerBusyException("a backup is in progress; prune when it has finished");
+        }
+        OptionalLong neededFrom = projectionCursor();
+        transientFailure = new TransientFailure("the store is closed while it is being pruned");
+        closeForRestart();
+        try {
+            return OfflinePruner.prune(config.storage(), config.genesis(), once, neededFrom, () -> isClosing);
+        } finally {
+            reopenAfterPruning();
+        }
+    }
+
+    /** Even on a disk that is still full, an open node serves reads. */
+    private void reopenAfterPruning() {
+        try {
+            if (!isClosing) {
+                activate(openNode());
+                restartIfFailed();
+            }
+        } catch (RuntimeException | Error e) {
+            onOpenFailure(e);
         }
     }
 
@@ -570,6 +632,7 @@ public final class NodeSupervisor {
 
     /** Releases ports and files, and completes pending futures. Does not wait for blocked callbacks. */
     void close() {
+        isClosing = true;
         try {
             config.runtime().tenant().ifPresent(Tenant::disableThrottling);
             logScope.run(this::closeServices);

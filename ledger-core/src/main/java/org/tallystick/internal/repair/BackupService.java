@@ -80,6 +80,11 @@ public final class BackupService {
         return future;
     }
 
+    /** Returns whether a backup is being written. */
+    public boolean isBusy() {
+        return busy.get();
+    }
+
     /** A backup reads the entire store, so corruption triggers a full repair. */
     private LedgerException onCorruption(Path file, RuntimeException cause) {
         repair.run();

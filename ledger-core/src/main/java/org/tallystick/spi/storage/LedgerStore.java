@@ -1,10 +1,12 @@
 package org.tallystick.spi.storage;
 
+import java.util.Optional;
+
 /**
  * An ordered key-value store with column families, atomic batches and a separate vote journal. Thread-safe; batches are applied
  * serially, and block neither reads nor the journal.
  *
- * <p>Every method but {@link #close()} throws a {@link StorageException} of kind CLOSED once the store is closed.
+ * <p>Every method but {@link #compactor()} and {@link #close()} throws a {@link StorageException} of kind CLOSED once the store is closed.
  */
 public interface LedgerStore extends StoreReader, AutoCloseable {
     /**
@@ -30,6 +32,11 @@ public interface LedgerStore extends StoreReader, AutoCloseable {
 
     /** Returns the approximate storage size of the store and journal, in bytes. May block. */
     long sizeInBytes();
+
+    /** Returns the store's compactor, always the same instance. The default is empty, for a store that frees space on deletion. */
+    default Optional<StoreCompactor> compactor() {
+        return Optional.empty();
+    }
 
     /**
      * Closes the journal, all snapshots and the store, and releases the location for the next {@link Storage#open}. Waits for

@@ -21,6 +21,14 @@ public interface Storage {
     LedgerStore open(Hash chainId, int schemaVersion);
 
     /**
+     * Like {@link #open}, for a caller that only deletes and {@linkplain LedgerStore#compactor compacts}, on one thread. It should
+     * work on a full medium and at a quota, for example by releasing space that was reserved. The default calls {@code open}.
+     */
+    default LedgerStore openForPruning(Hash chainId, int schemaVersion) {
+        return open(chainId, schemaVersion);
+    }
+
+    /**
      * Tests whether the medium is writable, by writing, syncing and deleting about as much data as opening may need. May block.
      * May be called while a store is open or failed, and does not affect it. The default does nothing, leaving errors to
      * surface on opening.

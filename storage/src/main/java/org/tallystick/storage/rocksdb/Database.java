@@ -9,6 +9,8 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
@@ -20,6 +22,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.spi.storage.StoreReader.Range;
 
 /**
  * An open RocksDB with a column family for each {@link ColumnFamily}, and its native resources. Not synchronized: use during or
@@ -38,6 +41,8 @@ final class Database implements AutoCloseable {
     private final RocksDbMemory memory;
     private final Cache cache;
     private RocksDB rocks;
+    private boolean isForPruning;
+    private ColumnFamilyHandle defaultColumn;
     private boolean closed;
 
     private Database(Path directory, RocksDbOptions options, RocksDbMemory memory) {
@@ -47,9 +52,17 @@ final class Database implements AutoCloseable {
         this.cache = memory.acquire();
     }
 
-    /** Opens or creates the database, and rejects one with an unexpected format. */
-    static Database open(Path directory, RocksDbOptions options, RocksDbMemory memory, Format expected) {
-        return open(directory, options, memory, database -> database.open(expected));
+    /**
+     * Opens or creates the database, and rejects one with an unexpected format.
+     *
+     * @param isForPruning whether the caller only deletes and compacts, on one thread
+     */
+    static Database open(
+            Path directory, RocksDbOptions options, RocksDbMemory memory, Format expected, boolean isForPruning) {
+        return open(directory, options, memory, database -> {
+            database.isForPruning = isForPruning;
+            database.open(expected);
+        });
     }
 
     /** Opens a database read-only, with as little memory as possible. */
@@ -81,7 +94,7 @@ final class Database implements AutoCloseable {
 
     private void openReadOnly(Format expected) throws RocksDBException {
         Map<String, ColumnFamilyHandle> found =
-                openExisting(new RocksDbTuning(options, cache, natives), RocksDB::openReadOnly);
+                openExisting(new RocksDbTuning(options, false, cache, natives), RocksDB::openReadOnly);
         byte[] record = rocks.get(found.get(DEFAULT_COLUMN_FAMILY), Format.key());
         if (record == null) {
             throw new StorageException(StorageException.Kind.CORRUPT, directory + " has lost its format record");
@@ -96,10 +109,10 @@ final class Database implements AutoCloseable {
     }
 
     private void open(Format expected) throws RocksDBException {
-        RocksDbTuning tuning = new RocksDbTuning(options, cache, natives);
+        RocksDbTuning tuning = new RocksDbTuning(options, isForPruning, cache, natives);
         Map<String, ColumnFamilyHandle> found = openExisting(tuning, RocksDB::open);
-        ColumnFamilyHandle ours = found.get(DEFAULT_COLUMN_FAMILY);
-        byte[] record = rocks.get(ours, Format.key());
+        defaultColumn = found.get(DEFAULT_COLUMN_FAMILY);
+        byte[] record = rocks.get(defaultColumn, Format.key());
         if (record != null) {
             Format.decode(record, directory).requireSame(expected, directory);
         } else {
@@ -114,7 +127,7 @@ final class Database implements AutoCloseable {
         }
         if (record == null) {
             try (WriteOptions synced = new WriteOptions().setSync(true)) {
-                rocks.put(ours, synced, Format.key(), expected.encode());
+                rocks.put(defaultColumn, synced, Format.key(), expected.encode());
             }
         }
     }
@@ -249,6 +262,69 @@ final class Database implements AutoCloseable {
                 new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
             rocks.flush(inBackground, List.copyOf(columns.values()));
         }
+    }
+
+    /** Flushes all write buffers and waits for it. RocksDB starts a new log only after a write, so this repeats one. */
+    void flushIntoNewLog() throws RocksDBException {
+        List<ColumnFamilyHandle> all = new ArrayList<>(columns.values());
+        all.add(defaultColumn);
+        try (WriteOptions synced = new WriteOptions().setSync(true);
+                FlushOptions waiting = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
+            rocks.put(defaultColumn, synced, Format.key(), rocks.get(defaultColumn, Format.key()));
+            rocks.flush(waiting, all);
+        }
+    }
+
+    /**
+     * Deletes the files below level 0 that lie in a range. One of them may hold the deletion of a row in a file that remains, so
+     * the range is first deleted in the write buffer, where it stays until this thread writes again.
+     */
+    void dropFiles(ColumnFamily column, Range range) throws RocksDBException {
+        try (WriteOptions synced = new WriteOptions().setSync(true)) {
+            rocks.deleteRange(column(column), synced, range.from(), range.to());
+        }
+        rocks.deleteFilesInRanges(column(column), List.of(range.from(), range.to()), /* includeEnd= */ false);
+    }
+
+    void enableAutoCompaction() throws RocksDBException {
+        rocks.enableAutoCompaction(List.copyOf(columns.values()));
+    }
+
+    /** Returns the sequence number of the oldest open snapshot. */
+    OptionalLong oldestSnapshot() throws RocksDBException {
+        long sequence = rocks.getLongProperty("rocksdb.oldest-snapshot-sequence");
+        return sequence == 0 ? OptionalLong.empty() : OptionalLong.of(sequence);
+    }
+
+    /** Returns the sum of a property over all column families. */
+    long sum(String property) throws RocksDBException {
+        return rocks.getAggregatedLongProperty(property);
+    }
+
+    /** Returns the size of the write buffers that have rows. */
+    long bufferedBytes() throws RocksDBException {
+        long bytes = 0;
+        for (ColumnFamily column : ColumnFamily.values()) {
+            bytes += bufferedBytes(column);
+        }
+        return bytes;
+    }
+
+    long bufferedBytes(ColumnFamily column) throws RocksDBException {
+        boolean isEmpty = rocks.getLongProperty(column(column), "rocksdb.num-entries-active-mem-table") == 0;
+        return isEmpty ? 0 : rocks.getLongProperty(column(column), "rocksdb.cur-size-active-mem-table");
+    }
+
+    long writeBufferBytes() {
+        return options.writeBufferBytes();
+    }
+
+    boolean isForPruning() {
+        return isForPruning;
+    }
+
+    Semaphore compactionPermit() {
+        return memory.compactionPermit();
     }
 
     /** Frees all native resources; idempotent. */

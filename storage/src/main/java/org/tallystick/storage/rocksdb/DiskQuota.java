@@ -3,7 +3,9 @@ package org.tallystick.storage.rocksdb;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
+import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.spi.storage.WriteBatch;
 
 /**
  * Enforces one ledger's disk quota over its store and its other files. The store is measured only when commits since the last
@@ -32,15 +34,22 @@ final class DiskQuota {
     DiskQuota(Path directory, Limit limit) {
         this.directory = directory;
         this.limit = limit;
-        this.estimate = limit.bytes(); // forces the first commit to measure disk usage
+        this.estimate = limit.equals(Limit.NONE) ? 0 : limit.bytes(); // forces the first commit to measure disk usage
     }
 
-    /** Counts a batch that is about to be committed; throws as {@link #requireSpace} does. */
-    synchronized void charge(long bytes) {
-        if (estimate >= limit.bytes() - limit.otherBytes().getAsLong()) {
+    /** Counts a batch that is about to be committed; throws as {@link #requireSpace} does, unless the batch frees space. */
+    synchronized void charge(WriteBatch batch) {
+        if (estimate >= limit.bytes() - limit.otherBytes().getAsLong() && !isPruning(batch)) {
             requireSpace();
         }
-        estimate += COPIES * bytes;
+        estimate += COPIES * batch.sizeInBytes();
+    }
+
+    /** Returns whether a batch deletes rows, and writes only the small records that say so. */
+    private static boolean isPruning(WriteBatch batch) {
+        return batch.changes().stream()
+                        .allMatch(change -> change.value() == null || change.column() == ColumnFamily.META)
+                && batch.changes().stream().anyMatch(change -> change.value() == null);
     }
 
     /** Throws a {@link StorageException} of kind IO if the files have reached the quota. */

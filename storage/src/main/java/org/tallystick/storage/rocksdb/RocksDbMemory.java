@@ -1,6 +1,7 @@
 package org.tallystick.storage.rocksdb;
 
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 import org.rocksdb.Cache;
 import org.rocksdb.LRUCache;
 
@@ -19,6 +20,7 @@ public final class RocksDbMemory {
     private final long cacheBytes;
     private final WriteBufferBudget writeBuffers;
     private final boolean shared;
+    private final Semaphore compactionPermit = new Semaphore(1);
     private Cache cache; // guarded by this; null while there are no users
     private int users; // guarded by this
 
@@ -48,6 +50,11 @@ public final class RocksDbMemory {
 
     boolean isShared() {
         return shared;
+    }
+
+    /** Lets one store at a time compact deleted data, since they share RocksDB's threads and usually a disk. */
+    Semaphore compactionPermit() {
+        return compactionPermit;
     }
 
     WriteBufferBudget writeBuffers() {

@@ -18,8 +18,8 @@ import org.tallystick.support.Interrupts;
 
 /**
  * RocksDB storage backend. Stores the ledger under {@code db} and the vote journal under {@code votes} in one directory. It
- * touches no other files there, except {@code probe.tmp} and, after corruption, {@code db.damaged}. Opening restricts
- * {@code db} and {@code votes} to their owner.
+ * touches no other files there, except {@code probe.tmp}, {@code space.reserve} and, after corruption, {@code db.damaged}. Opening
+ * restricts {@code db} and {@code votes} to their owner.
  *
  * <p>One store at a time may have the directory open, in this process or another. The file system must be a local one
  * that honours a sync. Opening the first store of a process loads RocksDB's native library, which stays loaded, with
@@ -129,7 +129,16 @@ public final class RocksDbStorage implements Storage {
 
     @Override
     public LedgerStore open(Hash chainId, int schemaVersion) {
-        Format expected = new Format(Format.LAYOUT, schemaVersion, chainId);
+        return open(new Format(Format.LAYOUT, schemaVersion, chainId), /* isForPruning= */ false);
+    }
+
+    /** Releases the file {@code space.reserve} until the store is closed, and ignores the quota. */
+    @Override
+    public LedgerStore openForPruning(Hash chainId, int schemaVersion) {
+        return open(new Format(Format.LAYOUT, schemaVersion, chainId), /* isForPruning= */ true);
+    }
+
+    private LedgerStore open(Format expected, boolean isForPruning) {
         try {
             DirectoryLock lock = Interrupts.shield(() -> {
                 if (marker.isPresent() && !hasDatabase()) {
@@ -139,7 +148,7 @@ public final class RocksDbStorage implements Storage {
                 return DirectoryLock.acquire(directory);
             });
             try {
-                return open(expected, lock);
+                return isForPruning ? openWithReserve(expected, lock) : open(expected, lock, false);
             } catch (IOException | RuntimeException | Error e) {
                 lock.close();
                 throw e;
@@ -161,7 +170,19 @@ public final class RocksDbStorage implements Storage {
         }
     }
 
-    private LedgerStore open(Format expected, DirectoryLock lock) throws IOException {
+    private LedgerStore openWithReserve(Format expected, DirectoryLock lock) throws IOException {
+        SpaceReserve reserve = SpaceReserve.in(directory);
+        long reservedBytes = reserve.sizeInBytes();
+        reserve.release();
+        try {
+            return open(expected, lock, true);
+        } catch (IOException | RuntimeException | Error e) {
+            reserve.resize(reservedBytes, 0);
+            throw e;
+        }
+    }
+
+    private LedgerStore open(Format expected, DirectoryLock lock, boolean isForPruning) throws IOException {
         Path databaseDirectory = directory.resolve("db");
         Directories.requireDatabaseOrNothing(databaseDirectory);
         if (marker.isPresent()) {
@@ -170,7 +191,7 @@ public final class RocksDbStorage implements Storage {
                 return null;
             });
         }
-        Database database = Database.open(databaseDirectory, options, memory, expected);
+        Database database = Database.open(databaseDirectory, options, memory, expected, isForPruning);
         try {
             if (marker.isPresent()) {
                 recordOpening(marker.get(), database, databaseDirectory);
@@ -178,7 +199,8 @@ public final class RocksDbStorage implements Storage {
             SegmentedJournal journal = SegmentedJournal.open(
                     directory.resolve("votes"), expected.chainId(), SegmentedJournal.Sizes.DEFAULT, lock::requireHeld);
             opened = true;
-            return new RocksDbStore(directory, lock, database, journal, new DiskQuota(directory, quota));
+            DiskQuota.Limit limit = isForPruning ? DiskQuota.Limit.NONE : quota;
+            return new RocksDbStore(directory, lock, database, journal, new DiskQuota(directory, limit));
         } catch (IOException | RuntimeException | Error e) {
             database.close();
             throw e;

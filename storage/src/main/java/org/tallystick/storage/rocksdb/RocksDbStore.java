@@ -1,11 +1,14 @@
 package org.tallystick.storage.rocksdb;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -15,6 +18,7 @@ import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.spi.storage.StoreCompactor;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.storage.internal.DirectoryLock;
@@ -30,12 +34,16 @@ final class RocksDbStore implements LedgerStore {
     /** Write buffer overhead per change, in bytes. */
     private static final int BUFFER_BYTES_PER_CHANGE = 32;
 
+    private static final int MAX_LOCK_ATTEMPTS = 500;
+    private static final long LOCK_PAUSE_NANOS = 2_000_000;
+
     private final Path directory;
     private final DirectoryLock directoryLock;
     private final Database database;
     private final SegmentedJournal journal;
     private final DiskQuota quota;
     private final WriteBufferBudget.Share writeBuffers;
+    private final RocksDbCompactor compactor;
     private final Natives natives = new Natives();
     private final ReadOptions current;
     private final WriteOptions synced;
@@ -54,6 +62,7 @@ final class RocksDbStore implements LedgerStore {
         this.current = natives.own(new ReadOptions());
         this.synced = natives.own(new WriteOptions()).setSync(true);
         this.writeBuffers = database.joinWriteBuffers(this::startFlush);
+        this.compactor = new RocksDbCompactor(this, database, directory);
     }
 
     @Override
@@ -63,10 +72,12 @@ final class RocksDbStore implements LedgerStore {
             requireNoFailedCommit();
             directoryLock.requireHeld();
             if (!batch.changes().isEmpty()) {
-                quota.charge(batch.sizeInBytes());
+                quota.charge(batch);
                 write(SerializedBatch.of(batch, database::family));
-                writeBuffers.written(batch.sizeInBytes()
-                        + (long) BUFFER_BYTES_PER_CHANGE * batch.changes().size());
+                if (!database.isForPruning()) { // or another store could start a flush that the disk has no space for
+                    writeBuffers.written(batch.sizeInBytes()
+                            + (long) BUFFER_BYTES_PER_CHANGE * batch.changes().size());
+                }
             }
         } catch (RocksDBException e) {
             StorageException failure = Failures.of("cannot commit to", directory, e);
@@ -99,7 +110,7 @@ final class RocksDbStore implements LedgerStore {
     }
 
     /** After a commit with an unknown outcome, further commits are unsafe even if the disk recovers. */
-    private void requireNoFailedCommit() {
+    void requireNoFailedCommit() {
         StorageException earlier = failedCommit;
         if (earlier != null) {
             throw new StorageException(
@@ -219,17 +230,24 @@ final class RocksDbStore implements LedgerStore {
     }
 
     @Override
+    public Optional<StoreCompactor> compactor() {
+        return Optional.of(compactor);
+    }
+
+    @Override
     public void close() {
         if (lock.getReadHoldCount() > 0) {
             throw new IllegalStateException("a store cannot be closed from inside a scan of it");
         }
         closing = true;
+        compactor.cancel();
         lock.writeLock().lock();
         try {
             writeBuffers.close();
             journal.close();
             DedicatedThread.call("close", () -> {
                 snapshots.forEach(RocksDbSnapshot::free);
+                compactor.close();
                 natives.close();
                 database.close();
                 return null;
@@ -237,6 +255,41 @@ final class RocksDbStore implements LedgerStore {
             directoryLock.close();
         } finally {
             lock.writeLock().unlock();
+        }
+    }
+
+    /** Work on the database and its files. */
+    @FunctionalInterface
+    interface Work<T> {
+        T run() throws RocksDBException, IOException;
+    }
+
+    /** Runs work that may change files, and keeps the store from being closed meanwhile. */
+    <T> T whileOpen(Work<T> work) throws RocksDBException, IOException {
+        enter();
+        try {
+            directoryLock.requireHeld();
+            return work.run();
+        } finally {
+            leave();
+        }
+    }
+
+    /**
+     * Runs brief work between all other calls, or not at all if there is no gap within a second. It never queues for the lock,
+     * because commits would then wait for a long scan.
+     */
+    void ifUnused(Work<?> work) throws RocksDBException, IOException {
+        for (int attempt = 0; attempt < MAX_LOCK_ATTEMPTS && !closing; attempt++) {
+            if (lock.writeLock().tryLock()) {
+                try {
+                    whileOpen(work);
+                    return;
+                } finally {
+                    lock.writeLock().unlock();
+                }
+            }
+            LockSupport.parkNanos(LOCK_PAUSE_NANOS);
         }
     }
 

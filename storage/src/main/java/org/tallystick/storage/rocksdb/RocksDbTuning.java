@@ -27,13 +27,17 @@ final class RocksDbTuning {
     private static final long NEVER_SECONDS = 0xFFFF_FFFFL;
 
     private final RocksDbOptions options;
+    private final boolean isForPruning;
     private final Natives natives;
     private final Cache cache;
     private final BloomFilter bloom;
     private final ColumnFamilyOptions parsed; // the options that have no setter; parsing takes longer than copying
 
-    RocksDbTuning(RocksDbOptions options, Cache cache, Natives natives) {
-        this.options = options;
+    /** @param isForPruning whether to write as little as possible, because the disk may be full */
+    RocksDbTuning(RocksDbOptions options, boolean isForPruning, Cache cache, Natives natives) {
+        this.options =
+                isForPruning ? options.withWriteBufferBytes(64 * MIB) : options; // so that recovery needs no flush
+        this.isForPruning = isForPruning;
         this.natives = natives;
         this.cache = cache;
         this.bloom = natives.own(new BloomFilter(BLOOM_BITS_PER_KEY));
@@ -46,6 +50,8 @@ final class RocksDbTuning {
         return natives.own(new DBOptions())
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
+                .setAvoidFlushDuringRecovery(isForPruning)
+                .setAllowFAllocate(!isForPruning)
                 // Replay the WAL up to a torn tail, which was never reported durable. Earlier corruption also ends the
                 // replay; the node then fetches the missing blocks from its peers.
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
@@ -101,6 +107,7 @@ final class RocksDbTuning {
         return natives.own(new ColumnFamilyOptions(parsed))
                 .setWriteBufferSize(options.writeBufferBytes() / 2)
                 .setMaxWriteBufferNumber(2)
+                .setDisableAutoCompactions(isForPruning)
                 .setArenaBlockSize(256 << 10)
                 .setMaxBytesForLevelBase(64 * MIB)
                 .setTargetFileSizeBase(16 * MIB);

@@ -23,7 +23,7 @@ class SerializedBatchTest {
         SplittableRandom random = new SplittableRandom(1);
         Format format = new Format(Format.LAYOUT, 1, Hash.ZERO);
         try (Database database =
-                Database.open(directory, RocksDbOptions.defaults(), RocksDbMemory.of(16 << 20), format)) {
+                Database.open(directory, RocksDbOptions.defaults(), RocksDbMemory.of(16 << 20), format, false)) {
             for (int round = 0; round < 50; round++) {
                 WriteBatch ours = new WriteBatch();
                 try (org.rocksdb.WriteBatch theirs = new org.rocksdb.WriteBatch()) {

@@ -14,11 +14,16 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.PruneResult;
+import org.tallystick.api.Retention;
 import org.tallystick.api.StoreReport;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.bootstrap.LedgerStores;
@@ -27,6 +32,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
+import org.tallystick.support.AtomicFiles;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.node.SoloLedger;
@@ -73,6 +79,64 @@ class SmallDiskTest {
         try (var channel = java.nio.channels.FileChannel.open(file, java.nio.file.StandardOpenOption.WRITE)) {
             channel.truncate(Math.max(0, channel.size() - leave));
         }
+    }
+
+    @AfterEach
+    void deleteOwnFiles() throws IOException {
+        for (String name : List.of("ledger", "new", "filler", "second filler")) {
+            AtomicFiles.deleteTree(small.resolve(name));
+        }
+    }
+
+    /** Small calls have the largest index, so their deletion needs the most space. */
+    @ParameterizedTest
+    @CsvSource({"1, 15000", "40, 100"})
+    void pruningLetsANodeResumeThatHasFilledItsDisk(int callsPerRound, int callBytes) throws Exception {
+        BulkyLedger bulky = new BulkyLedger();
+        RocksDbStorage storage = RocksDbStorage.at(small.resolve("ledger"));
+        try (Ledger ledger = bulky.open(storage, Retention.ALL_BLOCKS)) {
+            while (bulky.write(ledger, callsPerRound, callBytes)) {
+                // there is still space
+            }
+            fill(small.resolve("filler"), 0);
+            await().until(() -> ledger.health() instanceof Health.Stalled stalled
+                    && stalled.report() instanceof Health.StallReport.StorageUnavailable);
+
+            PruneResult result =
+                    ledger.operations().prune(BulkyLedger.LAST_BLOCKS).get(2, TimeUnit.MINUTES);
+
+            System.out.println(result);
+            assertThat(result.obstacle()).isEmpty();
+            assertThat(result.bytesAfter()).isLessThan(result.bytesBefore() / 2);
+            await().atMost(Duration.ofSeconds(30)).until(() -> ledger.health().isRunning());
+            bulky.assertIntact(ledger);
+        }
+        bulky.assertVerifies(storage);
+    }
+
+    @Test
+    void aStoreThatCannotBeOpenedOnAFullDiskIsPrunedEvenAtTheSecondAttempt() throws Exception {
+        BulkyLedger bulky = new BulkyLedger();
+        RocksDbStorage storage = RocksDbStorage.at(small.resolve("ledger"));
+        try (Ledger ledger = bulky.open(storage, Retention.ALL_BLOCKS)) {
+            bulky.grow(ledger, 1_200, 15_000);
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> SpaceReserve.in(storage.directory()).sizeInBytes() > 8 << 20);
+        }
+        fill(small.resolve("filler"), 0);
+        assertThatThrownBy(() -> bulky.open(storage, BulkyLedger.LAST_BLOCKS)).hasMessageContaining("the disk is full");
+        System.out.println(LedgerStores.prune(storage, bulky.genesis(), Retention.ALL_BLOCKS));
+        fill(small.resolve("second filler"), 0);
+
+        PruneResult result = LedgerStores.prune(storage, bulky.genesis(), BulkyLedger.LAST_BLOCKS);
+
+        System.out.println(result);
+        assertThat(result.obstacle()).isEmpty();
+        assertThat(result.bytesAfter()).isLessThan(result.bytesBefore() / 3);
+        try (Ledger ledger = bulky.open(storage, BulkyLedger.LAST_BLOCKS)) {
+            bulky.assertIntact(ledger);
+        }
+        bulky.assertVerifies(storage);
     }
 
     @Test

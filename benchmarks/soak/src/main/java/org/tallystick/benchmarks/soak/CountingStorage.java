@@ -4,11 +4,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.Storage;
+import org.tallystick.spi.storage.StoreCompactor;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
 
@@ -109,6 +111,11 @@ final class CountingStorage implements Storage {
         @Override
         public long sizeInBytes() {
             return store.sizeInBytes();
+        }
+
+        @Override
+        public Optional<StoreCompactor> compactor() {
+            return store.compactor();
         }
 
         @Override

@@ -84,6 +84,7 @@ public final class TallystickCli {
             StoreCommands.WriteCheckpoint.class,
             StoreCommands.Verify.class,
             StoreCommands.Repair.class,
+            PruneCommand.class,
             ForkCommand.class,
             NetworkSetupCommands.ShowKeys.class,
             TallystickCli.Completion.class);
@@ -148,6 +149,11 @@ public final class TallystickCli {
     /** A command that runs in the node's process. */
     interface Remote {
         Reply run(RunningNode node) throws Exception;
+
+        /** Runs in the CLI process first. Returns empty if the command must be sent to the node. */
+        default Optional<Reply> runIfStopped(TallystickCli program) throws IOException {
+            return Optional.empty();
+        }
 
         /** Returns the arguments to forward. Runs in the CLI process. */
         default List<String> argsForNode(List<String> typed, CallerFiles files) throws IOException {
@@ -373,6 +379,10 @@ public final class TallystickCli {
     }
 
     private int send(Remote command, String[] args) throws IOException, InterruptedException {
+        Optional<Reply> offline = command.runIfStopped(this);
+        if (offline.isPresent()) {
+            return printReply(offline.get());
+        }
         CallerFiles withCode = files.with(command.packageJars(this));
         List<String> forNode = command.argsForNode(List.of(args), files);
         return ControlSocket.send(hostSettings(), command.startupTimeout(), withCode, forNode, out, err);

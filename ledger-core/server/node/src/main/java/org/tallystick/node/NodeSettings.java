@@ -502,7 +502,7 @@ public final class NodeSettings implements AutoCloseable {
     public LedgerBuilder builder(List<Contract<?>> contracts) {
         NettyTransport transport = transport();
         NodeDisk disk = NodeDisk.of(this);
-        read(Setting.KEEP_BLOCKS, NodeSettings::retention); // validate before creating the network
+        retention(); // validate before creating the network
         if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
             createKeys();
             Genesis.Builder genesisBuilder = genesisBuilderWithApplication(DEVELOPMENT_NETWORK, contracts);
@@ -523,7 +523,7 @@ public final class NodeSettings implements AutoCloseable {
                 .transport(transport)
                 .storage(disk.storage())
                 .watermarks(path(Setting.WATERMARKS))
-                .retention(read(Setting.KEEP_BLOCKS, NodeSettings::retention));
+                .retention(retention());
         withConfiguredContracts(contracts).forEach(node::contract);
         organisation().keys.votingDevice().ifPresent(node::additionalValidatorKey);
         node.service(keys.warnings());
@@ -585,7 +585,12 @@ public final class NodeSettings implements AutoCloseable {
                 : Optional.empty();
     }
 
-    private static Retention retention(String blocksToKeep) {
+    /** The pruning policy of the setting {@code keep-blocks}. */
+    public Retention retention() {
+        return read(Setting.KEEP_BLOCKS, NodeSettings::parseRetention);
+    }
+
+    private static Retention parseRetention(String blocksToKeep) {
         if (blocksToKeep.equals("0")) {
             return Retention.ALL_BLOCKS;
         }

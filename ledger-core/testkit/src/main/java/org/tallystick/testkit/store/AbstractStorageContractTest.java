@@ -10,6 +10,7 @@ import static org.tallystick.spi.storage.ColumnFamily.STATE;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -25,6 +26,7 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.spi.storage.StoreCompactor;
 import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
@@ -73,6 +75,42 @@ public abstract class AbstractStorageContractTest {
         assertThat(store.get(STATE, key("a"))).isEqualTo(key("1"));
         assertThat(store.get(META, key("a"))).isNull();
         assertThat(store.get(STATE, key("b"))).isNull();
+    }
+
+    @Test
+    void compaction_changes_neither_the_store_nor_a_snapshot() {
+        putAll("a", "b", "c");
+        try (LedgerStore.Snapshot snapshot = store.snapshot()) {
+            store.commit(new WriteBatch().delete(STATE, key("a")));
+            compact();
+            assertThat(keys(snapshot, STATE, "", null)).containsExactly("a", "b", "c");
+        }
+        compact();
+        reopen();
+        assertThat(keys(store, STATE, "", null)).containsExactly("b", "c");
+    }
+
+    @Test
+    void a_store_opened_for_pruning_has_the_same_data_and_its_deletions_last() {
+        putAll("a", "b", "c");
+        assertKind(StorageException.Kind.LOCKED, () -> storage.openForPruning(CHAIN, SCHEMA));
+        store.close();
+        store = storage.openForPruning(CHAIN, SCHEMA);
+        store.commit(new WriteBatch().delete(STATE, key("a")));
+        compact();
+        reopen();
+        assertThat(keys(store, STATE, "", null)).containsExactly("b", "c");
+    }
+
+    /** Runs a pass, if the store has a compactor, until it ends or has to wait. */
+    private void compact() {
+        store.compactor().ifPresent(compactor -> {
+            StoreCompactor.Pass pass = compactor.start(
+                    StoreCompactor.Effort.FULL, Map.of(STATE, new StoreReader.Range(key("a"), key("b"))));
+            while (pass.step() == StoreCompactor.Progress.MORE) {
+                // the next step follows
+            }
+        });
     }
 
     @Test

@@ -10,10 +10,11 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** Tests pruning of a store in which some old blocks are corrupt. */
+/** Tests pruning of a backlog, and of a store in which some old blocks are corrupt. */
 class PrunerTest {
     private static final Genesis GENESIS = ChainWorkload.genesis();
 
@@ -29,6 +30,53 @@ class PrunerTest {
         while (chain.head().height() < height) {
             ChainWorkload.step(chain);
         }
+    }
+
+    private void deleteBacklog(FinalChain chain, Retention policy, long neededFrom) {
+        PruningBacklog backlog = chain.backlog(policy, /* isExhaustive= */ true);
+        while (backlog.deleteNext(neededFrom)) {
+            assertThat(StoreVerifier.full(store, GENESIS).findings()).isEmpty();
+        }
+    }
+
+    private int rows(ColumnFamily column) {
+        int[] count = {0};
+        store.scan(column, new byte[0], null, (key, value) -> ++count[0] > 0);
+        return count[0];
+    }
+
+    @Test
+    void backlogIsDeletedWithoutNewBlocksUpToTheFirstNeededOne() {
+        FinalChain chain = FinalChain.open(store, GENESIS, Retention.ARCHIVE);
+        grow(chain, 300);
+
+        deleteBacklog(chain, Retention.ofBlocks(256), 20);
+        assertThat(chain.retainedFrom()).isEqualTo(20);
+        deleteBacklog(chain, Retention.ofBlocks(256), Long.MAX_VALUE);
+        assertThat(rows(ColumnFamily.BODIES)).isEqualTo(256);
+        try (ChainView view = chain.view()) {
+            assertThat(view.lowest()).isEqualTo(300 - 256);
+        }
+
+        deleteBacklog(chain, Retention.ALL_BLOCKS, Long.MAX_VALUE);
+        assertThat(rows(ColumnFamily.OLD_STATE)).isZero();
+        assertThat(rows(ColumnFamily.BODIES)).isEqualTo(256);
+        grow(chain, 310);
+        assertThat(StoreVerifier.full(store, GENESIS).findings()).isEmpty();
+    }
+
+    @Test
+    void blocksFromBeforeASnapshotSyncAreDeletedOncePruningIsEnabled() {
+        grow(FinalChain.open(store, GENESIS, Retention.ALL_BLOCKS), 300);
+        store.commit(new WriteBatch().put(ColumnFamily.META, Columns.RETAINED, new Columns.Retained(30, 0).encode()));
+        FinalChain chain = FinalChain.open(store, GENESIS, Retention.ALL_BLOCKS);
+
+        assertThat(chain.backlog(Retention.ALL_BLOCKS, true).deleteNext(Long.MAX_VALUE))
+                .isFalse();
+        deleteBacklog(chain, Retention.ofBlocks(256), Long.MAX_VALUE);
+
+        assertThat(rows(ColumnFamily.BODIES)).isEqualTo(256);
+        assertThat(rows(ColumnFamily.RECEIPTS)).isEqualTo(256);
     }
 
     @Test

@@ -1,0 +1,85 @@
+package org.tallystick.cli;
+
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Optional;
+import org.tallystick.api.LedgerOperations;
+import org.tallystick.api.PruneResult;
+import org.tallystick.api.Retention;
+import org.tallystick.api.bootstrap.LedgerStores;
+import org.tallystick.cli.TallystickCli.Remote;
+import org.tallystick.cli.TallystickCli.Reply;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.spi.storage.StorageException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Prunes the store itself if no node has it open, and otherwise asks the node. */
+@Command(name = "prune", description = "Delete old blocks and free their disk space, also on a full disk.")
+final class PruneCommand implements Remote {
+    @Option(
+            names = "--keep-blocks",
+            paramLabel = "N",
+            description = "Retain the last N blocks, at least 256. Default: the setting keep-blocks.")
+    private Long keepBlocks;
+
+    @Override
+    public Optional<Reply> runIfStopped(TallystickCli program) throws IOException {
+        Optional<Retention> requested = requested();
+        NodeSettings settings = program.settingsAsOwner();
+        if (program.tenant().isEmpty() && settings.flag(Setting.TENANTS)) {
+            throw Exit.USAGE.because("name a tenant with --tenant; tallystick tenant list shows them");
+        } else if (!settings.storage().hasDatabase()) { // opening would create one and mask the missing store
+            throw Exit.USAGE.because(
+                    "there is no store in " + settings.storage().directory() + "; is its volume mounted?");
+        }
+        // An application that embeds the node may retain historical state, which no setting shows.
+        Retention retention = requested.orElseGet(
+                () -> new Retention(settings.retention().blocks(), Optional.empty(), /* oldState= */ true));
+        try {
+            return Optional.of(reply(LedgerStores.prune(settings.storage(), settings.genesis(), retention), settings));
+        } catch (StorageException e) {
+            if (e.kind() != StorageException.Kind.LOCKED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Reply run(RunningNode node) {
+        LedgerOperations operations = node.ledger().operations();
+        return reply(
+                requested().map(operations::prune).orElseGet(operations::prune).join(), node.settings());
+    }
+
+    private Optional<Retention> requested() {
+        try {
+            return Optional.ofNullable(keepBlocks).map(Retention::ofBlocks);
+        } catch (IllegalArgumentException e) {
+            throw Exit.USAGE.because("--keep-blocks: " + e.getMessage());
+        }
+    }
+
+    private Reply reply(PruneResult result, NodeSettings settings) {
+        String text = "The store took " + size(result.bytesBefore()) + ", and now takes " + size(result.bytesAfter())
+                + ".\nBlocks are retained from block " + result.firstRetained() + " on.";
+        if (result.obstacle().isPresent()) {
+            text += "\n" + result.obstacle().get().suggestion();
+        } else if (settings.retention().keepsAllBlocks()) {
+            text += keepBlocks == null
+                    ? "\nPruning is disabled, so no block was deleted. Use: tallystick prune --keep-blocks N"
+                    : "\nTo keep pruning, set keep-blocks=" + keepBlocks + " and restart the node.";
+        }
+        return Reply.of(result.obstacle().isPresent() ? Exit.ATTENTION : Exit.OK, text)
+                .with("bytesBefore", Long.toString(result.bytesBefore()))
+                .with("bytesAfter", Long.toString(result.bytesAfter()))
+                .with("firstRetained", Long.toString(result.firstRetained()))
+                .with("obstacle", result.obstacle().orElse(null));
+    }
+
+    private static String size(long bytes) {
+        return String.format(Locale.ROOT, "%d bytes (%.1f MB)", bytes, bytes / 1e6);
+    }
+}
