@@ -13,7 +13,7 @@ import org.tallystick.support.TaskWarnings;
 
 /** Runs a {@link ReadinessAnnouncer} for as long as its node is open. Thread-safe. */
 public final class ReadinessService implements LedgerService {
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final NodeSettings settings;
     private NodeRuntime threads; // null until started; guarded by this
