@@ -4,6 +4,7 @@
 module org.tallystick.cli {
     requires info.picocli;
     requires java.logging;
+    requires java.management;
     requires java.naming;
     requires org.bouncycastle.pkix;
     requires org.bouncycastle.provider;

@@ -207,7 +207,7 @@ class DocumentsTest {
         List<String> lines = Files.readAllLines(ROOT.resolve("README.md"));
         assertThat(lines).hasSizeLessThanOrEqualTo(130);
         assertThat(String.join("\n", lines.subList(0, 20)))
-                .contains("sh examples/cluster.sh --keep", "mvn -B verify")
+                .contains("sh examples/devnet.sh", "mvn -B verify")
                 .contains("embeddable blockchain library", "Netty gossip", "RocksDB", "pluggable consensus", "JMH");
         assertThat(lines).as("a screenshot").anyMatch(line -> line.startsWith("!["));
     }

@@ -44,7 +44,8 @@ final class AtomicFileWriter {
         }
     }
 
-    private static boolean tryLock(FileChannel lock) throws IOException {
+    /** Locks a file until the channel is closed; returns false if it is locked already. */
+    static boolean tryLock(FileChannel lock) throws IOException {
         try {
             return lock.tryLock() != null;
         } catch (OverlappingFileLockException e) {

@@ -3,8 +3,8 @@ package org.tallystick.cli;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The target of commands on the control socket: a single node or a multi-tenant host. */
-sealed interface CommandTarget permits RunningNode, RunningHost {
+/** The target of commands on the control socket: a single node, a multi-tenant host or a development network. */
+sealed interface CommandTarget permits RunningNode, RunningHost, RunningDevnet {
     /**
      * Returns the ledger that a command acts on, or throws with a usage hint.
      *

@@ -59,6 +59,13 @@ final class ProcessConsole {
         Signals.onStop(stop);
     }
 
+    /** Like {@link #serveUntil}, but closing the terminal also counts as a stop signal. */
+    void superviseUntil(Runnable stop) {
+        out.detach();
+        err.detach();
+        Signals.onStopOrHangUp(stop);
+    }
+
     /** Selects JSON before the settings are validated, so that an error in them is logged as JSON too. */
     void selectFormatEarly(Path directory, Map<String, String> environment) {
         try {

@@ -82,7 +82,7 @@ final class RunCommand implements Local {
         }
     }
 
-    private static BackgroundTask.Builder taskOn(ScheduledExecutorService timer, String task, Duration retryDelay) {
+    static BackgroundTask.Builder taskOn(ScheduledExecutorService timer, String task, Duration retryDelay) {
         return BackgroundTask.builder(RetryPolicy.of(Backoff.fixed(retryDelay), task), Scheduler.of(timer), timer);
     }
 

@@ -23,12 +23,21 @@ final class Signals {
 
     /** Handles SIGTERM and SIGINT by running an action on a dedicated thread instead of terminating the process. */
     static void onStop(Runnable action) {
+        on(List.of("TERM", "INT"), action);
+    }
+
+    /** Like {@link #onStop}, and also when the terminal is closed. */
+    static void onStopOrHangUp(Runnable action) {
+        on(List.of("TERM", "INT", "HUP"), action);
+    }
+
+    private static void on(List<String> names, Runnable action) {
         try {
             MethodHandle run = MethodHandles.publicLookup()
                     .findVirtual(Runnable.class, "run", MethodType.methodType(void.class))
                     .bindTo(action);
             MethodHandle handle = MethodHandles.dropArguments(run, 0, Object.class);
-            install(List.of("TERM", "INT"), MethodHandleProxies.asInterfaceInstance(handlerType(), handle));
+            install(names, MethodHandleProxies.asInterfaceInstance(handlerType(), handle));
         } catch (ReflectiveOperationException e) {
             LoggerFactory.getLogger(Signals.class)
                     .warn("SIGTERM will terminate this node without a graceful shutdown: {}", e.toString());

@@ -42,6 +42,7 @@ import picocli.CommandLine.ScopeType;
         exitCodeListHeading = "%nExit codes:%n")
 public final class TallystickCli {
     private static final List<Class<?>> COMMANDS = List.of(
+            DevnetCommand.class,
             NewProjectCommand.class,
             TestnetCommand.class,
             NetworkSetupCommands.Init.class,
@@ -181,6 +182,11 @@ public final class TallystickCli {
         Reply run(RunningHost host) throws Exception;
     }
 
+    /** A command that runs in the process of {@code tallystick devnet}. */
+    interface OnDevnet {
+        Reply run(RunningDevnet devnet) throws Exception;
+    }
+
     /** A command's result, as text and as JSON. */
     record Reply(Exit exit, String text, Map<String, Object> json) {
         static Reply of(Exit exit, String text) {
@@ -269,6 +275,11 @@ public final class TallystickCli {
                 .with("java", build.javaVersion());
     }
 
+    /** Like {@link #serveUntil}, for a process that belongs to its terminal. */
+    void superviseUntil(Runnable stop) {
+        console.ifPresent(own -> own.superviseUntil(stop));
+    }
+
     /** Runs a command line, and returns its exit code. */
     int execute(String... args) {
         int code = dispatch(args);
@@ -343,6 +354,10 @@ public final class TallystickCli {
             return isInNode
                     ? printReply(onHost.run(running.get().asHost()))
                     : ControlSocket.send(hostSettings(), Duration.ZERO, files, List.of(args), out, err);
+        } else if (command instanceof OnDevnet onDevnet) {
+            return isInNode
+                    ? printReply(onDevnet.run(RunningDevnet.of(running.get())))
+                    : ControlSocket.send(DevnetDirectory.findRunning(this), Duration.ZERO, files, List.of(args), out, err);
         } else if (command instanceof Local local && !isInNode) {
             return printReply(local.run(this));
         } else if (command instanceof CheckProofCommand check && !isInNode) {
@@ -371,6 +386,16 @@ public final class TallystickCli {
     Duration remainderOf(Duration timeout) {
         Duration left = timeout.minus(waited).minusNanos(System.nanoTime() - startNanos);
         return left.isNegative() ? Duration.ZERO : left;
+    }
+
+    /** The value of {@code --directory}. */
+    Optional<Path> directory() {
+        return Optional.ofNullable(directory).map(given -> files.resolve(given.toString()));
+    }
+
+    /** The environment variables of the CLI process. */
+    Map<String, String> environment() {
+        return environment;
     }
 
     /** The value of {@code --tenant}. */

@@ -23,6 +23,7 @@ import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.KeyUsageLog;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
@@ -80,11 +81,15 @@ final class TestNetworkWriter {
 
     /** Sets the consensus engine. Default: {@code bft}. The others cannot change their validators, and get no governors. */
     TestNetworkWriter engine(String name) {
+        requireEngine(name);
+        engine = name;
+        return this;
+    }
+
+    static void requireEngine(String name) {
         if (!ENGINES.contains(name)) {
             throw Exit.USAGE.because("--engine is one of " + String.join(", ", ENGINES) + ", not " + name);
         }
-        engine = name;
-        return this;
     }
 
     /** Adds a genesis customiser. By default only the listed nodes may connect, and any account may call. */
@@ -171,6 +176,7 @@ final class TestNetworkWriter {
         PrivateKey voting = PrivateKey.generate(JdkProvider.random());
         KeyFile.createWithoutStretching(
                 settings.path(Setting.KEYS), Map.of("node", node, "validator", voting), passphrase.toCharArray());
+        new KeyUsageLog(settings.path(Setting.KEYS)).create(); // so that a quorum suffices for the first start
         PrivateKey account = writeNewKey(settings.path(Setting.ACCOUNT), NodeSettings.ACCOUNT_KEY, passphrase);
         PrivateKey recovery = writeNewKey(settings.path(Setting.RECOVERY_KEY), NodeSettings.RECOVERY_KEY, passphrase);
         return new MemberCard(

@@ -22,7 +22,7 @@ class HelpTest extends Terminal {
     @Test
     void helpFitsEightyColumnsAndTheGuideHasEachCodeAndSetting() throws Exception {
         for (String command :
-                "init found join run status call query history read prove check-proof verify-poll propose vote stake check-jar export-jar accept recover backup restore verify repair prune keys log kv"
+                "devnet init found join run status call query history read prove check-proof verify-poll propose vote stake check-jar export-jar accept recover backup restore verify repair prune keys log kv"
                         .split(" ")) {
             assertThat(ok("a", command + " --help").lines()).allMatch(line -> line.length() <= 80);
         }

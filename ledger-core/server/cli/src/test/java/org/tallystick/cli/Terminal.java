@@ -35,10 +35,14 @@ abstract class Terminal {
     record Typed(Exit exit, String out, String err) {}
 
     Typed type(String node, String command) {
+        return typeWords(("-d " + node + " " + command).split(" "));
+    }
+
+    Typed typeWords(String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int code = new TallystickCli(CallerFiles.in(directory), environment, out, err, Optional.empty())
-                .execute(("-d " + node + " " + command).split(" "));
+                .execute(words);
         return new Typed(
                 Exit.values()[code], out.toString().strip(), err.toString().strip());
     }

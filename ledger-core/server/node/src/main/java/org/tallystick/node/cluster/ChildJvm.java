@@ -161,6 +161,7 @@ public final class ChildJvm implements AutoCloseable {
         private final List<String> jvmOptions = new ArrayList<>();
         private final List<String> arguments = new ArrayList<>();
         private final Map<String, String> environment = new HashMap<>();
+        private final List<String> hiddenPrefixes = new ArrayList<>();
         private Optional<Path> errorLog = Optional.empty();
         private Optional<Consumer<String>> lineListener = Optional.empty();
         private Path javaHome = Path.of(System.getProperty("java.home"));
@@ -199,6 +200,12 @@ public final class ChildJvm implements AutoCloseable {
             return this;
         }
 
+        /** Keeps the child from inheriting the environment variables whose names start with a prefix. */
+        public Command withoutEnvironment(String prefix) {
+            hiddenPrefixes.add(prefix);
+            return this;
+        }
+
         /** Appends the child's standard error to a file. By default it goes to this process's standard error. */
         public Command errorsTo(Path log) {
             errorLog = Optional.of(log.toAbsolutePath());
@@ -231,6 +238,7 @@ public final class ChildJvm implements AutoCloseable {
 
         ChildJvm start(List<String> firstArguments) {
             ProcessBuilder builder = new ProcessBuilder(commandLine(firstArguments));
+            builder.environment().keySet().removeIf(name -> hiddenPrefixes.stream().anyMatch(name::startsWith));
             builder.environment().putAll(environment);
             if (jvmOptions.stream().anyMatch(COLLECTOR.asMatchPredicate())) { // the JVM rejects two collectors
                 for (String variable : OPTION_VARIABLES) {

@@ -18,19 +18,26 @@ import java.util.concurrent.ThreadLocalRandom;
  * them. A reservation binds the UDP port with the same number as a cross-process lock against other clusters. The lock is
  * released when the process dies.
  */
-final class PortReservations implements AutoCloseable {
+public final class PortReservations implements AutoCloseable {
     private static final int FIRST_PORT = 20_000;
     private static final int LAST_PORT = 29_999;
     private static final int MAX_ATTEMPTS = 1_000;
 
     private final List<DatagramSocket> locks = new ArrayList<>();
 
+    /** Creates an empty set of reservations. */
+    public PortReservations() {}
+
     static InetSocketAddress addressOf(int port) {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
-    /** Reserves any port. */
-    int reserve() {
+    /**
+     * Reserves any free port from 20,000 to 29,999.
+     *
+     * @throws UncheckedIOException if none is found
+     */
+    public int reserve() {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT + 1);
             if (tryReserve(port)) {
@@ -41,7 +48,7 @@ final class PortReservations implements AutoCloseable {
     }
 
     /** Reserves the preferred port if it is free, otherwise any free port. */
-    int reserve(int preferred) {
+    public int reserve(int preferred) {
         return tryReserve(preferred) ? preferred : reserve();
     }
 

@@ -92,12 +92,21 @@ public final class DevelopmentReleases {
     /** Returns the code to release; empty if the ledger runs it already. */
     private static Optional<ContractCode> nextVersion(ContractCode code, Versions versions) {
         int active = versions.versionOf(code.id().name());
-        if (code.version() > active) {
+        return nextVersion(code, active, candidate -> isActive(candidate, versions));
+    }
+
+    /**
+     * Returns the code to release, with a version number above the latest; empty if only that number differs from the latest code.
+     *
+     * @param latest the contract's latest version on the ledger; 0 if it has none
+     */
+    public static Optional<ContractCode> nextVersion(ContractCode code, int latest, Predicate<ContractCode> isLatest) {
+        if (code.version() > latest) {
             return Optional.of(code);
         }
-        return isActive(VersionRewriter.withVersion(code, active), versions)
+        return isLatest.test(VersionRewriter.withVersion(code, latest))
                 ? Optional.empty()
-                : Optional.of(VersionRewriter.withVersion(code, active + 1));
+                : Optional.of(VersionRewriter.withVersion(code, latest + 1));
     }
 
     private static boolean isActive(ContractCode code, Versions versions) {

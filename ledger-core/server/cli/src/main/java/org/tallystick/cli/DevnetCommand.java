@@ -1,0 +1,215 @@
+package org.tallystick.cli;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.io.IOException;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.tallystick.cli.TallystickCli.Local;
+import org.tallystick.cli.TallystickCli.OnDevnet;
+import org.tallystick.cli.TallystickCli.Reply;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.model.ContractRef;
+import org.tallystick.model.Genesis;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs a development network of standalone nodes until a signal stops it. The subcommands control it from another terminal. */
+@Command(
+        name = "devnet",
+        description = "Run a development network on this machine until Ctrl-C.",
+        footer = "%nWith -d DIR the network is kept in DIR, and resumed from there. Otherwise it is deleted when it stops.",
+        subcommands = {
+            DevnetCommand.ListNodes.class,
+            DevnetCommand.StopNode.class,
+            DevnetCommand.StartNode.class,
+            DevnetCommand.AddNode.class
+        })
+final class DevnetCommand implements Local {
+    private static final int DEFAULT_NODES = 4;
+
+    /** One each for the control socket, the start, the jar and the load. */
+    private static final int THREADS = 4;
+
+    private static final long SHUTDOWN_SECONDS = 5;
+
+    @Option(names = "--nodes", paramLabel = "N", description = "Validators of a new network, 1 to 16. Default: 4.")
+    private Integer nodeCount;
+
+    @Option(names = "--engine", paramLabel = "NAME", description = "bft, poa or pow, for a new network. Default: bft.")
+    private String engine;
+
+    @Option(names = "--jar", paramLabel = "JAR", description = "Release its contracts, and again whenever it changes.")
+    private Path jar;
+
+    @Mixin
+    private JarOptions jarOptions;
+
+    @Option(names = "--load", description = "Write about two transactions per second.")
+    private boolean hasLoad;
+
+    @Option(names = "--check", description = "Run the printed commands and stop; exit with 0 if they worked.")
+    private boolean checks;
+
+    private final CompletableFuture<Reply> end = new CompletableFuture<>();
+
+    @Override
+    public Reply run(TallystickCli program) throws Exception {
+        requireValidOptions(program);
+        program.superviseUntil(() -> end.complete(
+                checks ? Reply.of(Exit.FAILED, "The check was interrupted.") : Reply.ok("The devnet has stopped.")));
+        Consumer<String> events = text -> {
+            if (!end.isDone()) {
+                program.print(text, object("event", text));
+            }
+        };
+        try (DevnetDirectory directory = DevnetDirectory.lock(program.directory())) {
+            boolean isNew = !directory.hasNetwork();
+            if (isNew) {
+                create(directory);
+            } else {
+                requireSameNetwork(directory);
+                directory.resume();
+            }
+            events.accept((isNew ? "Starting" : "Resuming") + " a development network in " + directory.path());
+            Reply reply = supervise(program, directory, isNew, events);
+            return directory.isTemporary()
+                    ? new Reply(reply.exit(), reply.text() + " Its files are deleted; -d DIR keeps them.", reply.json())
+                    : reply;
+        }
+    }
+
+    private void requireValidOptions(TallystickCli program) throws IOException {
+        if (program.tenant().isPresent()) {
+            throw Exit.USAGE.because("this command takes no --tenant");
+        } else if (nodeCount != null && (nodeCount < 1 || nodeCount > DevnetDirectory.MAX_NODES)) {
+            throw Exit.USAGE.because("--nodes is from 1 to " + DevnetDirectory.MAX_NODES + ", not " + nodeCount);
+        } else if (jar != null && !Files.isRegularFile(jar)) {
+            throw Exit.USAGE.because("there is no file " + jar + "; build your contracts, and name their jar");
+        } else if (engine != null) {
+            TestNetworkWriter.requireEngine(engine);
+        }
+        if (jar == null) {
+            jarOptions.packageAll(List.of()); // rejects --only and --set
+        }
+    }
+
+    /** Without governors nothing can be released, so the genesis has the jar's contracts. */
+    private void create(DevnetDirectory directory) throws IOException {
+        String chosen = engine == null ? BftEngine.NAME : engine;
+        List<ContractRef> contracts = jar == null || TestNetworkWriter.hasGovernors(chosen)
+                ? List.of()
+                : jarOptions.packageAll(List.of(jar)).stream().map(ContractRef::of).toList();
+        directory.create(nodeCount == null ? DEFAULT_NODES : nodeCount, chosen, contracts);
+    }
+
+    private void requireSameNetwork(DevnetDirectory directory) throws IOException {
+        Genesis genesis = directory.genesis();
+        int present = directory.nodeNames().size();
+        if (engine != null && !engine.equals(genesis.engine())) {
+            throw Exit.USAGE.because("the network in " + directory.path() + " has the engine " + genesis.engine()
+                    + "; leave out --engine, or name a new directory");
+        } else if (nodeCount != null && nodeCount != present && nodeCount != genesis.validators().size()) {
+            throw Exit.USAGE.because("the network in " + directory.path() + " has " + present
+                    + " nodes; leave out --nodes, and use tallystick devnet add while it runs");
+        }
+    }
+
+    /** Everything that may block runs on other threads, so that a signal takes effect at once. */
+    private Reply supervise(TallystickCli program, DevnetDirectory directory, boolean isNew, Consumer<String> events)
+            throws IOException, InterruptedException {
+        ScheduledExecutorService threads = Executors.newScheduledThreadPool(THREADS, ControlSocket::commandThread);
+        try (RunningDevnet devnet = new RunningDevnet(directory, events);
+                ServerSocketChannel control = ControlSocket.listen(directory.settings())) {
+            threads.submit(() -> {
+                ControlSocket.serve(control, devnet);
+                return null;
+            });
+            threads.execute(() -> {
+                try {
+                    start(program, devnet, isNew, threads);
+                } catch (Exception | LinkageError | VirtualMachineError e) {
+                    end.completeExceptionally(e);
+                }
+            });
+            return end.join();
+        } finally {
+            threads.shutdownNow();
+            threads.awaitTermination(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    /** A resumed network keeps running after a problem, since its repair may need the nodes. */
+    private void start(TallystickCli program, RunningDevnet devnet, boolean isNew, ScheduledExecutorService threads)
+            throws IOException, InterruptedException {
+        String headline = devnet.startAll(!isNew && !checks);
+        DevnetInstructions instructions = new DevnetInstructions(devnet.summary(), program.environment());
+        program.print("\n" + headline + "\n\n" + instructions.text(), instructions.json());
+        Optional<DevnetReleases> releases =
+                Optional.ofNullable(jar).map(file -> new DevnetReleases(devnet, file, jarOptions));
+        if (hasLoad) {
+            new DevnetLoad(devnet).startOn(threads);
+        }
+        if (checks) {
+            if (releases.isPresent()) {
+                releases.get().release();
+            }
+            int count = instructions.check(devnet::report);
+            end.complete(Reply.ok("All " + count + " commands worked. The devnet has stopped.")
+                    .with("commands", count));
+        } else {
+            releases.ifPresent(watcher -> watcher.startOn(threads));
+        }
+    }
+
+    @Command(name = "status", description = "List the nodes of the running devnet.")
+    static final class ListNodes implements OnDevnet {
+        @Override
+        public Reply run(RunningDevnet devnet) throws IOException, InterruptedException {
+            return devnet.status();
+        }
+    }
+
+    @Command(name = "stop", description = "Stop a node of the running devnet.")
+    static final class StopNode implements OnDevnet {
+        @Parameters(paramLabel = "NODE", description = "Such as node4.")
+        private String name;
+
+        @Override
+        public Reply run(RunningDevnet devnet) throws IOException {
+            return devnet.stop(name);
+        }
+    }
+
+    @Command(name = "start", description = "Start a stopped node of the running devnet.")
+    static final class StartNode implements OnDevnet {
+        @Parameters(paramLabel = "NODE", description = "Such as node4.")
+        private String name;
+
+        @Override
+        public Reply run(RunningDevnet devnet) throws IOException, InterruptedException {
+            return devnet.start(name);
+        }
+    }
+
+    @Command(name = "add", description = "Add a node to the running devnet.")
+    static final class AddNode implements OnDevnet {
+        @Option(names = "--validator", description = "Make it a validator. Default: an observer.")
+        private boolean isValidator;
+
+        @Override
+        public Reply run(RunningDevnet devnet) throws IOException, InterruptedException {
+            return devnet.add(isValidator);
+        }
+    }
+}

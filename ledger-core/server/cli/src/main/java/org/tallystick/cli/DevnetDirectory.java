@@ -1,0 +1,313 @@
+package org.tallystick.cli;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.cli.TestNetworkWriter.Node;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.crypto.KeyFile;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SecretAccess;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractRef;
+import org.tallystick.model.Genesis;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.SettingsFile;
+import org.tallystick.node.cluster.PortReservations;
+import org.tallystick.node.internal.MemberCard;
+import org.tallystick.support.AtomicFiles;
+
+/**
+ * The files and ports of a development network, which one process holds at a time. The network exists once its genesis file
+ * does, and a node once its card does. Thread-safe.
+ */
+final class DevnetDirectory implements AutoCloseable {
+    static final int MAX_NODES = 16;
+
+    /** The accounts that hold the demo token. */
+    static final List<String> ACCOUNTS = List.of("alice", "bob");
+
+    /** The environment variable that names the directory for the subcommands of {@code devnet}. */
+    static final String VARIABLE = "TALLYSTICK_DEVNET";
+
+    /** The script that runs the CLI. */
+    static final String LAUNCHER = "tallystick";
+
+    private static final String LOCK_FILE = "devnet.lock";
+    private static final String ACCOUNTS_DIRECTORY = "accounts";
+    private static final String NETWORK = "devnet";
+    private static final String NODE_PREFIX = "node";
+    private static final Pattern NODE_NAME = Pattern.compile(NODE_PREFIX + "[1-9][0-9]?");
+    private static final String LOOPBACK = "127.0.0.1:";
+    private static final Pattern LOOPBACK_ADDRESS = Pattern.compile(Pattern.quote(LOOPBACK) + "[0-9]{1,5}\\b");
+    private static final int FIRST_GATEWAY_PORT = 8640;
+
+    private final Path path;
+    private final boolean isTemporary;
+    private final FileChannel lock;
+    private final PortReservations ports = new PortReservations();
+
+    private DevnetDirectory(Path path, boolean isTemporary, FileChannel lock) {
+        this.path = path;
+        this.isTemporary = isTemporary;
+        this.lock = lock;
+    }
+
+    /** Takes the given directory, which is new, empty or a devnet's; or else a temporary one, which {@link #close} deletes. */
+    static DevnetDirectory lock(Optional<Path> given) throws IOException {
+        Path path = given.orElseGet(DevnetDirectory::temporaryPath).toAbsolutePath().normalize();
+        ControlSocket.address(settingsIn(path.resolve(NODE_PREFIX + MAX_NODES))); // rejects a long path
+        if (given.isEmpty()) { // fails if another user has taken the name
+            Files.createDirectory(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        } else if (!Files.exists(path)) {
+            AtomicFiles.createOwnerOnlyDirectory(path);
+        } else if (!isDevnet(path) && !(Files.isDirectory(path) && AtomicFiles.namesIn(path).isEmpty())) {
+            throw Exit.USAGE.because(path + " is in use for something else; name a new or empty directory");
+        }
+        DirectoryOwner.require(settingsIn(path));
+        FileChannel lock = FileChannel.open(path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (!AtomicFileWriter.tryLock(lock)) {
+            lock.close();
+            throw Exit.IN_USE.because("a devnet runs in " + path + " already; stop it, or name another directory");
+        }
+        return new DevnetDirectory(path, given.isEmpty(), lock);
+    }
+
+    /** The name is short, since it is printed and limits the path of a socket. */
+    private static Path temporaryPath() {
+        String suffix = HexFormat.of().toHexDigits(JdkProvider.random().nextLong(), 6);
+        return Path.of(System.getProperty("java.io.tmpdir"), "devnet-" + suffix);
+    }
+
+    private static boolean isDevnet(Path path) {
+        return Files.exists(path.resolve(LOCK_FILE));
+    }
+
+    /** Returns the settings that lead to the control socket of the devnet that a subcommand addresses. */
+    static NodeSettings findRunning(TallystickCli program) throws InterruptedException {
+        Path path = program.directory()
+                .orElseGet(() -> program.file(program.environment().getOrDefault(VARIABLE, ".")))
+                .normalize();
+        if (!isDevnet(path)) {
+            throw Exit.USAGE.because(path + " is not a devnet's directory; name the one that devnet printed with -d");
+        }
+        NodeSettings settings = settingsIn(path);
+        try {
+            ControlSocket.awaitGreeting(ControlSocket.address(settings), ControlSocket.GREETING_TIMEOUT).close();
+            return settings;
+        } catch (IOException e) {
+            throw Exit.NOT_READY.because(
+                    "the devnet is not running; resume it with tallystick devnet -d " + DevnetJvm.quote(path.toString()));
+        }
+    }
+
+    /** Returns default settings that locate a directory's control socket. They hold no resources. */
+    static NodeSettings settingsIn(Path directory) {
+        return new NodeSettings("the ", Map.of(Setting.DIRECTORY, directory.toString()));
+    }
+
+    NodeSettings settings() {
+        return settingsIn(path);
+    }
+
+    Path path() {
+        return path;
+    }
+
+    boolean isTemporary() {
+        return isTemporary;
+    }
+
+    boolean hasNetwork() {
+        return Files.exists(path.resolve(TestNetworkWriter.GENESIS_FILE));
+    }
+
+    Genesis genesis() {
+        return GenesisFile.load(path.resolve(TestNetworkWriter.GENESIS_FILE));
+    }
+
+    /** Returns the names of the nodes, by ascending number. */
+    List<String> nodeNames() throws IOException {
+        return nodeDirectories().stream()
+                .filter(name -> Files.exists(cardFile(name)))
+                .toList();
+    }
+
+    private List<String> nodeDirectories() throws IOException {
+        return AtomicFiles.namesIn(path).stream()
+                .filter(NODE_NAME.asMatchPredicate())
+                .sorted(Comparator.comparingInt(DevnetDirectory::numberOf))
+                .toList();
+    }
+
+    private static int numberOf(String node) {
+        return Integer.parseInt(node.substring(NODE_PREFIX.length()));
+    }
+
+    Path cardFile(String node) {
+        return path.resolve(node).resolve(MemberCard.FILE);
+    }
+
+    Path accountKeyFile(String node) {
+        return path.resolve(node).resolve(Setting.ACCOUNT.preset());
+    }
+
+    /** Returns the id of one of the {@link #ACCOUNTS}. */
+    AccountId account(String name) throws IOException {
+        Path file = path.resolve(ACCOUNTS_DIRECTORY).resolve(name + ".p12");
+        return AccountCodec.idOf(KeyFile.open(file, NodeSettings.ACCOUNT_KEY, passphrase().toCharArray())
+                .publicKey());
+    }
+
+    private String passphrase() throws IOException {
+        return Files.readString(path.resolve(Setting.PASSPHRASE_FILE.preset()));
+    }
+
+    /** Writes an open network: any node may connect, and any account may call. */
+    void create(int validators, String engine, List<ContractRef> contracts) throws IOException {
+        deleteUnfinishedNetwork();
+        String passphrase = TestNetworkWriter.newPassphrase();
+        writeText(path.resolve(Setting.PASSPHRASE_FILE.preset()), passphrase);
+        Path accounts = AtomicFiles.createOwnerOnlyDirectory(path.resolve(ACCOUNTS_DIRECTORY));
+        for (String name : ACCOUNTS) {
+            Path file = accounts.resolve(name + ".p12");
+            export(name, TestNetworkWriter.writeNewKey(file, NodeSettings.ACCOUNT_KEY, passphrase));
+        }
+        Map<String, String> addresses = new LinkedHashMap<>();
+        for (int number = 1; number <= validators; number++) {
+            addresses.put(NODE_PREFIX + number, LOOPBACK + ports.reserve());
+        }
+        writer().engine(engine)
+                .genesis(Genesis.Builder::openNetwork)
+                .genesis(genesis -> contracts.forEach(genesis::contract))
+                .write(addresses.keySet().stream().map(name -> node(name, addresses)).toList());
+        for (String node : addresses.keySet()) {
+            export(node, KeyFile.open(accountKeyFile(node), NodeSettings.ACCOUNT_KEY, passphrase.toCharArray()));
+        }
+        writeLauncher();
+    }
+
+    /** Removes what an interrupted creation has left. A node that has run is never removed. */
+    private void deleteUnfinishedNetwork() throws IOException {
+        for (String node : nodeDirectories()) {
+            if (Files.exists(settingsIn(path.resolve(node)).storage().directory())) {
+                throw Exit.USAGE.because(path.resolve(TestNetworkWriter.GENESIS_FILE) + " is missing; copy it from "
+                        + path.resolve(node));
+            }
+        }
+        for (String node : nodeDirectories()) {
+            AtomicFiles.deleteTree(path.resolve(node));
+        }
+        AtomicFiles.deleteTree(path.resolve(ACCOUNTS_DIRECTORY));
+    }
+
+    private TestNetworkWriter writer() throws IOException {
+        return new TestNetworkWriter(path, NETWORK).sharedPassphrase(passphrase());
+    }
+
+    /** @param addresses the peer-to-peer addresses of this node and its peers, by name */
+    private Node node(String name, Map<String, String> addresses) {
+        String peers = addresses.keySet().stream()
+                .filter(peer -> !peer.equals(name))
+                .map(addresses::get)
+                .collect(Collectors.joining(","));
+        return new Node(
+                name,
+                Map.of(
+                        Setting.LISTEN, addresses.get(name),
+                        Setting.PEERS, peers,
+                        Setting.GATEWAY_LISTEN, LOOPBACK + ports.reserve(FIRST_GATEWAY_PORT + numberOf(name) - 1),
+                        Setting.GATEWAY_PUBLIC, "all",
+                        Setting.GATEWAY_WORK_MILLIS, "1000",
+                        Setting.ACCEPT_DECIDED_CODE, "true"));
+    }
+
+    /** Writes a key unencrypted, in the form that the block explorer imports. */
+    private void export(String name, PrivateKey key) throws IOException {
+        writeText(path.resolve(ACCOUNTS_DIRECTORY).resolve(name + ".pem"), key.toPem(SecretAccess.granted()));
+    }
+
+    /** Reserves the nodes' ports. A port that is in use by now is replaced in all settings files. */
+    void resume() throws IOException {
+        Map<String, String> moved = new HashMap<>();
+        for (String node : nodeNames()) {
+            for (String address : loopbackAddresses(node)) {
+                moved.put(address, LOOPBACK + ports.reserve(Integer.parseInt(address.substring(LOOPBACK.length()))));
+            }
+        }
+        for (String node : nodeNames()) {
+            Path file = path.resolve(node).resolve(SettingsFile.NAME);
+            String before = Files.readString(file);
+            Matcher addresses = LOOPBACK_ADDRESS.matcher(before);
+            String after = addresses.replaceAll(address -> moved.getOrDefault(address.group(), address.group()));
+            if (!after.equals(before)) {
+                writeText(file, after);
+            }
+        }
+        writeLauncher();
+    }
+
+    private List<String> loopbackAddresses(String node) throws IOException {
+        Map<String, String> values = SettingsFile.read(path.resolve(node));
+        List<String> addresses = new ArrayList<>();
+        for (Setting setting : List.of(Setting.LISTEN, Setting.GATEWAY_LISTEN)) {
+            addresses.add(values.getOrDefault(setting.key(), "").strip());
+        }
+        return addresses.stream().filter(LOOPBACK_ADDRESS.asMatchPredicate()).toList();
+    }
+
+    /** Writes the directory of a further node, and returns its name. */
+    synchronized String addNode() throws IOException {
+        if (nodeNames().size() >= MAX_NODES) {
+            throw Exit.USAGE.because("a devnet has at most " + MAX_NODES + " nodes");
+        }
+        Map<String, String> addresses = new LinkedHashMap<>();
+        for (String peer : nodeNames()) {
+            Optional.ofNullable(SettingsFile.read(path.resolve(peer)).get(Setting.LISTEN.key()))
+                    .ifPresent(address -> addresses.put(peer, address));
+        }
+        int last = nodeDirectories().stream().mapToInt(DevnetDirectory::numberOf).max().orElse(0);
+        String name = NODE_PREFIX + (last + 1);
+        addresses.put(name, LOOPBACK + ports.reserve());
+        writer().writeNode(node(name, addresses));
+        return name;
+    }
+
+    private void writeLauncher() throws IOException {
+        writeText(path.resolve(LAUNCHER), DevnetJvm.launcherScript(path));
+        Files.setPosixFilePermissions(path.resolve(LAUNCHER), PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private static void writeText(Path file, String text) throws IOException {
+        AtomicFileWriter.write(file, Bytes.utf8(text).toArray());
+    }
+
+    /** Releases the ports and the directory. Call it after the nodes have stopped. */
+    @Override
+    public void close() throws IOException {
+        try (lock;
+                ports) {
+            if (isTemporary) {
+                AtomicFiles.deleteTree(path);
+            }
+        }
+    }
+}

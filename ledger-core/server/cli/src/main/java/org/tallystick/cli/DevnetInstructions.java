@@ -1,0 +1,176 @@
+package org.tallystick.cli;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** What a devnet prints when it is ready, and the check that the printed commands work. */
+final class DevnetInstructions {
+    /** The file that the printed commands create. */
+    static final String PROOF_FILE = "hello.proof";
+
+    private static final String CLI = "./" + DevnetDirectory.LAUNCHER;
+
+    private final Summary summary;
+    private final boolean hasProxy;
+
+    /**
+     * A running devnet.
+     *
+     * @param explorers of the running nodes, by name and in order; at least one entry
+     * @param asset that the accounts hold
+     */
+    record Summary(
+            Path directory,
+            String engine,
+            Map<String, Optional<String>> explorers,
+            Map<String, AccountId> accounts,
+            Hash asset) {}
+
+    /** A shell command, and a text that its output contains. */
+    record Step(String command, String expected) {}
+
+    /** @param environment of the user's shell */
+    DevnetInstructions(Summary summary, Map<String, String> environment) {
+        this.summary = summary;
+        this.hasProxy = Stream.of("http_proxy", "all_proxy", "ALL_PROXY").anyMatch(environment::containsKey);
+    }
+
+    private List<String> nodes() {
+        return List.copyOf(summary.explorers().keySet());
+    }
+
+    private Optional<String> explorer() {
+        return summary.explorers().get(nodes().get(0));
+    }
+
+    private String changeDirectory() {
+        return "cd " + DevnetJvm.quote(summary.directory().toString());
+    }
+
+    private List<Step> valueSteps() {
+        String kv = CLI + " -d " + nodes().get(0) + " kv ";
+        List<Step> steps = new ArrayList<>(List.of(
+                new Step(kv + "put demo greeting hello", "Final in block"),
+                new Step(kv + "get demo greeting", "hello"),
+                new Step(kv + "prove demo greeting " + PROOF_FILE, "contains the proof"),
+                new Step(CLI + " check-proof " + PROOF_FILE + " --genesis " + TestNetworkWriter.GENESIS_FILE, "hello")));
+        explorer().ifPresent(address -> steps.add(new Step(
+                "curl " + (hasProxy ? "--noproxy '*' " : "") + address + "/v1/contracts/kv/queries/Get \\\n"
+                        + "    -H 'Content-Type: application/json' -d '{\"store\":\"demo\",\"key\":\"greeting\"}'",
+                "\"hello\"")));
+        return steps;
+    }
+
+    private List<Step> nodeSteps() {
+        String last = nodes().get(nodes().size() - 1);
+        return List.of(
+                new Step(CLI + " devnet stop " + last, last + " has stopped"),
+                new Step(CLI + " devnet start " + last, last + " is running"));
+    }
+
+    String text() {
+        List<String> lines = new ArrayList<>();
+        explorer().ifPresent(address -> {
+            lines.add(row("Explorer", address));
+            lines.add(row("HTTP API", address + "/v1/openapi.json"));
+        });
+        lines.add(row("Nodes", describeNodes()));
+        lines.add("");
+        lines.add(String.format(
+                Locale.ROOT,
+                "Accounts, funded with %,d of the asset %s each:",
+                RunningDevnet.BALANCE,
+                RunningDevnet.SYMBOL));
+        summary.accounts().forEach((name, id) -> lines.add(row(name, id.toString())));
+        lines.add(row("asset", summary.asset().toHex()));
+        lines.add("  CLI: add --key accounts/alice.p12. Explorer: import accounts/alice.pem.");
+        lines.add("");
+        lines.add("Write, read and prove a value. Paste this into another terminal:");
+        lines.add("  " + changeDirectory());
+        valueSteps().forEach(step -> lines.add("  " + step.command()));
+        lines.add("");
+        lines.add("Stop and start a node (see also: devnet status, devnet add):");
+        nodeSteps().forEach(step -> lines.add("  " + step.command()));
+        lines.add("");
+        lines.add("Ctrl-C stops the network.");
+        return String.join("\n", lines);
+    }
+
+    private String describeNodes() {
+        List<String> nodes = nodes();
+        String names = nodes.size() == 1 ? nodes.get(0) : nodes.get(0) + " to " + nodes.get(nodes.size() - 1);
+        return names + ", with the " + summary.engine() + " engine";
+    }
+
+    private static String row(String label, String value) {
+        return String.format(Locale.ROOT, "  %-9s %s", label, value);
+    }
+
+    Map<String, Object> json() {
+        return object(
+                "directory", summary.directory(),
+                "page", explorer().orElse(null),
+                "nodes", nodes(),
+                "accounts", summary.accounts(),
+                "asset", summary.asset(),
+                "commands",
+                        Stream.concat(Stream.of(changeDirectory()), steps().stream().map(Step::command))
+                                .toList());
+    }
+
+    private List<Step> steps() {
+        return Stream.concat(valueSteps().stream(), nodeSteps().stream()).toList();
+    }
+
+    /** Runs the printed commands in order and returns their number; throws at the first that fails. */
+    int check(Consumer<String> transcript) throws IOException, InterruptedException {
+        for (Step step : steps()) {
+            transcript.accept("\n$ " + step.command());
+            transcript.accept(run(step));
+        }
+        return steps().size();
+    }
+
+    /** Runs a command through {@code sh}, and returns its standard output if it has worked. */
+    String run(Step step) throws IOException, InterruptedException {
+        Path out = summary.directory().resolve("check.out");
+        Path err = summary.directory().resolve("check.err");
+        Process shell = new ProcessBuilder("sh", "-ec", changeDirectory() + "\n" + step.command())
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile())
+                .start();
+        try {
+            shell.getOutputStream().close();
+            boolean hasEnded = shell.waitFor(DevnetNodes.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            String output = new String(Files.readAllBytes(out), StandardCharsets.UTF_8);
+            if (hasEnded && shell.exitValue() == 0 && output.contains(step.expected())) {
+                return output;
+            }
+            String problem = !hasEnded
+                    ? "did not end"
+                    : shell.exitValue() != 0 ? "exited with " + shell.exitValue() : "did not print " + step.expected();
+            String errors = new String(Files.readAllBytes(err), StandardCharsets.UTF_8);
+            throw Exit.FAILED.because(
+                    "the check has failed: the command " + problem, (output + "\n" + errors).strip().lines().toList());
+        } finally {
+            shell.descendants().forEach(ProcessHandle::destroyForcibly);
+            shell.destroyForcibly();
+            Files.deleteIfExists(out);
+            Files.deleteIfExists(err);
+        }
+    }
+}

@@ -1,0 +1,277 @@
+package org.tallystick.cli;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.tallystick.cli.TallystickCli.Reply;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.node.internal.MemberCard;
+
+/** A development network in the process that supervises it. It uses its nodes only through CLI commands. Thread-safe. */
+final class RunningDevnet implements CommandTarget, AutoCloseable {
+    /** The symbol of the asset that the ready accounts hold, and their first balance. */
+    static final String SYMBOL = "DEMO";
+
+    static final long BALANCE = 1_000_000;
+
+    private static final long POLL_MS = 50;
+
+    private final DevnetDirectory directory;
+    private final Consumer<String> events;
+    private final DevnetNodes nodes;
+    private final Object decisionLock = new Object(); // a governor has one open proposal at a time
+    private volatile boolean isClosed;
+    private Genesis genesis; // guarded by this; null until it is needed
+
+    /** @param events prints a text in the devnet's terminal */
+    RunningDevnet(DevnetDirectory directory, Consumer<String> events) {
+        this.directory = directory;
+        this.events = events;
+        this.nodes = new DevnetNodes(directory.path(), events);
+    }
+
+    static RunningDevnet of(CommandTarget target) {
+        if (target instanceof RunningDevnet devnet) {
+            return devnet;
+        }
+        throw Exit.USAGE.because("this is the directory of a node; name the devnet's directory with -d");
+    }
+
+    @Override
+    public RunningNode node(Optional<String> tenant, Duration timeout) {
+        throw notANode();
+    }
+
+    @Override
+    public RunningHost asHost() {
+        throw notANode();
+    }
+
+    private Exit.CommandFailure notANode() {
+        return Exit.USAGE.because("this is the directory of a devnet; name one of its nodes, as in -d "
+                + DevnetJvm.quote(directory.path().resolve("node1").toString()));
+    }
+
+    DevnetNodes nodes() {
+        return nodes;
+    }
+
+    /** Prints a text in the devnet's terminal. */
+    void report(String text) {
+        events.accept(text);
+    }
+
+    synchronized Genesis genesis() {
+        if (genesis == null) {
+            genesis = directory.genesis();
+        }
+        return genesis;
+    }
+
+    /**
+     * Starts all nodes, blocks until a transaction is final, and returns a sentence about it.
+     *
+     * @param toleratesProblems whether to report a failure of some nodes or of the transaction, instead of throwing it
+     */
+    String startAll(boolean toleratesProblems) throws IOException, InterruptedException {
+        List<String> names = directory.nodeNames();
+        names.forEach(nodes::launch);
+        Files.deleteIfExists(directory.path().resolve(DevnetInstructions.PROOF_FILE));
+        Consumer<Exit.CommandFailure> onProblem = problem -> {
+            if (!toleratesProblems || isClosed) {
+                throw problem;
+            }
+            report(problem.getMessage());
+        };
+        for (String name : names) {
+            try {
+                nodes.awaitListening(name);
+            } catch (Exit.CommandFailure e) {
+                onProblem.accept(e);
+            }
+        }
+        String node = nodes.firstRunning();
+        try {
+            awaitStatus(node, "finalise transactions", RunningDevnet::isRunning);
+            Map<?, ?> result = nodes.execute(node, firstTransaction(node));
+            return String.format(
+                    Locale.ROOT,
+                    "Ready: a transaction was final in block %s after %.1f s.",
+                    result.get("height"),
+                    ManagementFactory.getRuntimeMXBean().getUptime() / 1000.0);
+        } catch (Exit.CommandFailure e) {
+            onProblem.accept(e);
+            return "The nodes run, but no transaction has become final.";
+        }
+    }
+
+    /** Funds the accounts of a new network; a later start stores its time. */
+    private List<String> firstTransaction(String node) throws IOException, InterruptedException {
+        boolean isFunded = nodes.execute(node, List.of("query", "token", "AssetOf", "asset=" + asset())).get("value") != null;
+        if (isFunded) {
+            return List.of("kv", "put", "devnet-" + node, "started", SystemRuntime.CLOCK.instant().toString());
+        }
+        List<String> words = new ArrayList<>();
+        for (String name : DevnetDirectory.ACCOUNTS) {
+            words.add(words.isEmpty() ? "call" : "+");
+            words.addAll(List.of("token", "Issue", "symbol=" + SYMBOL, "to=" + directory.account(name), "amount=" + BALANCE));
+        }
+        words.addAll(List.of("--key", directory.accountKeyFile(issuer()).toString()));
+        return words;
+    }
+
+    private String issuer() throws IOException {
+        return directory.nodeNames().get(0);
+    }
+
+    private Hash asset() throws IOException {
+        return TokenContract.assetId(accountOf(issuer()), SYMBOL);
+    }
+
+    private AccountId accountOf(String node) throws IOException {
+        return MemberCard.read(directory.cardFile(node)).governor().account();
+    }
+
+    private static boolean isRunning(Map<?, ?> status) {
+        return "RUNNING".equalsIgnoreCase(String.valueOf(status.get("state")));
+    }
+
+    /** Whether the first running node can finalise transactions. */
+    boolean canFinalise() throws InterruptedException {
+        return isRunning(nodes.execute(nodes.firstRunning(), List.of("status")));
+    }
+
+    /** Blocks until a node's {@code status} meets a condition; throws with its health after the timeout. */
+    void awaitStatus(String node, String goal, Predicate<Map<?, ?>> condition) throws InterruptedException {
+        long start = System.nanoTime();
+        while (true) {
+            Map<?, ?> status = nodes.execute(node, List.of("status"));
+            if (condition.test(status)) {
+                return;
+            } else if (System.nanoTime() - start > DevnetNodes.TIMEOUT.toNanos()) {
+                throw Exit.NOT_READY.because(node + " does not " + goal + " yet. " + status.get("detail"));
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+        }
+    }
+
+    /** Returns what a user needs to know about the running network. */
+    DevnetInstructions.Summary summary() throws IOException {
+        Map<String, Optional<String>> explorers = new LinkedHashMap<>();
+        nodes.running().forEach(node -> explorers.put(node, nodes.explorerOf(node)));
+        Map<String, AccountId> accounts = new LinkedHashMap<>();
+        for (String name : DevnetDirectory.ACCOUNTS) {
+            accounts.put(name, directory.account(name));
+        }
+        return new DevnetInstructions.Summary(directory.path(), genesis().engine(), explorers, accounts, asset());
+    }
+
+    Reply status() throws IOException, InterruptedException {
+        List<String> lines = new ArrayList<>();
+        List<Object> json = new ArrayList<>();
+        for (String node : directory.nodeNames()) {
+            Optional<Long> process = nodes.processIdOf(node);
+            Map<String, Object> row = new LinkedHashMap<>(object("name", node, "state", process.isPresent() ? "STARTING" : "STOPPED"));
+            process.ifPresent(id -> row.put("pid", id));
+            String line = String.format(Locale.ROOT, "%-7s %s", node, row.get("state"));
+            if (nodes.running().contains(node)) {
+                Map<?, ?> status = nodes.execute(node, List.of("status"));
+                row.putAll(object("state", status.get("state"), "height", status.get("height"), "validator", hasValidator(status, node)));
+                nodes.explorerOf(node).ifPresent(address -> row.put("page", address));
+                line = String.format(
+                        Locale.ROOT,
+                        "%-7s %-8s %-10s block %-6s %s",
+                        node,
+                        status.get("state"),
+                        hasValidator(status, node) ? "validator" : "observer",
+                        status.get("height"),
+                        row.getOrDefault("page", ""));
+            }
+            lines.add(line);
+            json.add(row);
+        }
+        return Reply.ok(String.join("\n", lines)).with("nodes", json);
+    }
+
+    private static boolean hasValidator(Map<?, ?> status, String name) {
+        return ((Map<?, ?>) status.get("validators")).containsKey(name);
+    }
+
+    Reply stop(String node) throws IOException {
+        requireNode(node);
+        return nodes.stop(node) ? announce(node, node + " has stopped.") : Reply.ok(node + " is not running.");
+    }
+
+    Reply start(String node) throws IOException, InterruptedException {
+        requireNode(node);
+        nodes.launch(node);
+        nodes.awaitListening(node);
+        return announce(node, node + " is running" + nodes.explorerOf(node).map(" at "::concat).orElse("") + ".");
+    }
+
+    private void requireNode(String node) throws IOException {
+        if (!directory.nodeNames().contains(node)) {
+            throw Exit.USAGE.because("name one of the nodes " + String.join(", ", directory.nodeNames()));
+        }
+    }
+
+    private Reply announce(String node, String text) {
+        report(text);
+        return Reply.ok(text).with("name", node).with("page", nodes.explorerOf(node).orElse(null));
+    }
+
+    Reply add(boolean isValidator) throws IOException, InterruptedException {
+        if (isValidator && genesis().governance().isEmpty()) {
+            throw Exit.USAGE.because("the engine " + genesis().engine() + " cannot change its validators; leave out --validator");
+        } else if (isValidator && !canFinalise()) {
+            throw Exit.NOT_READY.because("no node was added, since the governors cannot decide without a quorum;"
+                    + " start the stopped validators with tallystick devnet start NODE");
+        }
+        String node = directory.addNode();
+        Reply started = start(node);
+        if (!isValidator) {
+            return started;
+        }
+        decide(List.of("add", directory.cardFile(node).toString()), List.of());
+        awaitStatus(node, "validate", status -> hasValidator(status, node) && isRunning(status));
+        return announce(node, node + " is a validator.");
+    }
+
+    /**
+     * Proposes changes, and approves them with the keys of as many governors as are needed. Their nodes need not run.
+     *
+     * @param changes the arguments of {@code propose}
+     */
+    void decide(List<String> changes, List<ContractCode> code) throws IOException, InterruptedException {
+        Map<AccountId, String> keyFiles = new LinkedHashMap<>();
+        for (String node : directory.nodeNames()) {
+            keyFiles.put(accountOf(node), directory.accountKeyFile(node).toString());
+        }
+        synchronized (decisionLock) {
+            new DevnetGovernance(nodes, keyFiles).decide(changes, code);
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        nodes.close();
+    }
+}

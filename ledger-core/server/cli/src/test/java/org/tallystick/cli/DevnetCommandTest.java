@@ -1,0 +1,151 @@
+package org.tallystick.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.tallystick.cli.DevnetInstructions.Step;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.node.SettingsFile;
+
+/** The parts of {@code devnet} that need no running node. */
+@Tag("slow")
+class DevnetCommandTest extends Terminal {
+    @Test
+    void invalidOptionsAreRejectedBeforeAnythingIsWritten() {
+        assertUsageError("net", "devnet --nodes 0", "--nodes is from 1 to 16");
+        assertUsageError("net", "devnet --engine raft", "bft, poa, pow");
+        assertUsageError("net", "devnet --jar missing.jar", "there is no file");
+        assertUsageError("net", "devnet --only Counter", "not taken from a jar");
+        assertUsageError("n".repeat(100), "devnet", "too long");
+        assertUsageError("net", "devnet stop node1", "not a devnet's directory");
+
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aDirectoryWithOtherFilesIsLeftAlone() throws IOException {
+        Files.createDirectories(directory.resolve("work/node1"));
+
+        assertUsageError("work", "devnet", "name a new or empty directory");
+        assertThat(directory.resolve("work").toFile().list()).containsExactly("node1");
+    }
+
+    @Test
+    void aNetworkIsNotResumedWithOtherOptions() throws IOException {
+        createNetwork();
+
+        assertUsageError("net", "devnet --engine poa", "leave out --engine");
+        assertUsageError("net", "devnet --nodes 3", "has 2 nodes");
+        assertThat(type("net", "devnet add").exit()).isEqualTo(Exit.NOT_READY);
+    }
+
+    @Test
+    void aPortThatIsBusyByNowIsReplacedForAllNodes() throws IOException {
+        createNetwork();
+        String before = setting("node1", "listen");
+        String unaffected = setting("node2", "listen");
+
+        try (ServerSocket busy = new ServerSocket(Integer.parseInt(before.split(":")[1]), 1, InetAddress.getLoopbackAddress());
+                DevnetDirectory net = lock()) {
+            net.resume();
+
+            assertThat(setting("node1", "listen")).doesNotEndWith(":" + busy.getLocalPort());
+            assertThat(setting("node2", "peers")).isEqualTo(setting("node1", "listen"));
+            assertThat(setting("node2", "listen")).isEqualTo(unaffected);
+        }
+    }
+
+    @Test
+    void anUnfinishedNetworkIsWrittenAgainUnlessANodeHasRun() throws IOException {
+        createNetwork();
+        Files.delete(directory.resolve("net/genesis.json"));
+        createNetwork();
+
+        Files.delete(directory.resolve("net/genesis.json"));
+        Path store = Files.createDirectory(directory.resolve("net/node2/store"));
+        assertUsageError("net", "devnet", "genesis.json is missing; copy it from");
+        assertThat(store).exists();
+    }
+
+    @Test
+    void theCheckFailsOnAnExitCodeAndOnOtherOutput() throws Exception {
+        DevnetInstructions instructions = instructionsIn(Files.createDirectory(directory.resolve("it's $HOME")), Map.of());
+
+        assertThat(instructions.run(new Step("pwd", "it's $HOME"))).contains("it's $HOME");
+        assertThatThrownBy(() -> instructions.run(new Step("echo hello; exit 3", "hello")))
+                .hasMessageContaining("exited with 3");
+        assertThatThrownBy(() -> instructions.run(new Step("echo bye", "hello")))
+                .hasMessageContainingAll("did not print hello", "bye");
+        assertThatThrownBy(() -> instructions.check(line -> {})).hasMessageContaining("exited with 127");
+    }
+
+    @Test
+    void theInstructionsFitEightyColumnsAndBypassAProxy() {
+        Path net = Path.of("/tmp/devnet-4f21c9");
+
+        assertThat(instructionsIn(net, Map.of()).text().lines()).allMatch(line -> line.length() <= 80);
+        assertThat(instructionsIn(net, Map.of("http_proxy", "http://proxy")).text()).contains("curl --noproxy '*' ");
+    }
+
+    @Test
+    void aGovernorWithAnOpenProposalDoesNotPropose() {
+        List<AccountId> accounts = List.of(account("1"), account("2"), account("3"), account("no governor"));
+        Map<AccountId, String> keyFiles = new LinkedHashMap<>();
+        accounts.forEach(account -> keyFiles.put(account, ""));
+        List<?> governors = accounts.stream().limit(3).map(account -> Map.of("account", account.toString())).toList();
+        List<?> open = List.of(Map.of("approvals", List.of(accounts.get(2).toString())));
+
+        List<AccountId> voters = new DevnetGovernance(new DevnetNodes(directory, line -> {}), keyFiles)
+                .voters(Map.of("governance", Map.of("governors", governors, "threshold", 2), "open", open));
+
+        assertThat(voters).containsExactly(accounts.get(1), accounts.get(0));
+    }
+
+    private static AccountId account(String seed) {
+        return AccountId.fromHex(Sha256.hash(Bytes.utf8(seed)).toHex());
+    }
+
+    private static DevnetInstructions instructionsIn(Path net, Map<String, String> variables) {
+        Map<String, Optional<String>> explorers = new LinkedHashMap<>();
+        for (int number = 1; number <= DevnetDirectory.MAX_NODES; number++) {
+            explorers.put("node" + number, Optional.of("http://127.0.0.1:" + (8639 + number)));
+        }
+        return new DevnetInstructions(
+                new DevnetInstructions.Summary(net, "bft", explorers, Map.of("alice", account("alice")), account("asset").hash()),
+                variables);
+    }
+
+    private void assertUsageError(String target, String command, String message) {
+        Typed typed = type(target, command);
+        assertThat(typed.err()).contains(message);
+        assertThat(typed.exit()).isEqualTo(Exit.USAGE);
+    }
+
+    private DevnetDirectory lock() throws IOException {
+        return DevnetDirectory.lock(Optional.of(directory.resolve("net")));
+    }
+
+    private void createNetwork() throws IOException {
+        try (DevnetDirectory net = lock()) {
+            net.create(2, "bft", List.of());
+            assertThat(type("net", "devnet").exit()).isEqualTo(Exit.IN_USE);
+        }
+    }
+
+    private String setting(String node, String key) throws IOException {
+        return SettingsFile.read(directory.resolve("net").resolve(node)).get(key);
+    }
+}

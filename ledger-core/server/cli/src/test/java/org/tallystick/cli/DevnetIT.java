@@ -1,0 +1,172 @@
+package org.tallystick.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs {@code tallystick devnet} as a process, and uses it as the guide does. */
+@Timeout(900)
+class DevnetIT extends Terminal {
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final String READY = "Ctrl-C stops the network.";
+
+    private final List<ProcessHandle> children = new ArrayList<>();
+    private Process devnet;
+
+    @AfterEach
+    void killChildren() {
+        children.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    @Test
+    void theCheckRunsThePrintedCommandsAndLeavesNothing() throws Exception {
+        environment.put("TALLYSTICK_LISTEN", "a variable that belongs to another node");
+
+        launch("--check");
+
+        assertThat(devnet.waitFor()).as(output()).isZero();
+        assertThat(output()).contains("node1 to node4", "$ curl ", "All 7 commands worked");
+        assertThat(Path.of(printed("network in (.*)"))).doesNotExist();
+    }
+
+    @Test
+    void nodesAndContractsChangeWhileItRunsAndSurviveAKill() throws Exception {
+        Jars.build(directory.resolve("app.jar"), Jars.counter(1));
+        launch("-d", "n et", "--jar", "app.jar", "--load");
+        awaitOutput("Released from app.jar: counter version 1");
+        assertThat(typeIn("n et", "devnet")).contains("runs in", "already");
+        assertThat(shell("./tallystick status -d .; true")).contains("name one of its nodes");
+
+        governorsDecideByHand();
+        shell("./tallystick devnet stop node4");
+        editsAreReleasedAndABadJarIsNot();
+        assertThat(shell("./tallystick devnet add --validator")).contains("node5 is a validator");
+        assertThat(shell("./tallystick devnet status")).containsPattern("node4 +STOPPED").containsPattern("node5 .* validator");
+        until("n et", "node5", "kv list load-node1", "reading");
+
+        int port = URI.create(printed("Explorer +(.*)")).getPort();
+        end(devnet::destroyForcibly);
+        resumesOnOtherPortsIfItsOwnAreBusy(port);
+    }
+
+    private void governorsDecideByHand() throws Exception {
+        String proposal = shell("./tallystick -d node1 propose call kv SetOwner store=team owner=" + printed("alice +(\\w{64})"));
+        String id = proposal.substring(proposal.lastIndexOf(' ') + 1).strip();
+        for (String node : List.of("node2", "node3")) {
+            until("n et", node, "vote", id);
+            shell("./tallystick -d " + node + " vote " + id);
+        }
+        assertThat(shell("./tallystick -d node3 kv put team a b --key accounts/alice.p12")).contains("Final in block");
+    }
+
+    private void editsAreReleasedAndABadJarIsNot() throws Exception {
+        Jars.build(directory.resolve("app.jar"), Jars.counter(1).replace("1 * times", "System.nanoTime()"));
+        awaitOutput("app.jar was not released");
+        assertThat(output()).contains("nanoTime");
+
+        Jars.build(directory.resolve("app.jar"), Jars.counter(1).replace("1 * times", "7 * times"));
+        awaitOutput("Released from app.jar: counter version 2");
+        assertThat(shell("./tallystick -d node1 call counter Add times=1")).endsWith("\n7");
+    }
+
+    private void resumesOnOtherPortsIfItsOwnAreBusy(int port) throws Exception {
+        assertThat(typeIn("n et", "devnet", "status")).contains("resume it with tallystick devnet -d '");
+        try (ServerSocket busy = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            launch("-d", "n et", "--nodes", "4", "--jar", "app.jar");
+            awaitOutput("has the contracts of app.jar already");
+            assertThat(output()).contains("Ready:", "node1 to node5").doesNotContain(":" + busy.getLocalPort());
+        }
+        until("n et", "node4", "query counter Total", "7");
+        String balance = "query token BalanceOf asset=" + printed("asset +(\\w{64})") + " account=" + printed("bob +(\\w{64})");
+        assertThat(shell("./tallystick -d node1 " + balance)).isEqualTo("1000000");
+
+        end(devnet::destroy);
+        assertThat(devnet.exitValue()).isZero();
+        assertThat(output()).endsWith("The devnet has stopped.\n");
+    }
+
+    @Test
+    void anEngineWithoutGovernorsHasTheJarInItsGenesis() throws Exception {
+        Jars.build(directory.resolve("app.jar"), Jars.counter(1));
+        launch("-d", "n et", "--engine", "poa", "--nodes", "1", "--jar", "app.jar");
+        awaitOutput("has the contracts of app.jar already");
+
+        assertThat(typeIn("n et", "devnet", "add", "--validator")).contains("leave out --validator");
+        assertThat(shell("./tallystick devnet add")).contains("node2 is running");
+        shell("./tallystick -d node1 call counter Add times=3");
+        until("n et", "node2", "query counter Total", "3");
+        Jars.build(directory.resolve("app.jar"), Jars.counter(2));
+        awaitOutput("cannot change its contracts");
+    }
+
+    private void launch(String... options) throws IOException {
+        String[] words = Stream.concat(Stream.of("devnet"), Stream.of(options)).toArray(String[]::new);
+        ProcessBuilder command = java(System.getProperty("java.class.path"), TallystickCli.class, words)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("output").toFile());
+        devnet = start("devnet", command);
+    }
+
+    /** Ends the devnet, and waits until none of its nodes is left. */
+    private void end(Runnable signal) throws InterruptedException {
+        devnet.descendants().forEach(children::add);
+        assertThat(children).isNotEmpty();
+        signal.run();
+        devnet.waitFor();
+        // An orphan that nobody reaps counts as alive, but has no command.
+        await().atMost(PATIENCE)
+                .until(() -> children.stream().noneMatch(child -> child.isAlive() && child.info().command().isPresent()));
+        children.clear();
+    }
+
+    private String output() throws IOException {
+        return Files.readString(directory.resolve("output"));
+    }
+
+    private String printed(String pattern) throws IOException {
+        Matcher found = Pattern.compile(pattern).matcher(output());
+        assertThat(found.find()).as("%s in %s", pattern, output()).isTrue();
+        return found.group(1);
+    }
+
+    private void awaitOutput(String text) throws IOException {
+        await().atMost(PATIENCE).until(() -> output().contains(text) || !devnet.isAlive());
+        assertThat(output()).contains(READY, text);
+    }
+
+    private void until(String network, String node, String command, String text) {
+        String[] words = command.split(" ");
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(typeIn(network + "/" + node, words)).contains(text));
+    }
+
+    /** Returns the output of a command in this JVM, or only its error if it has failed. */
+    private String typeIn(String target, String... words) {
+        Typed typed = typeWords(Stream.concat(Stream.of("-d", target), Stream.of(words)).toArray(String[]::new));
+        return typed.exit() == Exit.OK ? typed.out() : typed.err().replaceAll("[0-9]", "#");
+    }
+
+    /** Runs a line after the printed {@code cd}, as in another terminal. */
+    private String shell(String line) throws Exception {
+        Process shell = new ProcessBuilder("sh", "-c", printed("  (cd .*)") + "\n" + line)
+                .redirectErrorStream(true)
+                .start();
+        String text = String.join("\n", shell.inputReader().lines().toList());
+        assertThat(shell.waitFor()).as("%s: %s", line, text).isZero();
+        return text;
+    }
+}
