@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.event.Level;
 import org.tallystick.api.BuildInfo;
@@ -92,6 +93,9 @@ public final class TallystickCli {
 
     static final String FILE = SettingsFile.NAME;
     private static final String LEDGER_SETTINGS_OPTION = "--ledger-settings";
+    private static final List<String> OPTIONS_WITH_VALUE = List.of("-d", "--directory", "-t", "--tenant");
+    private static final Pattern GLOBAL_OPTION =
+            Pattern.compile("-[dt]|--json|" + LEDGER_SETTINGS_OPTION + "|(--directory|--tenant|--waited)(=.*)?");
 
     @Option(
             names = {"-d", "--directory"},
@@ -141,6 +145,8 @@ public final class TallystickCli {
 
     /** Set only by {@link #main}: a host application keeps its own output, log and signal handling. */
     private Optional<ProcessConsole> console = Optional.empty();
+
+    private List<Class<?>> commands = COMMANDS; // those that the parser knows
 
     /** A command that runs in the CLI process. */
     interface Local {
@@ -292,8 +298,23 @@ public final class TallystickCli {
 
     private CommandLine withCommands() {
         CommandLine parser = new CommandLine(this);
-        COMMANDS.forEach(command -> OptionalCommands.add(parser, command));
+        commands.forEach(command -> OptionalCommands.add(parser, command));
         return parser;
+    }
+
+    /** Returns the one command that a line names, or else all. Building the parser for all takes longer than most commands. */
+    static List<Class<?>> commandsFor(String... args) {
+        int index = 0;
+        while (index < args.length && GLOBAL_OPTION.matcher(args[index]).matches()) {
+            index += OPTIONS_WITH_VALUE.contains(args[index]) ? 2 : 1;
+        }
+        String name = index < args.length ? args[index] : "";
+        return COMMANDS.stream()
+                .filter(command -> command.getAnnotation(Command.class).name().equals(name))
+                .findFirst()
+                .filter(command -> command != Completion.class)
+                .<List<Class<?>>>map(List::of)
+                .orElse(COMMANDS);
     }
 
     CommandLine parser() {
@@ -316,6 +337,7 @@ public final class TallystickCli {
     private int dispatch(String[] args) {
         try {
             requireIntact(args);
+            commands = commandsFor(args);
             return parseAndRun(parser(), args);
         } catch (CommandLine.ParameterException e) {
             if (e.getCause() instanceof Exit.CommandFailure ofFile) {

@@ -20,6 +20,13 @@ class HelpTest extends Terminal {
     }
 
     @Test
+    void theParserHasOnlyTheNamedCommandUnlessAllAreListed() {
+        assertThat(TallystickCli.commandsFor("-d", "run", "--json", "status")).containsExactly(StatusCommand.class);
+        assertThat(ok("a", "--help status")).contains("check-proof");
+        assertThat(type("a", "statu").exit()).isEqualTo(Exit.USAGE);
+    }
+
+    @Test
     void helpFitsEightyColumnsAndTheGuideHasEachCodeAndSetting() throws Exception {
         for (String command :
                 "devnet init found join run status call query history read prove check-proof verify-poll propose vote stake check-jar export-jar accept recover backup restore verify repair prune keys log kv"
