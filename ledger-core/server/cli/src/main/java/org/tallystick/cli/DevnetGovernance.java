@@ -46,7 +46,7 @@ record DevnetGovernance(DevnetNodes nodes, Map<AccountId, String> keyFiles) {
         int threshold = Integer.parseInt(governance.get("threshold").toString());
         if (voters.size() < threshold) {
             throw Exit.REJECTED.because("a decision needs " + threshold + " governors, and the devnet has the keys of "
-                    + voters.size() + "; use tallystick propose and tallystick vote");
+                    + voters.size() + "; the other governors must vote themselves");
         }
         return voters.subList(0, threshold);
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
@@ -126,7 +126,7 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
     private List<String> firstTransaction(String node) throws IOException, InterruptedException {
         boolean isFunded = nodes.execute(node, List.of("query", "token", "AssetOf", "asset=" + asset())).get("value") != null;
         if (isFunded) {
-            return List.of("kv", "put", "devnet-" + node, "started", SystemRuntime.CLOCK.instant().toString());
+            return List.of("kv", "put", "devnet-" + node, "started", Instant.now().toString());
         }
         List<String> words = new ArrayList<>();
         for (String name : DevnetDirectory.ACCOUNTS) {
