@@ -31,7 +31,7 @@ case " $* " in
     (
         if command -v flock >/dev/null 2>&1; then flock 9; fi
         is_prepared || prepare
-    ) 9>"$root/target/launch.lock"
+    ) 9>"$target/fast.lock"
     ;;
 esac
 

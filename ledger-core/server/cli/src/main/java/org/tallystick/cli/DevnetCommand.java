@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "devnet",
         description = "Run a development network on this machine until Ctrl-C.",
-        footer = "%nWith -d DIR the network is kept in DIR, and resumed from there. Otherwise it is deleted when it stops.",
+        footer =
+                "%nWith -d DIR the network is kept in DIR, and resumed from there. Otherwise it is deleted when it stops.",
         subcommands = {
             DevnetCommand.ListNodes.class,
             DevnetCommand.StopNode.class,
@@ -109,7 +110,9 @@ final class DevnetCommand implements Local {
         String chosen = engine == null ? BftEngine.NAME : engine;
         List<ContractRef> contracts = jar == null || TestNetworkWriter.hasGovernors(chosen)
                 ? List.of()
-                : jarOptions.packageAll(List.of(jar)).stream().map(ContractRef::of).toList();
+                : jarOptions.packageAll(List.of(jar)).stream()
+                        .map(ContractRef::of)
+                        .toList();
         directory.create(nodeCount == null ? DEFAULT_NODES : nodeCount, chosen, contracts);
     }
 
@@ -119,7 +122,9 @@ final class DevnetCommand implements Local {
         if (engine != null && !engine.equals(genesis.engine())) {
             throw Exit.USAGE.because("the network in " + directory.path() + " has the engine " + genesis.engine()
                     + "; leave out --engine, or name a new directory");
-        } else if (nodeCount != null && nodeCount != present && nodeCount != genesis.validators().size()) {
+        } else if (nodeCount != null
+                && nodeCount != present
+                && nodeCount != genesis.validators().size()) {
             throw Exit.USAGE.because("the network in " + directory.path() + " has " + present
                     + " nodes; leave out --nodes, and use tallystick devnet add while it runs");
         }
@@ -164,8 +169,9 @@ final class DevnetCommand implements Local {
             if (releases.isPresent()) {
                 releases.get().release();
             }
+            devnet.muteReplies();
             int count = instructions.check(devnet::report);
-            end.complete(Reply.ok("All " + count + " commands worked. The devnet has stopped.")
+            end.complete(Reply.ok("\nAll " + count + " commands worked. The devnet has stopped.")
                     .with("commands", count));
         } else {
             releases.ifPresent(watcher -> watcher.startOn(threads));

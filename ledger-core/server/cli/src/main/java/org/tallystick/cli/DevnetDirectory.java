@@ -73,17 +73,21 @@ final class DevnetDirectory implements AutoCloseable {
 
     /** Takes the given directory, which is new, empty or a devnet's; or else a temporary one, which {@link #close} deletes. */
     static DevnetDirectory lock(Optional<Path> given) throws IOException {
-        Path path = given.orElseGet(DevnetDirectory::temporaryPath).toAbsolutePath().normalize();
+        Path path =
+                given.orElseGet(DevnetDirectory::temporaryPath).toAbsolutePath().normalize();
         ControlSocket.address(settingsIn(path.resolve(NODE_PREFIX + MAX_NODES))); // rejects a long path
         if (given.isEmpty()) { // fails if another user has taken the name
-            Files.createDirectory(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectory(
+                    path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         } else if (!Files.exists(path)) {
             AtomicFiles.createOwnerOnlyDirectory(path);
-        } else if (!isDevnet(path) && !(Files.isDirectory(path) && AtomicFiles.namesIn(path).isEmpty())) {
+        } else if (!isDevnet(path)
+                && !(Files.isDirectory(path) && AtomicFiles.namesIn(path).isEmpty())) {
             throw Exit.USAGE.because(path + " is in use for something else; name a new or empty directory");
         }
         DirectoryOwner.require(settingsIn(path));
-        FileChannel lock = FileChannel.open(path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel lock =
+                FileChannel.open(path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (!AtomicFileWriter.tryLock(lock)) {
             lock.close();
             throw Exit.IN_USE.because("a devnet runs in " + path + " already; stop it, or name another directory");
@@ -111,11 +115,12 @@ final class DevnetDirectory implements AutoCloseable {
         }
         NodeSettings settings = settingsIn(path);
         try {
-            ControlSocket.awaitGreeting(ControlSocket.address(settings), ControlSocket.GREETING_TIMEOUT).close();
+            ControlSocket.awaitGreeting(ControlSocket.address(settings), ControlSocket.GREETING_TIMEOUT)
+                    .close();
             return settings;
         } catch (IOException e) {
-            throw Exit.NOT_READY.because(
-                    "the devnet is not running; resume it with tallystick devnet -d " + DevnetJvm.quote(path.toString()));
+            throw Exit.NOT_READY.because("the devnet is not running; resume it with tallystick devnet -d "
+                    + DevnetJvm.quote(path.toString()));
         }
     }
 
@@ -173,8 +178,9 @@ final class DevnetDirectory implements AutoCloseable {
     /** Returns the id of one of the {@link #ACCOUNTS}. */
     AccountId account(String name) throws IOException {
         Path file = path.resolve(ACCOUNTS_DIRECTORY).resolve(name + ".p12");
-        return AccountCodec.idOf(KeyFile.open(file, NodeSettings.ACCOUNT_KEY, passphrase().toCharArray())
-                .publicKey());
+        return AccountCodec.idOf(
+                KeyFile.open(file, NodeSettings.ACCOUNT_KEY, passphrase().toCharArray())
+                        .publicKey());
     }
 
     private String passphrase() throws IOException {
@@ -198,7 +204,9 @@ final class DevnetDirectory implements AutoCloseable {
         writer().engine(engine)
                 .genesis(Genesis.Builder::openNetwork)
                 .genesis(genesis -> contracts.forEach(genesis::contract))
-                .write(addresses.keySet().stream().map(name -> node(name, addresses)).toList());
+                .write(addresses.keySet().stream()
+                        .map(name -> node(name, addresses))
+                        .toList());
         for (String node : addresses.keySet()) {
             export(node, KeyFile.open(accountKeyFile(node), NodeSettings.ACCOUNT_KEY, passphrase.toCharArray()));
         }
@@ -232,12 +240,18 @@ final class DevnetDirectory implements AutoCloseable {
         return new Node(
                 name,
                 Map.of(
-                        Setting.LISTEN, addresses.get(name),
-                        Setting.PEERS, peers,
-                        Setting.GATEWAY_LISTEN, LOOPBACK + ports.reserve(FIRST_GATEWAY_PORT + numberOf(name) - 1),
-                        Setting.GATEWAY_PUBLIC, "all",
-                        Setting.GATEWAY_WORK_MILLIS, "1000",
-                        Setting.ACCEPT_DECIDED_CODE, "true"));
+                        Setting.LISTEN,
+                        addresses.get(name),
+                        Setting.PEERS,
+                        peers,
+                        Setting.GATEWAY_LISTEN,
+                        LOOPBACK + ports.reserve(FIRST_GATEWAY_PORT + numberOf(name) - 1),
+                        Setting.GATEWAY_PUBLIC,
+                        "all",
+                        Setting.GATEWAY_WORK_MILLIS,
+                        "1000",
+                        Setting.ACCEPT_DECIDED_CODE,
+                        "true"));
     }
 
     /** Writes a key unencrypted, in the form that the block explorer imports. */
@@ -284,7 +298,10 @@ final class DevnetDirectory implements AutoCloseable {
             Optional.ofNullable(SettingsFile.read(path.resolve(peer)).get(Setting.LISTEN.key()))
                     .ifPresent(address -> addresses.put(peer, address));
         }
-        int last = nodeDirectories().stream().mapToInt(DevnetDirectory::numberOf).max().orElse(0);
+        int last = nodeDirectories().stream()
+                .mapToInt(DevnetDirectory::numberOf)
+                .max()
+                .orElse(0);
         String name = NODE_PREFIX + (last + 1);
         addresses.put(name, LOOPBACK + ports.reserve());
         writer().writeNode(node(name, addresses));

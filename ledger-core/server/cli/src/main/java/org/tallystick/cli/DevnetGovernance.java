@@ -20,8 +20,8 @@ record DevnetGovernance(DevnetNodes nodes, Map<AccountId, String> keyFiles) {
     /** @param changes the arguments of {@code propose} */
     void decide(List<String> changes, List<ContractCode> code) throws InterruptedException {
         String node = nodes.firstRunning();
-        List<AccountId> voters = voters(
-                (Map<?, ?>) nodes.execute(node, List.of("query", "governance", "Status")).get("value"));
+        List<AccountId> voters = voters((Map<?, ?>)
+                nodes.execute(node, List.of("query", "governance", "Status")).get("value"));
         List<String> proposal = new ArrayList<>(List.of("propose", "--key", keyFiles.get(voters.get(0))));
         proposal.addAll(changes);
         Object id = nodes.execute(node, proposal, code).get("id");

@@ -67,11 +67,14 @@ final class DevnetInstructions {
                 new Step(kv + "put demo greeting hello", "Final in block"),
                 new Step(kv + "get demo greeting", "hello"),
                 new Step(kv + "prove demo greeting " + PROOF_FILE, "contains the proof"),
-                new Step(CLI + " check-proof " + PROOF_FILE + " --genesis " + TestNetworkWriter.GENESIS_FILE, "hello")));
-        explorer().ifPresent(address -> steps.add(new Step(
-                "curl " + (hasProxy ? "--noproxy '*' " : "") + address + "/v1/contracts/kv/queries/Get \\\n"
-                        + "    -H 'Content-Type: application/json' -d '{\"store\":\"demo\",\"key\":\"greeting\"}'",
-                "\"hello\"")));
+                new Step(
+                        CLI + " check-proof " + PROOF_FILE + " --genesis " + TestNetworkWriter.GENESIS_FILE,
+                        "text=hello")));
+        explorer()
+                .ifPresent(address -> steps.add(new Step(
+                        "curl " + (hasProxy ? "--noproxy '*' " : "") + address + "/v1/contracts/kv/queries/Get \\\n"
+                                + "    -H 'Content-Type: application/json' -d '{\"store\":\"demo\",\"key\":\"greeting\"}'",
+                        "\"hello\"")));
         return steps;
     }
 
@@ -128,7 +131,9 @@ final class DevnetInstructions {
                 "accounts", summary.accounts(),
                 "asset", summary.asset(),
                 "commands",
-                        Stream.concat(Stream.of(changeDirectory()), steps().stream().map(Step::command))
+                        Stream.concat(
+                                        Stream.of(changeDirectory()),
+                                        steps().stream().map(Step::command))
                                 .toList());
     }
 
@@ -165,7 +170,8 @@ final class DevnetInstructions {
                     : shell.exitValue() != 0 ? "exited with " + shell.exitValue() : "did not print " + step.expected();
             String errors = new String(Files.readAllBytes(err), StandardCharsets.UTF_8);
             throw Exit.FAILED.because(
-                    "the check has failed: the command " + problem, (output + "\n" + errors).strip().lines().toList());
+                    "the check has failed: the command " + problem,
+                    (output + "\n" + errors).strip().lines().toList());
         } finally {
             shell.descendants().forEach(ProcessHandle::destroyForcibly);
             shell.destroyForcibly();

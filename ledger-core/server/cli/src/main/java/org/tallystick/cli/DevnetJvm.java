@@ -18,7 +18,8 @@ final class DevnetJvm {
     private static final String VARIABLE_PREFIX = "TALLYSTICK_";
 
     /** Agents, which may listen on a port, and the options of the module path. */
-    private static final Pattern NOT_INHERITED = Pattern.compile("(-agent|-javaagent|-Xrun|-Dcom\\.sun\\.management|--add-|--module|--patch|-Djdk\\.module).*");
+    private static final Pattern NOT_INHERITED = Pattern.compile(
+            "(-agent|-javaagent|-Xrun|-Dcom\\.sun\\.management|--add-|--module|--patch|-Djdk\\.module).*");
 
     private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_/.,:=+@%-]+");
 
@@ -41,12 +42,15 @@ final class DevnetJvm {
                 "\n",
                 "#!/bin/sh",
                 "# The CLI that runs this devnet. Written at each start.",
-                "for name in $(env | sed -n 's/^\\(" + VARIABLE_PREFIX + "[A-Z0-9_]*\\)=.*/\\1/p'); do unset \"$name\"; done",
+                "for name in $(env | sed -n 's/^\\(" + VARIABLE_PREFIX
+                        + "[A-Z0-9_]*\\)=.*/\\1/p'); do unset \"$name\"; done",
                 "unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS",
                 "export LC_ALL=C.UTF-8 " + DevnetDirectory.VARIABLE + "=" + quote(devnet.toString()),
                 "umask 077",
-                "exec " + quote(Path.of(System.getProperty("java.home"), "bin", "java").toString()) + " " + words.stream().map(DevnetJvm::quote).collect(Collectors.joining(" "))
-                        + " \"$@\"\n");
+                "exec "
+                        + quote(Path.of(System.getProperty("java.home"), "bin", "java")
+                                .toString()) + " "
+                        + words.stream().map(DevnetJvm::quote).collect(Collectors.joining(" ")) + " \"$@\"\n");
     }
 
     private static List<String> inheritedOptions() {

@@ -34,7 +34,8 @@ final class DevnetLoad {
         count++;
         String node = running.get((int) (count % running.size()));
         try {
-            devnet.nodes().execute(node, List.of("kv", "put", "load-" + node, "sensor-" + count % KEYS, "reading " + count));
+            devnet.nodes()
+                    .execute(node, List.of("kv", "put", "load-" + node, "sensor-" + count % KEYS, "reading " + count));
         } catch (Exit.CommandFailure expected) {
             // Users stop nodes on purpose. The next round tries another one.
         }

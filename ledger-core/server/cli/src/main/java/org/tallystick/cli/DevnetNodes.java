@@ -56,7 +56,8 @@ final class DevnetNodes implements AutoCloseable {
         CompletableFuture<Map<?, ?>> listening = new CompletableFuture<>();
         ChildJvm jvm = DevnetJvm.node(directory.resolve(name))
                 .errorsTo(logOf(name))
-                .onLine(line -> parse(line).filter(json -> json.containsKey("listen")).ifPresent(listening::complete))
+                .onLine(line ->
+                        parse(line).filter(json -> json.containsKey("listen")).ifPresent(listening::complete))
                 .start();
         NodeProcess process = new NodeProcess(jvm, listening);
         processes.put(name, process);
@@ -146,22 +147,28 @@ final class DevnetNodes implements AutoCloseable {
     Map<?, ?> execute(String node, List<String> args, List<ContractCode> code) throws InterruptedException {
         List<String> words = new ArrayList<>(List.of("--json"));
         words.addAll(args);
-        NodeSettings socket = sockets.computeIfAbsent(node, name -> DevnetDirectory.settingsIn(directory.resolve(name)));
+        NodeSettings socket =
+                sockets.computeIfAbsent(node, name -> DevnetDirectory.settingsIn(directory.resolve(name)));
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int exit = ControlSocket.send(socket, Duration.ZERO, CallerFiles.in(directory).with(code), words, out, err);
+        int exit = ControlSocket.send(
+                socket, Duration.ZERO, CallerFiles.in(directory).with(code), words, out, err);
         Map<?, ?> json = parse(out.toString()).orElse(Map.of("detail", err.toString(), "error", ""));
         if (json.containsKey("error")) {
-            List<String> lines = json.get("detail").toString().lines().map(String::strip).toList();
+            List<String> lines =
+                    json.get("detail").toString().lines().map(String::strip).toList();
             throw Exit.values()[exit].because(
-                    lines.stream().findFirst().orElse(""), lines.stream().skip(1).toList());
+                    lines.stream().findFirst().orElse(""),
+                    lines.stream().skip(1).toList());
         }
         return json;
     }
 
     private static Optional<Map<?, ?>> parse(String text) {
         try {
-            return JsonText.valueOf(JsonText.parse(text)) instanceof Map<?, ?> json ? Optional.of(json) : Optional.empty();
+            return JsonText.valueOf(JsonText.parse(text)) instanceof Map<?, ?> json
+                    ? Optional.of(json)
+                    : Optional.empty();
         } catch (MalformedException e) {
             return Optional.empty();
         }

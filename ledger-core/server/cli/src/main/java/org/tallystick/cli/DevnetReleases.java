@@ -115,7 +115,8 @@ final class DevnetReleases {
         return DevelopmentReleases.nextVersion(
                 code,
                 latest.map(DevnetReleases::numberOf).orElse(0),
-                candidate -> latest.filter(version -> hasCode(version, candidate)).isPresent());
+                candidate ->
+                        latest.filter(version -> hasCode(version, candidate)).isPresent());
     }
 
     private static int numberOf(Map<?, ?> version) {

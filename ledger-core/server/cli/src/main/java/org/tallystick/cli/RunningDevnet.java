@@ -38,6 +38,7 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
     private final DevnetNodes nodes;
     private final Object decisionLock = new Object(); // a governor has one open proposal at a time
     private volatile boolean isClosed;
+    private volatile boolean repeatsReplies = true;
     private Genesis genesis; // guarded by this; null until it is needed
 
     /** @param events prints a text in the devnet's terminal */
@@ -124,14 +125,18 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
 
     /** Funds the accounts of a new network; a later start stores its time. */
     private List<String> firstTransaction(String node) throws IOException, InterruptedException {
-        boolean isFunded = nodes.execute(node, List.of("query", "token", "AssetOf", "asset=" + asset())).get("value") != null;
+        boolean isFunded = nodes.execute(node, List.of("query", "token", "AssetOf", "asset=" + asset()))
+                        .get("value")
+                != null;
         if (isFunded) {
-            return List.of("kv", "put", "devnet-" + node, "started", Instant.now().toString());
+            return List.of(
+                    "kv", "put", "devnet-" + node, "started", Instant.now().toString());
         }
         List<String> words = new ArrayList<>();
         for (String name : DevnetDirectory.ACCOUNTS) {
             words.add(words.isEmpty() ? "call" : "+");
-            words.addAll(List.of("token", "Issue", "symbol=" + SYMBOL, "to=" + directory.account(name), "amount=" + BALANCE));
+            words.addAll(List.of(
+                    "token", "Issue", "symbol=" + SYMBOL, "to=" + directory.account(name), "amount=" + BALANCE));
         }
         words.addAll(List.of("--key", directory.accountKeyFile(issuer()).toString()));
         return words;
@@ -188,12 +193,19 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         List<Object> json = new ArrayList<>();
         for (String node : directory.nodeNames()) {
             Optional<Long> process = nodes.processIdOf(node);
-            Map<String, Object> row = new LinkedHashMap<>(object("name", node, "state", process.isPresent() ? "STARTING" : "STOPPED"));
+            Map<String, Object> row =
+                    new LinkedHashMap<>(object("name", node, "state", process.isPresent() ? "STARTING" : "STOPPED"));
             process.ifPresent(id -> row.put("pid", id));
             String line = String.format(Locale.ROOT, "%-7s %s", node, row.get("state"));
             if (nodes.running().contains(node)) {
                 Map<?, ?> status = nodes.execute(node, List.of("status"));
-                row.putAll(object("state", status.get("state"), "height", status.get("height"), "validator", hasValidator(status, node)));
+                row.putAll(object(
+                        "state",
+                        status.get("state"),
+                        "height",
+                        status.get("height"),
+                        "validator",
+                        hasValidator(status, node)));
                 nodes.explorerOf(node).ifPresent(address -> row.put("page", address));
                 line = String.format(
                         Locale.ROOT,
@@ -223,7 +235,10 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         requireNode(node);
         nodes.launch(node);
         nodes.awaitListening(node);
-        return announce(node, node + " is running" + nodes.explorerOf(node).map(" at "::concat).orElse("") + ".");
+        return announce(
+                node,
+                node + " is running"
+                        + nodes.explorerOf(node).map(" at "::concat).orElse("") + ".");
     }
 
     private void requireNode(String node) throws IOException {
@@ -232,14 +247,24 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         }
     }
 
+    /** Stops repeating the replies of commands in the devnet's terminal, for a caller that prints them there itself. */
+    void muteReplies() {
+        repeatsReplies = false;
+    }
+
     private Reply announce(String node, String text) {
-        report(text);
-        return Reply.ok(text).with("name", node).with("page", nodes.explorerOf(node).orElse(null));
+        if (repeatsReplies) {
+            report(text);
+        }
+        return Reply.ok(text)
+                .with("name", node)
+                .with("page", nodes.explorerOf(node).orElse(null));
     }
 
     Reply add(boolean isValidator) throws IOException, InterruptedException {
         if (isValidator && genesis().governance().isEmpty()) {
-            throw Exit.USAGE.because("the engine " + genesis().engine() + " cannot change its validators; leave out --validator");
+            throw Exit.USAGE.because(
+                    "the engine " + genesis().engine() + " cannot change its validators; leave out --validator");
         } else if (isValidator && !canFinalise()) {
             throw Exit.NOT_READY.because("no node was added, since the governors cannot decide without a quorum;"
                     + " start the stopped validators with tallystick devnet start NODE");

@@ -379,7 +379,8 @@ public final class TallystickCli {
         } else if (command instanceof OnDevnet onDevnet) {
             return isInNode
                     ? printReply(onDevnet.run(RunningDevnet.of(running.get())))
-                    : ControlSocket.send(DevnetDirectory.findRunning(this), Duration.ZERO, files, List.of(args), out, err);
+                    : ControlSocket.send(
+                            DevnetDirectory.findRunning(this), Duration.ZERO, files, List.of(args), out, err);
         } else if (command instanceof Local local && !isInNode) {
             return printReply(local.run(this));
         } else if (command instanceof CheckProofCommand check && !isInNode) {

@@ -58,7 +58,8 @@ class DevnetCommandTest extends Terminal {
         String before = setting("node1", "listen");
         String unaffected = setting("node2", "listen");
 
-        try (ServerSocket busy = new ServerSocket(Integer.parseInt(before.split(":")[1]), 1, InetAddress.getLoopbackAddress());
+        try (ServerSocket busy =
+                        new ServerSocket(Integer.parseInt(before.split(":")[1]), 1, InetAddress.getLoopbackAddress());
                 DevnetDirectory net = lock()) {
             net.resume();
 
@@ -82,7 +83,8 @@ class DevnetCommandTest extends Terminal {
 
     @Test
     void theCheckFailsOnAnExitCodeAndOnOtherOutput() throws Exception {
-        DevnetInstructions instructions = instructionsIn(Files.createDirectory(directory.resolve("it's $HOME")), Map.of());
+        DevnetInstructions instructions =
+                instructionsIn(Files.createDirectory(directory.resolve("it's $HOME")), Map.of());
 
         assertThat(instructions.run(new Step("pwd", "it's $HOME"))).contains("it's $HOME");
         assertThatThrownBy(() -> instructions.run(new Step("echo hello; exit 3", "hello")))
@@ -97,7 +99,8 @@ class DevnetCommandTest extends Terminal {
         Path net = Path.of("/tmp/devnet-4f21c9");
 
         assertThat(instructionsIn(net, Map.of()).text().lines()).allMatch(line -> line.length() <= 80);
-        assertThat(instructionsIn(net, Map.of("http_proxy", "http://proxy")).text()).contains("curl --noproxy '*' ");
+        assertThat(instructionsIn(net, Map.of("http_proxy", "http://proxy")).text())
+                .contains("curl --noproxy '*' ");
     }
 
     @Test
@@ -105,7 +108,10 @@ class DevnetCommandTest extends Terminal {
         List<AccountId> accounts = List.of(account("1"), account("2"), account("3"), account("no governor"));
         Map<AccountId, String> keyFiles = new LinkedHashMap<>();
         accounts.forEach(account -> keyFiles.put(account, ""));
-        List<?> governors = accounts.stream().limit(3).map(account -> Map.of("account", account.toString())).toList();
+        List<?> governors = accounts.stream()
+                .limit(3)
+                .map(account -> Map.of("account", account.toString()))
+                .toList();
         List<?> open = List.of(Map.of("approvals", List.of(accounts.get(2).toString())));
 
         List<AccountId> voters = new DevnetGovernance(new DevnetNodes(directory, line -> {}), keyFiles)
@@ -124,7 +130,12 @@ class DevnetCommandTest extends Terminal {
             explorers.put("node" + number, Optional.of("http://127.0.0.1:" + (8639 + number)));
         }
         return new DevnetInstructions(
-                new DevnetInstructions.Summary(net, "bft", explorers, Map.of("alice", account("alice")), account("asset").hash()),
+                new DevnetInstructions.Summary(
+                        net,
+                        "bft",
+                        explorers,
+                        Map.of("alice", account("alice")),
+                        account("asset").hash()),
                 variables);
     }
 

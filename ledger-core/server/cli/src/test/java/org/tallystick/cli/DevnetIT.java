@@ -56,7 +56,9 @@ class DevnetIT extends Terminal {
         shell("./tallystick devnet stop node4");
         editsAreReleasedAndABadJarIsNot();
         assertThat(shell("./tallystick devnet add --validator")).contains("node5 is a validator");
-        assertThat(shell("./tallystick devnet status")).containsPattern("node4 +STOPPED").containsPattern("node5 .* validator");
+        assertThat(shell("./tallystick devnet status"))
+                .containsPattern("node4 +STOPPED")
+                .containsPattern("node5 .* validator");
         until("n et", "node5", "kv list load-node1", "reading");
 
         int port = URI.create(printed("Explorer +(.*)")).getPort();
@@ -65,13 +67,15 @@ class DevnetIT extends Terminal {
     }
 
     private void governorsDecideByHand() throws Exception {
-        String proposal = shell("./tallystick -d node1 propose call kv SetOwner store=team owner=" + printed("alice +(\\w{64})"));
+        String proposal =
+                shell("./tallystick -d node1 propose call kv SetOwner store=team owner=" + printed("alice +(\\w{64})"));
         String id = proposal.substring(proposal.lastIndexOf(' ') + 1).strip();
         for (String node : List.of("node2", "node3")) {
             until("n et", node, "vote", id);
             shell("./tallystick -d " + node + " vote " + id);
         }
-        assertThat(shell("./tallystick -d node3 kv put team a b --key accounts/alice.p12")).contains("Final in block");
+        assertThat(shell("./tallystick -d node3 kv put team a b --key accounts/alice.p12"))
+                .contains("Final in block");
     }
 
     private void editsAreReleasedAndABadJarIsNot() throws Exception {
@@ -92,7 +96,8 @@ class DevnetIT extends Terminal {
             assertThat(output()).contains("Ready:", "node1 to node5").doesNotContain(":" + busy.getLocalPort());
         }
         until("n et", "node4", "query counter Total", "7");
-        String balance = "query token BalanceOf asset=" + printed("asset +(\\w{64})") + " account=" + printed("bob +(\\w{64})");
+        String balance =
+                "query token BalanceOf asset=" + printed("asset +(\\w{64})") + " account=" + printed("bob +(\\w{64})");
         assertThat(shell("./tallystick -d node1 " + balance)).isEqualTo("1000000");
 
         end(devnet::destroy);
@@ -130,7 +135,9 @@ class DevnetIT extends Terminal {
         devnet.waitFor();
         // An orphan that nobody reaps counts as alive, but has no command.
         await().atMost(PATIENCE)
-                .until(() -> children.stream().noneMatch(child -> child.isAlive() && child.info().command().isPresent()));
+                .until(() -> children.stream()
+                        .noneMatch(child ->
+                                child.isAlive() && child.info().command().isPresent()));
         children.clear();
     }
 
@@ -151,12 +158,15 @@ class DevnetIT extends Terminal {
 
     private void until(String network, String node, String command, String text) {
         String[] words = command.split(" ");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(typeIn(network + "/" + node, words)).contains(text));
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(typeIn(network + "/" + node, words)).contains(text));
     }
 
     /** Returns the output of a command in this JVM, or only its error if it has failed. */
     private String typeIn(String target, String... words) {
-        Typed typed = typeWords(Stream.concat(Stream.of("-d", target), Stream.of(words)).toArray(String[]::new));
+        Typed typed = typeWords(
+                Stream.concat(Stream.of("-d", target), Stream.of(words)).toArray(String[]::new));
         return typed.exit() == Exit.OK ? typed.out() : typed.err().replaceAll("[0-9]", "#");
     }
 

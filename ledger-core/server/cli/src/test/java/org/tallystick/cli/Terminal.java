@@ -41,8 +41,7 @@ abstract class Terminal {
     Typed typeWords(String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = new TallystickCli(CallerFiles.in(directory), environment, out, err, Optional.empty())
-                .execute(words);
+        int code = new TallystickCli(CallerFiles.in(directory), environment, out, err, Optional.empty()).execute(words);
         return new Typed(
                 Exit.values()[code], out.toString().strip(), err.toString().strip());
     }

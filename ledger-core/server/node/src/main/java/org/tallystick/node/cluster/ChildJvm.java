@@ -238,7 +238,9 @@ public final class ChildJvm implements AutoCloseable {
 
         ChildJvm start(List<String> firstArguments) {
             ProcessBuilder builder = new ProcessBuilder(commandLine(firstArguments));
-            builder.environment().keySet().removeIf(name -> hiddenPrefixes.stream().anyMatch(name::startsWith));
+            builder.environment()
+                    .keySet()
+                    .removeIf(name -> hiddenPrefixes.stream().anyMatch(name::startsWith));
             builder.environment().putAll(environment);
             if (jvmOptions.stream().anyMatch(COLLECTOR.asMatchPredicate())) { // the JVM rejects two collectors
                 for (String variable : OPTION_VARIABLES) {
