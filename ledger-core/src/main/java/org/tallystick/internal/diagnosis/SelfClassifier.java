@@ -23,6 +23,7 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         duplicateKey().ifPresent(findings::add);
+        boolean hasDuplicate = !findings.isEmpty();
         Health health = observed.health();
         if (health instanceof Health.Stalled stalled) {
             stall(stalled.report()).ifPresent(findings::add);
@@ -33,6 +34,7 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
         }
         health.warningsOf(Health.MissingVersion.class).forEach(missing -> findings.add(version(missing)));
         observed.suspension()
+                .filter(suspended -> !hasDuplicate) // the remedy would let a second process vote
                 .ifPresent(suspended -> findings.add(finding(
                         Cause.SUSPENDED,
                         "This validator does not vote: " + suspended.reason() + ".",
@@ -42,7 +44,7 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
     }
 
     /** The evidence is a proof of this node's key by another process, or the claim of a validator, never that of a stranger. */
-    Optional<Finding> duplicateKey() {
+    private Optional<Finding> duplicateKey() {
         List<String> witnesses = observed.validators().stream()
                 .filter(validator ->
                         problem(Kind.OWN_KEY_IN_USE, validator.node()).isPresent())

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +130,7 @@ class RunbookIT extends Terminal {
         until("copy", "status", "This process is rejected by a, b, c");
         assertThat(type("copy", "status --json").out())
                 .contains("DuplicateKey")
-                .doesNotContain("firewall", "UNREACHABLE");
+                .doesNotContain("firewall", "UNREACHABLE", "declare-loss");
         assertThat(type("a", "status").out()).contains("d online");
         add("d"); // the first process keeps its connections
 
@@ -142,6 +142,7 @@ class RunbookIT extends Terminal {
     private void oneWay() throws Exception {
         proxies.get("d").setBlocked(true);
         proxies.get("a").setBlocked(true); // ends the connection, whichever side opened it
+        awaitCause("a", Cause.UNREACHABLE, "d");
         proxies.get("a").setBlocked(false);
 
         Printed printed = awaitCause("a", Cause.ONE_WAY, "d");
@@ -153,15 +154,21 @@ class RunbookIT extends Terminal {
 
     private void saturatedLink() throws Exception {
         throttle(SLOW_BYTES_PER_SECOND);
-        List<CompletableFuture<Typed>> calls = new ArrayList<>();
-        for (int i = 0; i < 12; i++) {
-            calls.add(CompletableFuture.supplyAsync(() -> type("a", LARGE_CALL), callers));
-        }
+        AtomicBoolean isNamed = new AtomicBoolean();
+        Runnable load = () -> {
+            while (!isNamed.get() && !callers.isShutdown()) {
+                type("a", LARGE_CALL);
+            }
+        };
+        List<CompletableFuture<Void>> calls = Stream.generate(() -> CompletableFuture.runAsync(load, callers))
+                .limit(8)
+                .toList();
 
         Printed printed = awaitCause("a", Cause.SATURATED_LINK, "d");
         awaitCause("d", Cause.SATURATED_LINK, "a");
 
         assertThat(printed.remedy()).contains("more bandwidth");
+        isNamed.set(true);
         throttle(0);
         calls.forEach(CompletableFuture::join);
     }

@@ -111,6 +111,16 @@ class GatewayAccessTest extends GatewayFixture {
     }
 
     @Test
+    void theDiagnosisIsServedOnlyToReaders() {
+        open();
+        assertThat(get("/v1/diagnosis").body().replaceAll("\\s", ""))
+                .contains("\"connection\":\"SELF\"", "\"lag\":\"0\"", "\"connectedTo\":[]", "\"findings\":[]");
+
+        token = null;
+        assertThat(get("/v1/diagnosis").statusCode()).isEqualTo(401);
+    }
+
+    @Test
     void aStatementGetsOneSignatureCheckedUnlessItHasTheKeysOfItsAccountOnceEach() {
         gateway.reader(Town.id(FAMILY));
         open();
