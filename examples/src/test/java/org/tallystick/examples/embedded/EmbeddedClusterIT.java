@@ -110,7 +110,8 @@ class EmbeddedClusterIT {
             other.faults(new FullDisk());
             CompletableFuture<SubmitResult> waiting =
                     account.call(TokenContract.ID, TokenCalls.issue("USD", account.id(), 1));
-            await().atMost(Duration.ofSeconds(20)).until(() -> reported.stream().anyMatch(isExpected));
+            await().atMost(Duration.ofSeconds(20))
+                    .untilAsserted(() -> assertThat(reported).anyMatch(isExpected));
             CompletableFuture<Void> ready = node.ready();
             assertThat(ready).isNotDone();
             disk.faults(StorageFaults.NONE);

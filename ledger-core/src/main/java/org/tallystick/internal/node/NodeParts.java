@@ -81,6 +81,7 @@ record NodeParts(
 
     private void maintainAndReschedule() {
         if (!lifecycle.isAlive()) {
+            health.sendReports(); // the failure listener may not have run yet
             peerNetwork.close(); // so that peers see it as offline; the timer may block, since nothing else is due
             return;
         }
