@@ -166,6 +166,7 @@ record HealthMonitor(
                         config,
                         validators.indexOf(self).orElse(-1),
                         isOnline,
+                        voting::get,
                         i -> isOnline.test(i)
                                 && !voting.get(i)
                                 && hasLostVotes(validators.get(i).node()),

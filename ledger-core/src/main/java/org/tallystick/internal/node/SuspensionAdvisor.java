@@ -1,5 +1,6 @@
 package org.tallystick.internal.node;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -19,6 +20,7 @@ import org.tallystick.spi.consensus.EngineStatus.Role;
  * @param config the current epoch's configuration
  * @param self this validator's index
  * @param isOnline whether a validator is connected; true for this one
+ * @param isVoting whether a validator reports that it votes
  * @param isSuspended whether another, connected validator has lost votes or blocks too
  * @param isQuorum whether the selected validators suffice to finalize blocks
  * @param lossCode the code with which this validator's operator declares a loss
@@ -27,10 +29,11 @@ record SuspensionAdvisor(
         LedgerConfig config,
         int self,
         IntPredicate isOnline,
+        IntPredicate isVoting,
         IntPredicate isSuspended,
         Predicate<IntPredicate> isQuorum,
         String lossCode) {
-    private static final Pattern SHELL_WORD = Pattern.compile("[\\p{L}\\p{N}_.-]+");
+    private static final Pattern SHELL_WORD = Pattern.compile("\\w[\\w.-]*");
 
     VotingSuspended advise(EngineStatus status) {
         if (!status.canDeclareLoss()) {
@@ -81,9 +84,10 @@ record SuspensionAdvisor(
                 + " `tallystick recover FILE " + validatorArguments() + " --key recovery.p12`, passing FILE on, and the"
                 + " operator of every other node runs `tallystick accept --recovery ID` with the id that it prints"
                 + " (in Java: LedgerGovernance.recover). Only if the recovery keys are lost, " + declareLoss() + ".";
-        boolean canRegainQuorum = isQuorum.test(i -> canVote(i) || !isOnline.test(i));
+        boolean canRegainQuorum = isQuorum.test(i -> i != self && !isSuspended.test(i));
         return canRegainQuorum
-                ? startOffline() + newEpoch() + " If they are permanently lost, recover the ledger instead. " + recovery
+                ? startOffline() + awaitOthers() + newEpoch()
+                        + " If too many validators are permanently lost, recover the ledger instead. " + recovery
                 : "Too few validators can vote to approve a new epoch, so the ledger needs a recovery. "
                         + startOffline() + recovery;
     }
@@ -108,6 +112,12 @@ record SuspensionAdvisor(
         return offline.isEmpty() ? "" : "First start or reconnect: " + String.join(", ", offline) + ". ";
     }
 
+    /** Names the connected validators that do not vote for another reason, such as a full disk. */
+    private String awaitOthers() {
+        List<String> awaited = names(i -> i != self && isOnline.test(i) && !isVoting.test(i) && !isSuspended.test(i));
+        return awaited.isEmpty() ? "" : "Wait until these vote again: " + String.join(", ", awaited) + ". ";
+    }
+
     private String otherOperators() {
         List<String> suspended = names(i -> i != self && isSuspended.test(i));
         return suspended.isEmpty()
@@ -117,13 +127,17 @@ record SuspensionAdvisor(
     }
 
     private boolean canVote(int validator) {
-        return validator != self && isOnline.test(validator) && !isSuspended.test(validator);
+        return validator != self && isVoting.test(validator);
     }
 
-    /** Validators choose their own names, and operators paste this into a shell. */
+    /** Operators paste this into a shell, so the key replaces a name that is not a plain, unique word. */
     private String validatorArguments() {
-        return names(any -> true).stream()
-                .map(name -> SHELL_WORD.matcher(name).matches() ? name : "'" + name.replace("'", "'\\''") + "'")
+        List<String> all = names(any -> true);
+        return config.validators().validators().stream()
+                .map(validator -> SHELL_WORD.matcher(validator.name()).matches()
+                                && Collections.frequency(all, validator.name()) == 1
+                        ? validator.name()
+                        : validator.key().toString())
                 .collect(Collectors.joining(" "));
     }
 

@@ -64,7 +64,8 @@ class SoftHsmKeysIT extends Terminal {
 
     private static void assertOnlyTheNodeKeyIsOnDisk(Path home) throws Exception {
         assertThat(home.toFile().list())
-                .containsExactlyInAnyOrder("card.json", "node.p12", "passphrase", "tallystick.properties");
+                .containsExactlyInAnyOrder(
+                        "card.json", "node.p12", "node.p12.ledgers", "passphrase", "tallystick.properties");
         char[] passphrase = Files.readString(home.resolve("passphrase")).toCharArray();
         assertThat(KeyFile.openAll(home.resolve("node.p12"), passphrase)).containsOnlyKeys("node");
     }
