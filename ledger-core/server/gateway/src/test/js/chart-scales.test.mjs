@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { labelledColumns, stretchesOf, ticksFor, withoutZeroCents } from '#gateway/js/page/chart-scales.js';
+import { gapsOf, labelledColumns, stretchesOf, ticksFor, withoutZeroCents } from '#gateway/js/page/chart-scales.js';
 
 test('ticks are round, include zero and cover all values', () => {
   assert.deepEqual(ticksFor([120, 730, null]), [0, 200, 400, 600, 800]);
@@ -16,6 +16,10 @@ test('counts get whole ticks, and nothing to show still gives a scale', () => {
 
 test('a missing value interrupts a line, and zero does not', () => {
   assert.deepEqual(stretchesOf([null, 1, 0, NaN, 5]), [[1, 2], [4]]);
+});
+
+test('missing values form gaps, also at the end, and zero is not a gap', () => {
+  assert.deepEqual(gapsOf([null, NaN, 0, 5], 5), [[0, 1], [4]]);
 });
 
 test('labels are thinned out evenly', () => {

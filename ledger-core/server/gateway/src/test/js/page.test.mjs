@@ -27,7 +27,7 @@ const MODULES = readdirSync(FILES, { recursive: true, encoding: 'utf8' }).filter
 
 /** Keys that are put together from a value of the gateway or of the address. */
 const COMPUTED_KEY =
-  /^(about\.|name\.|status\.|form\.unit\.|health\.[A-Z]|history\.[A-Z]|problem\.[A-Z]|rows\.(eq|ge|le)$)/;
+  /^(about\.|cause\.|link\.|name\.|status\.|form\.unit\.|health\.[A-Z]|history\.[A-Z]|problem\.[A-Z]|rows\.(eq|ge|le)$)/;
 
 /** @param {string} file */
 function sourceOf(file) {

@@ -5,7 +5,7 @@ import test from 'node:test';
 Object.defineProperty(globalThis, 'navigator', { value: { language: 'nl' } });
 Object.defineProperty(globalThis, 'localStorage', { value: {} });
 const { accountName, forgetNames, lookUpNames, mainRole } = await import('#gateway/js/page/account-names.js');
-const { finalityCounts, joinBlocks, transactionsPerPeriod } = await import('#gateway/js/page/activity.js');
+const { finalityCounts } = await import('#gateway/js/page/activity.js');
 const { inRecord, title, withShownUnit } = await import('#gateway/js/page/labels.js');
 const { session } = await import('#gateway/js/page/session.js');
 
@@ -18,12 +18,6 @@ const SCHEMA = {
     nl: { Pay: 'Betaal {amount}.', pay: 'betalen', amount: 'bedrag', 'Tip.amount': 'fooi', Last: 'Nu', uses: 'keer' },
   },
 };
-
-/** @param {number} height of a block with one transaction, a minute after the one before */
-function block(height) {
-  const time = new Date(height * 60_000).toISOString();
-  return { height: String(height), hash: `h${height}`, parent: `h${height - 1}`, time, transactionCount: 1 };
-}
 
 test('a title is the label of the field, the word for its name, or else that name', () => {
   const paths = ['Tip.amount', 'Pay.amount', 'Pay', 'Last', 'Signed<Pay>.signer', 'Pay.toString'];
@@ -82,23 +76,6 @@ test('an account is named by what the ledger knows, and an application cannot re
   ]);
   forgetNames();
   assert.equal(accountName('shop'), undefined);
-});
-
-test('blocks are joined only if they form one chain', () => {
-  const known = [3, 2, 1].map(block);
-  assert.deepEqual(joinBlocks([4, 3].map(block), known), [4, 3, 2, 1].map(block));
-  assert.deepEqual(joinBlocks([block(9)], known), [block(9)]);
-});
-
-test('every transaction is counted in one of at most 30 periods, however long they span', () => {
-  for (const heights of [[7], [30, 2, 1], [1_000_000, 500, 1]]) {
-    const { counts } = transactionsPerPeriod(heights.map(block));
-    assert.ok(counts.length <= 30);
-    assert.equal(
-      counts.reduce((sum, count) => Number(sum) + Number(count)),
-      heights.length,
-    );
-  }
 });
 
 test('the counts of finality are no longer cumulative', () => {

@@ -1,21 +1,12 @@
 // The block explorer's entry point: connects to the gateway and keeps the display up to date.
 import { forgetNames, nameAccountsOnScreen } from './js/page/account-names.js';
 import { refresh } from './js/page/actions.js';
-import { PAYMENT } from './js/page/fee-dialog.js';
 import { areUpdatesPaused, drawFrame, showConnection, showLostBlocks } from './js/page/frame.js';
+import { openClient } from './js/page/own-key.js';
 import { drawScreen } from './js/page/router.js';
-import {
-  GATEWAY,
-  OWN_KEY,
-  checkSameLedger,
-  expectedLedger,
-  hasStorage,
-  readStatus,
-  session,
-  storedTrust,
-} from './js/page/session.js';
+import { OWN_KEY, hasStorage, readStatus, session } from './js/page/session.js';
 import { currentSignIn } from './js/page/common-sign-in.js';
-import { Key, LedgerError, connect } from './tallystick.js';
+import { Key, LedgerError } from './tallystick.js';
 import { language } from './words.js';
 
 /** @import { Client } from './tallystick.js' */
@@ -23,7 +14,7 @@ import { language } from './words.js';
 const TICK_MILLIS = 1_000;
 
 /** Health can change without new blocks, so the explorer also refreshes when idle. */
-const TICKS_BETWEEN_IDLE_REFRESHES = 5;
+const TICKS_BETWEEN_IDLE_REFRESHES = 2;
 
 /** The SQL projection lags slightly behind each block, so a single refresh would be too early. */
 const REFRESHES_AFTER_A_BLOCK = 2;
@@ -81,26 +72,12 @@ async function keepUpToDate(client, signal) {
     const isDue = refreshesDue > 0 || tick % TICKS_BETWEEN_IDLE_REFRESHES === 0;
     if (isWatched && isDue) {
       refreshesDue = Math.max(0, refreshesDue - 1);
-      await readStatus(client).then(refresh, () => {}); // the stream reports a lost connection
+      await readStatus(session.client).then(refresh, () => {}); // the stream reports a lost connection
     }
     if (isWatched) {
       nameAccountsOnScreen();
     }
   }
-}
-
-/**
- * A hidden ledger does not reveal its id, which access tokens need.
- * @param {Key} [key]
- */
-function connectWith(key) {
-  const options = { key, takesGatewayTime: true, payment: PAYMENT };
-  return connect(GATEWAY, options).catch((error) => {
-    const chainId = expectedLedger();
-    return error.reason === 'CHAIN_ID_NEEDED' && chainId
-      ? connect(GATEWAY, { ...options, chainId })
-      : Promise.reject(error);
-  });
 }
 
 /** Connects to the ledger first seen at this address, using the sign-in key or else this browser's key. */
@@ -109,10 +86,7 @@ async function openSession() {
     throw new LedgerError('NO_STORAGE', 'the page keeps its key and what it trusts in the browser');
   }
   session.key = (await currentSignIn())?.key ?? (await Key.load(OWN_KEY));
-  const client = await connectWith(session.key);
-  client.trust = storedTrust(client.chainId);
-  checkSameLedger(client.chainId);
-  session.client = client;
+  const client = await openClient(session.key);
   forgetNames();
   await readStatus(client);
   return client;

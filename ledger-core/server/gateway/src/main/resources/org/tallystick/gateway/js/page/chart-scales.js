@@ -53,6 +53,16 @@ export function stretchesOf(values) {
 }
 
 /**
+ * The contiguous runs of columns without a value.
+ * @param {Measurement[]} values
+ * @param {number} columns their number; there may be fewer values
+ * @returns {number[][]} the indexes of each gap
+ */
+export function gapsOf(values, columns) {
+  return stretchesOf(Array.from({ length: columns }, (_, column) => (isMeasured(values[column]) ? null : 0)));
+}
+
+/**
  * The columns to label: evenly spaced, starting with the first.
  * @param {number} columns
  * @param {number} maxLabels

@@ -1,7 +1,7 @@
 // Responsive line and bar charts. Only the marks are SVG; text is HTML, so it stays legible on a phone. Series differ
 // in dash pattern as well as colour, and each chart includes a data table.
 import { language } from '../../words.js';
-import { isMeasured, labelledColumns, stretchesOf, ticksFor, withoutZeroCents } from './chart-scales.js';
+import { gapsOf, isMeasured, labelledColumns, stretchesOf, ticksFor, withoutZeroCents } from './chart-scales.js';
 import { disclosure, el, table } from './elements.js';
 import { t } from './texts.js';
 
@@ -10,7 +10,7 @@ import { t } from './texts.js';
 /**
  * @typedef {object} Series
  * @property {string} name
- * @property {Measurement[]} values one for each label; null leaves a gap
+ * @property {Measurement[]} values one for each label; null means no data, which is drawn differently from zero
  * @property {Measurement[]} [low] with `high`, in a line chart: the band in which a forecast is expected to lie
  * @property {Measurement[]} [high]
  */
@@ -33,6 +33,10 @@ const SIDE = 1_000;
 const MAX_LABELS = 6;
 const SERIES_STYLES = 4;
 const FILLED_PART_OF_COLUMN = 0.72;
+const HATCHING_DISTANCE = 20;
+
+/** Makes the lines about diagonal in a plot that is three times as wide as high. */
+const HATCHING_SLANT = SIDE / 3;
 
 /**
  * Creates an SVG element.
@@ -58,7 +62,7 @@ export function lineChart(chart) {
 }
 
 /**
- * A bar chart, with grouped bars for several series.
+ * A bar chart, with grouped bars for several series. Where a value is missing, the column is hatched.
  * @param {Chart} chart
  * @returns {HTMLElement}
  */
@@ -66,13 +70,33 @@ export function barChart(chart) {
   return figure(chart, 'bar', ({ values }, place, { x, y, columnWidth }) => {
     const width = (columnWidth * FILLED_PART_OF_COLUMN) / chart.series.length;
     const offset = width * (place - chart.series.length / 2);
-    return stretchesOf(values)
+    const bars = stretchesOf(values)
       .flat()
       .map((column) => {
         const [zero, end] = [y(0), y(values[column])];
         return svg('rect', { x: x(column) + offset, y: Math.min(zero, end), width, height: Math.abs(zero - end) });
       });
+    const gaps = gapsOf(values, chart.labels.length);
+    const hatched =
+      chart.series.length === 1
+        ? gaps.map((columns) => hatching(columns[0] * columnWidth, columns.length * columnWidth))
+        : gaps.flat().map((column) => hatching(x(column) + offset, width));
+    return [...hatched, ...bars];
   });
+}
+
+/**
+ * Hatches a part of the plot over its full height.
+ * @param {number} left
+ * @param {number} width
+ */
+function hatching(left, width) {
+  const strokes = [];
+  for (let start = left - HATCHING_SLANT; start < left + width; start += HATCHING_DISTANCE) {
+    strokes.push(`M${start} ${SIDE}l${HATCHING_SLANT} ${-SIDE}`);
+  }
+  const clip = { x: left, width, height: SIDE, viewBox: `${left} 0 ${width} ${SIDE}` };
+  return svg('svg', clip, svg('path', { class: 'hatching', d: strokes.join('') }));
 }
 
 /**
@@ -140,7 +164,7 @@ function figure(chart, kind, marksOf) {
     `figure.chart.${kind}`,
     summary && el('figcaption', summary),
     el('div.plot', el('div.ticks', { 'aria-hidden': 'true' }, tickLabels), plot, columnLabels(labels)),
-    legend(chart),
+    legend(chart, kind),
     disclosure(t('chart.asTable'), figures(chart)),
   );
 }
@@ -171,14 +195,20 @@ function columnLabels(labels) {
   return el('div.labels', { 'aria-hidden': 'true' }, cells);
 }
 
-/** @param {Chart} chart */
-function legend({ series, limit, format = plainNumber }) {
-  /** @type {(style: string, name: string) => HTMLElement} */
-  const entry = (style, name) => {
-    const sample = svg('path', { class: 'stroke', d: 'M2 6H26' });
+/**
+ * @param {Chart} chart
+ * @param {'line' | 'bar'} kind
+ */
+function legend({ labels, series, limit, format = plainNumber }, kind) {
+  /** @type {(style: string, name: string, sample?: SVGElement) => HTMLElement} */
+  const entry = (style, name, sample = svg('path', { class: 'stroke', d: 'M2 6H26' })) => {
     return el('li', svg('svg', { class: style, viewBox: '0 0 28 12', 'aria-hidden': 'true' }, sample), name);
   };
   const entries = series.map(({ name }, place) => entry(styleOf(place), name));
+  if (kind === 'bar' && series.some(({ values }) => gapsOf(values, labels.length).length > 0)) {
+    const sample = svg('path', { class: 'hatching', d: 'M2 12L10 0M7 12L15 0M12 12L20 0M17 12L25 0' });
+    entries.push(entry('gap', t('chart.noData'), sample));
+  }
   return el('ul.legend', entries, limit && entry('limit', `${limit.name}: ${format(limit.value)}`));
 }
 
@@ -190,7 +220,7 @@ function legend({ series, limit, format = plainNumber }) {
 function cellOf({ format = plainNumber }, { values, low, high }, column) {
   const [value, minimum, greatest] = [values[column], low?.[column], high?.[column]];
   const range = isMeasured(minimum) && isMeasured(greatest) ? ` (${format(minimum)} – ${format(greatest)})` : '';
-  return isMeasured(value) ? format(value) + range : '–';
+  return isMeasured(value) ? format(value) + range : t('chart.noData');
 }
 
 /** @param {Chart} chart */

@@ -23,7 +23,7 @@ const indeterminate = new Map();
  * @param {string} name
  * @param {object} fields
  */
-async function callOnce(contract, name, fields) {
+export async function callOnce(contract, name, fields) {
   const { client } = session;
   const call = JSON.stringify([client.account, contract, name, fields], (_, value) =>
     value instanceof File ? [value.name, value.size, value.lastModified] : value,

@@ -5,23 +5,30 @@ import { findText, phrase, t } from './texts.js';
 
 /** @import { Status, ValidatorStatus } from './session.js' */
 
-/** @param {string} text of the node, which speaks English */
-function forOperator(text) {
-  return el('p', el('small', t('health.forOperator')), el('span', { lang: 'en' }, text));
+/** @param {string} text of the node: in English, with commands in backticks */
+export function operatorText(text) {
+  const pieces = text.split(/`([^`]+)`/).map((piece, index) => (index % 2 === 0 ? piece : el('code', piece)));
+  return el('span', { lang: 'en' }, pieces);
+}
+
+/** @param {string[]} texts */
+function forOperator(texts) {
+  return texts.map((text, index) => el('p', index === 0 && el('small', t('health.forOperator')), operatorText(text)));
 }
 
 /**
  * Reports whether the ledger is working and, if not, what to do.
  * @param {Status} status
+ * @param {(warning: string) => boolean} [isShown]
  */
-export function healthNote({ health, warnings, head }) {
+export function healthNote({ health, warnings, head }, isShown = () => true) {
   const lastBlock = el('p', phrase('health.lastBlock', { block: blockLink(head.height), time: time(head.timestamp) }));
   if (!health.ready) {
     const advice = findText(`health.${health.state}`) ?? t('health.tellOperator');
-    return note('bad', el('h2', t('health.waits')), el('p', advice), lastBlock, forOperator(health.detail));
+    return note('bad', el('h2', t('health.waits')), el('p', advice), lastBlock, forOperator([health.detail]));
   }
   if (warnings.length > 0) {
-    return note('warn', el('h2', t('health.attention')), lastBlock, warnings.map(forOperator));
+    return note('warn', el('h2', t('health.attention')), lastBlock, forOperator(warnings.filter(isShown)));
   }
   return note('good', el('h2', t('health.works')), lastBlock);
 }

@@ -1,13 +1,26 @@
-// The validators, the quotas of the organisations, and this node.
+// The network with its diagnosis, the quotas of the organisations, and this node.
 import { live } from '../actions.js';
-import { badge, card, el, facts, short, table } from '../elements.js';
+import { badge, card, commas, el, facts, short, table } from '../elements.js';
 import { byteSize, number } from '../formats.js';
-import { hasPowers, healthNote, powerPercent, presenceBadge, quorumSentence } from '../health.js';
+import { hasPowers, healthNote, powerPercent, presenceBadge } from '../health.js';
+import { linksOf } from '../network-graph.js';
+import {
+  causeBadge,
+  findingNote,
+  findingsOf,
+  lagText,
+  networkFigure,
+  readDiagnosis,
+  validatorName,
+} from '../network.js';
 import { session } from '../session.js';
 import { phrase, t } from '../texts.js';
 
+/** @import { Diagnosis } from '../../client/client.js' */
+/** @import { Child } from '../elements.js' */
+/** @import { LinkState } from '../network-graph.js' */
 /** @import { Screen } from '../router.js' */
-/** @import { Peer, Quota, Status } from '../session.js' */
+/** @import { Peer, Quota, Status, ValidatorStatus } from '../session.js' */
 
 const BYTES_PER_MEGABYTE = 1_000_000;
 
@@ -17,20 +30,82 @@ const NEARLY_USED_UP = 0.9;
 /** A quota with less than this remaining cannot admit any transaction. */
 const MIN_CHARGE_BYTES = 512;
 
-/** @param {Status} status */
-function validatorsCard(status) {
-  const isWeighted = hasPowers(status.validators);
-  const powerHeading = isWeighted ? [t('nodes.power')] : [];
-  const headings = [t('common.name'), t('nodes.state'), ...powerHeading, t('nodes.proposed'), t('nodes.signed')];
-  const rows = status.validators.map((validator) => [
-    el('bdi', validator.name),
-    presenceBadge(validator),
-    ...(isWeighted ? [`${powerPercent([validator], status.validators)} %`] : []),
+/** A longer list of validators ends with the number of the others. */
+const MAX_LISTED_NAMES = 4;
+
+/** @param {string[]} names */
+function nameList(names) {
+  const listed = commas(names.slice(0, MAX_LISTED_NAMES).map((name) => el('bdi', name)));
+  const count = names.length - MAX_LISTED_NAMES;
+  return count > 0 ? phrase('network.andMore', { names: listed, count }) : listed;
+}
+
+/**
+ * Describes a validator's links by the shorter of two lists: those that are up, or those that are not.
+ * @param {Record<LinkState, string[]>} links
+ * @returns {Child}
+ */
+function linksText({ up, down, unknown }) {
+  if (up.length === 0) {
+    return unknown.length === 0 ? t('common.none') : t('network.unknown');
+  }
+  if (unknown.length > 0) {
+    return [nameList(up), el('small', phrase('network.unknownFor', { names: nameList(unknown) }))];
+  }
+  if (down.length === 0) {
+    return t('network.all');
+  }
+  return down.length < up.length ? phrase('network.allExcept', { names: nameList(down) }) : nameList(up);
+}
+
+/**
+ * The cells for name, state, block and links.
+ * @param {Diagnosis} diagnosis
+ * @param {ValidatorStatus} participation
+ * @returns {Child[]}
+ */
+function diagnosedCells(diagnosis, participation) {
+  const { name } = participation;
+  const validator = diagnosis.validators.find((candidate) => candidate.name === name); // none if the epoch just changed
+  const findings = findingsOf(diagnosis, name);
+  const { height, lag } = validator ?? {};
+  return [
+    [validatorName(diagnosis, name), validator?.connection === 'SELF' && el('small', t('nodes.thisNode'))],
+    [
+      findings.length > 0 ? findings.map((finding) => [causeBadge(finding), ' ']) : presenceBadge(participation),
+      name === diagnosis.leader && [' ', badge('good', `★ ${t('network.leader')}`)],
+    ],
+    height == null ? t('network.unknown') : [number(height), lag && lag !== '0' && el('small', lagText(lag))],
+    validator ? linksText(linksOf(validator, diagnosis.validators)) : t('network.unknown'),
+  ];
+}
+
+async function validatorsTable() {
+  const { validators } = session.status;
+  const diagnosis = await readDiagnosis();
+  const isWeighted = hasPowers(validators);
+  const headings = [t('common.name'), t('nodes.state'), t('common.block'), t('nodes.peers')];
+  const figures = [...(isWeighted ? [t('nodes.power')] : []), t('nodes.proposed'), t('nodes.signed')];
+  const rows = validators.map((validator) => [
+    ...diagnosedCells(diagnosis, validator),
+    ...(isWeighted ? [`${powerPercent([validator], validators)} %`] : []),
     number(validator.proposed),
     number(validator.signed),
   ]);
-  const name = t('common.validators');
-  return card(name, quorumSentence(status), table(name, headings, rows), el('small', t('nodes.sinceStart')));
+  return [table(t('common.validators'), [...headings, ...figures], rows), el('small', t('nodes.sinceStart'))];
+}
+
+/** Omits the warnings that the diagnosis below it shows in more detail. */
+async function otherHealthProblems() {
+  const { status } = session;
+  const diagnosis = await readDiagnosis().catch(() => null);
+  return healthNote(status, (warning) => !diagnosis?.findings.some(({ remedy }) => warning.endsWith(remedy)));
+}
+
+async function diagnosisNotes() {
+  const diagnosis = await readDiagnosis();
+  const notes = diagnosis.findings.map((finding) => findingNote(diagnosis, finding));
+  return notes.length > 0 ? notes : el('p.soft', t('network.noFindings'));
 }
 
 /**
@@ -87,9 +162,13 @@ function thisNodeCard({ node, pending, storeBytes, projectionLag, peers }) {
 
 /** @returns {Promise<Screen>} */
 export async function nodesScreen() {
-  const content = await live(async () => {
-    const { status } = session;
-    return [healthNote(status), validatorsCard(status), quotasCard(status.quotas), thisNodeCard(status)];
-  });
-  return { title: t('nodes.title'), content };
+  const [health, network, diagnosis, validators, details] = await Promise.all([
+    live(otherHealthProblems),
+    live(networkFigure),
+    live(diagnosisNotes),
+    live(validatorsTable),
+    live(async () => [quotasCard(session.status.quotas), thisNodeCard(session.status)]),
+  ]);
+  const top = el('div.halves.level', card(t('network.title'), network), card(t('network.diagnosis'), diagnosis));
+  return { title: t('nodes.title'), content: [health, top, card(t('common.validators'), validators), details] };
 }

@@ -1,6 +1,6 @@
 // The overview's activity and finality latency charts.
 import { live } from '../actions.js';
-import { DAY, FINALITY_BOUNDS_MILLIS, finalityCounts, joinBlocks, transactionsPerPeriod } from '../activity.js';
+import { DAY, FINALITY_BOUNDS_MILLIS, finalityCounts, transactionsPerPeriod, updateBlocks } from '../activity.js';
 import { barChart } from '../charts.js';
 import { card, el } from '../elements.js';
 import { LOCALE, duration, number } from '../formats.js';
@@ -9,24 +9,14 @@ import { phrase, t } from '../texts.js';
 
 /** @import { BlockLine } from '../activity.js' */
 
-const MAX_BLOCKS_PER_REQUEST = 100;
-
-/** Another block can arrive between the status request and the blocks request. */
-const SPARE_BLOCKS = 5;
-
 const MINUTE = 60_000;
 
 /** @type {BlockLine[]} the newest first; it grows while the page is open */
 let blocks = [];
 
-async function readNewBlocks() {
-  const { height, hash } = session.status.head;
-  if (!blocks.some((block) => block.hash === hash)) {
-    const missing = Number(height) - Number(blocks[0]?.height ?? -Infinity);
-    const limit = missing > 0 ? Math.min(missing + SPARE_BLOCKS, MAX_BLOCKS_PER_REQUEST) : MAX_BLOCKS_PER_REQUEST;
-    blocks = joinBlocks((await session.client.get('/v1/blocks', { limit })).blocks, blocks);
-  }
-  return blocks.filter((block) => block.height !== '0'); // the genesis can be much older than the first use
+/** @param {{before: number, limit: number}} parameters */
+async function readPage(parameters) {
+  return (await session.client.get('/v1/blocks', parameters)).blocks;
 }
 
 /**
@@ -43,14 +33,16 @@ function periodFormat(step, periods) {
 }
 
 async function activityChart() {
-  const recent = await readNewBlocks();
-  const total = recent.reduce((sum, block) => sum + block.transactionCount, 0);
-  if (total === 0) {
+  blocks = await updateBlocks(blocks, session.status.head, readPage);
+  if (blocks.length === 0) {
+    return el('p.soft', t('chart.empty'));
+  } else if (blocks.every((block) => block.transactionCount === 0)) {
     return el('p.soft', t('activity.none'));
   }
-  const { step, starts, counts } = transactionsPerPeriod(recent);
+  const { step, starts, counts, firstHeight = '0' } = transactionsPerPeriod(blocks);
+  const total = counts.reduce((/** @type {number} */ sum, count) => sum + (count ?? 0), 0);
   const format = periodFormat(step, starts.length);
-  const values = { count: number(total), first: number(recent[recent.length - 1].height), period: duration(step) };
+  const values = { count: number(total), first: number(firstHeight), period: duration(step) };
   return barChart({
     title: t('activity.title'),
     axis: t('common.time'),
@@ -83,5 +75,5 @@ async function finalityChart() {
 
 export async function overviewCharts() {
   const activity = card(t('activity.title'), await live(activityChart));
-  return el('div.halves', activity, card(t('finality.title'), await live(finalityChart)));
+  return el('div.halves.level', activity, card(t('finality.title'), await live(finalityChart)));
 }

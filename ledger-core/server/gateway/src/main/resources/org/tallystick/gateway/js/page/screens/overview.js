@@ -1,23 +1,22 @@
-// The block explorer's home screen: health, usage, participants and recent activity.
+// The block explorer's home screen: health, a first transaction, the network and recent activity.
 import { live } from '../actions.js';
-import { card, el, lines } from '../elements.js';
-import { healthNote, presenceBadge, quorumSentence } from '../health.js';
+import { card, el, link } from '../elements.js';
+import { healthNote } from '../health.js';
+import { causeList, networkFigure, readDiagnosis } from '../network.js';
 import { read, session } from '../session.js';
 import { t } from '../texts.js';
-import { accountLinks, stories } from '../values.js';
+import { stories } from '../values.js';
+import { firstTransactionCard } from './first-transaction.js';
 import { overviewCharts } from './overview-charts.js';
 
 /** @import { Screen } from '../router.js' */
 
 const RECENT_TRANSACTIONS = 8;
 
-async function members() {
-  const { validators, governors } = session.status;
-  return [
-    lines(validators.map((validator) => el('div.between', el('bdi', validator.name), presenceBadge(validator)))),
-    quorumSentence(session.status),
-    governors.length > 0 && [el('h3', t('common.governors')), accountLinks(governors.map(({ account }) => account))],
-  ];
+async function networkCard() {
+  const causes = await live(() => readDiagnosis().then(causeList, () => null)); // the diagram shows the error
+  const details = el('p', link('nodes', t('network.details')));
+  return card(t('network.title'), await live(networkFigure), el('div', { 'aria-live': 'polite' }, causes), details);
 }
 
 async function recentTransactions() {
@@ -27,9 +26,15 @@ async function recentTransactions() {
 
 /** @returns {Promise<Screen>} */
 export async function overviewScreen() {
-  const health = await live(async () => healthNote(session.status));
-  const membersCard = card(t('overview.members'), await live(members));
-  const recentCard = card(t('overview.recent'), await live(recentTransactions));
-  const charts = await overviewCharts();
-  return { title: t('overview.title'), content: [health, charts, el('div.columns', membersCard, recentCard)] };
+  const [health, writeCard, validatorsCard, charts, recent] = await Promise.all([
+    live(async () => healthNote(session.status)),
+    firstTransactionCard(),
+    networkCard(),
+    overviewCharts(),
+    live(recentTransactions),
+  ]);
+  return {
+    title: t('overview.title'),
+    content: [health, el('div.halves.level', writeCard, validatorsCard), charts, card(t('overview.recent'), recent)],
+  };
 }

@@ -1,0 +1,95 @@
+// The overview's invitation to write a value to the built-in key-value store.
+import { actionButton, live, output } from '../actions.js';
+import { card, el, link, note } from '../elements.js';
+import { blockLink, number } from '../formats.js';
+import { callOnce } from '../forms.js';
+import { signInWithNewKey } from '../own-key.js';
+import { session, shownSchema } from '../session.js';
+import { phrase, t } from '../texts.js';
+import { missingRequirement } from '../write-access.js';
+import { historyPath } from './history.js';
+
+/** @import { Child } from '../elements.js' */
+/** @import { Requirement } from '../write-access.js' */
+
+/** A store belongs to its first writer, so each account gets its own, named after this many digits of its id. */
+const STORE_ID_LENGTH = 8;
+
+/**
+ * @param {string} key
+ * @param {string} text
+ */
+async function write(key, text) {
+  if (!session.key) {
+    await signInWithNewKey();
+  }
+  const store = `explorer-${session.client.account?.slice(0, STORE_ID_LENGTH)}`;
+  const start = performance.now();
+  const { id, receipt } = await callOnce('kv', 'Put', { store, key, content: { text } });
+  const millis = number(Math.round(performance.now() - start));
+  const block = blockLink(receipt.height);
+  const hasWaitedForUser = Boolean(receipt.fee);
+  return note(
+    'good',
+    el('strong', hasWaitedForUser ? phrase('form.final', { block }) : phrase('write.final', { block, millis })),
+    el('p', phrase('write.stored', { key: el('code', key), store: el('code', store) })),
+    el(
+      'p',
+      link(`transactions/${id}`, t('write.proof')),
+      ' · ',
+      link(historyPath('kv', 'entries', { store, key }), t('write.history')),
+    ),
+  );
+}
+
+function writeForm() {
+  const key = el('input', { value: t('write.exampleKey'), required: true, spellcheck: 'false' });
+  const value = el('input', { value: t('write.exampleValue') });
+  const result = output();
+  const button = actionButton(t('write.send'), result, () => write(key.value, value.value));
+  return [
+    el('p', t('write.invitation')),
+    el('form', el('div.row.filter', el('label', t('history.key'), key), el('label', t('common.value'), value)), button),
+    result,
+    el('p', el('small', t('form.published'), !session.key && [' ', phrase('write.newKey', { link: keyLink() })])),
+  ];
+}
+
+function keyLink() {
+  return link('key', t('key.title'));
+}
+
+/**
+ * @param {Requirement} requirement
+ * @returns {Child}
+ */
+function instructions(requirement) {
+  const { account, genesis } = session.client;
+  const symbol = genesis.economy?.symbol;
+  const rule = el('p', requirement === 'admission' ? t('write.permissioned') : phrase('write.fees', { symbol }));
+  if (!account) {
+    return [rule, el('p', phrase('write.needKey', { link: keyLink() }))];
+  }
+  if (requirement === 'balance') {
+    return [rule, el('p', phrase('write.needBalance', { symbol })), el('p', el('code.command', account))];
+  }
+  const command = `tallystick propose call members AdmitAccount organisation=ORGANISATION account=${account}`;
+  return [
+    rule,
+    el('p', t('write.needAdmission')),
+    el('p', el('code.command', { lang: 'en' }, command)),
+    el('p', el('small', t('write.gatekeeper'))),
+  ];
+}
+
+/** Shows the form as soon as the visitor may write, and until then what is missing. */
+export async function firstTransactionCard() {
+  const withoutStore = () => el('p', phrase('write.noStore', { link: link('contracts', t('contracts.title')) }));
+  const form = el('div', { hidden: true }, shownSchema('kv') ? writeForm() : withoutStore());
+  const missing = await live(async () => {
+    const requirement = form.hidden && (await missingRequirement(session.client));
+    form.hidden = Boolean(requirement);
+    return requirement && instructions(requirement);
+  });
+  return card(t('write.title'), missing, form);
+}
