@@ -93,14 +93,12 @@ final class DevnetInstructions {
         });
         lines.add(row("Nodes", describeNodes()));
         lines.add("");
-        lines.add(String.format(
-                Locale.ROOT,
-                "Accounts, funded with %,d of the asset %s each:",
-                RunningDevnet.BALANCE,
-                RunningDevnet.SYMBOL));
+        lines.add(
+                String.format(Locale.ROOT, "Accounts, with %,d %s each:", RunningDevnet.BALANCE, RunningDevnet.SYMBOL));
         summary.accounts().forEach((name, id) -> lines.add(row(name, id.toString())));
-        lines.add(row("asset", summary.asset().toHex()));
-        lines.add("  CLI: add --key accounts/alice.p12. Explorer: import accounts/alice.pem.");
+        lines.add("  To sign as alice, import accounts/alice.pem in the explorer (My key),");
+        lines.add("  or give the CLI --key accounts/alice.p12. The asset id of " + RunningDevnet.SYMBOL + " is");
+        lines.add("  " + summary.asset());
         lines.add("");
         lines.add("Write, read and prove a value. Paste this into another terminal:");
         lines.add("  " + changeDirectory());
@@ -115,7 +113,9 @@ final class DevnetInstructions {
 
     private String describeNodes() {
         List<String> nodes = nodes();
-        String names = nodes.size() == 1 ? nodes.get(0) : nodes.get(0) + " to " + nodes.get(nodes.size() - 1);
+        String names = nodes.size() == 1
+                ? nodes.get(0)
+                : nodes.get(0) + (nodes.size() == 2 ? " and " : " to ") + nodes.get(nodes.size() - 1);
         return names + ", with the " + summary.engine() + " engine";
     }
 

@@ -96,8 +96,8 @@ class DevnetIT extends Terminal {
             assertThat(output()).contains("Ready:", "node1 to node5").doesNotContain(":" + busy.getLocalPort());
         }
         until("n et", "node4", "query counter Total", "7");
-        String balance =
-                "query token BalanceOf asset=" + printed("asset +(\\w{64})") + " account=" + printed("bob +(\\w{64})");
+        String balance = "query token BalanceOf asset=" + printed("DEMO is\\s+(\\w{64})") + " account="
+                + printed("bob +(\\w{64})");
         assertThat(shell("./tallystick -d node1 " + balance)).isEqualTo("1000000");
 
         end(devnet::destroy);
