@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.tallystick.consensus.pow.PowEngine;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -61,15 +62,21 @@ final class DevnetInstructions {
         return "cd " + DevnetJvm.quote(summary.directory().toString());
     }
 
+    /** The finality of proof of work is probabilistic, and cannot be proven. */
+    private boolean hasProofs() {
+        return !summary.engine().equals(PowEngine.NAME);
+    }
+
     private List<Step> valueSteps() {
         String kv = CLI + " -d " + nodes().get(0) + " kv ";
-        List<Step> steps = new ArrayList<>(List.of(
-                new Step(kv + "put demo greeting hello", "Final in block"),
-                new Step(kv + "get demo greeting", "hello"),
-                new Step(kv + "prove demo greeting " + PROOF_FILE, "contains the proof"),
-                new Step(
-                        CLI + " check-proof " + PROOF_FILE + " --genesis " + TestNetworkWriter.GENESIS_FILE,
-                        "text=hello")));
+        List<Step> steps = new ArrayList<>();
+        steps.add(new Step(kv + "put demo greeting hello", "Final in block"));
+        steps.add(new Step(kv + "get demo greeting", "hello"));
+        if (hasProofs()) {
+            steps.add(new Step(kv + "prove demo greeting " + PROOF_FILE, "contains the proof"));
+            steps.add(new Step(
+                    CLI + " check-proof " + PROOF_FILE + " --genesis " + TestNetworkWriter.GENESIS_FILE, "text=hello"));
+        }
         explorer()
                 .ifPresent(address -> steps.add(new Step(
                         "curl " + (hasProxy ? "--noproxy '*' " : "") + address + "/v1/contracts/kv/queries/Get \\\n"
@@ -100,7 +107,8 @@ final class DevnetInstructions {
         lines.add("  or give the CLI --key accounts/alice.p12. The asset id of " + RunningDevnet.SYMBOL + " is");
         lines.add("  " + summary.asset());
         lines.add("");
-        lines.add("Write, read and prove a value. Paste this into another terminal:");
+        lines.add((hasProofs() ? "Write, read and prove" : "Write and read")
+                + " a value. Paste this into another terminal:");
         lines.add("  " + changeDirectory());
         valueSteps().forEach(step -> lines.add("  " + step.command()));
         lines.add("");

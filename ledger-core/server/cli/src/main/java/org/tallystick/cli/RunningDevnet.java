@@ -31,7 +31,7 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
 
     static final long BALANCE = 1_000_000;
 
-    private static final long POLL_MS = 50;
+    private static final long POLL_MS = 100;
 
     private final DevnetDirectory directory;
     private final Consumer<String> events;
@@ -155,7 +155,7 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
     }
 
     private static boolean isRunning(Map<?, ?> status) {
-        return "RUNNING".equalsIgnoreCase(String.valueOf(status.get("state")));
+        return "Running".equals(status.get("state"));
     }
 
     /** Whether the first running node can finalise transactions. */
@@ -194,7 +194,7 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         for (String node : directory.nodeNames()) {
             Optional<Long> process = nodes.processIdOf(node);
             Map<String, Object> row =
-                    new LinkedHashMap<>(object("name", node, "state", process.isPresent() ? "STARTING" : "STOPPED"));
+                    new LinkedHashMap<>(object("name", node, "state", process.isPresent() ? "Starting" : "Stopped"));
             process.ifPresent(id -> row.put("pid", id));
             String line = String.format(Locale.ROOT, "%-7s %s", node, row.get("state"));
             if (nodes.running().contains(node)) {

@@ -45,6 +45,15 @@ class DevnetIT extends Terminal {
     }
 
     @Test
+    void theCheckPassesWithTheOtherEngines() throws Exception {
+        for (String engine : List.of("poa", "pow")) {
+            launch("--check", "--nodes", "1", "--engine", engine);
+
+            assertThat(devnet.waitFor()).as(output()).isZero();
+        }
+    }
+
+    @Test
     void nodesAndContractsChangeWhileItRunsAndSurviveAKill() throws Exception {
         Jars.build(directory.resolve("app.jar"), Jars.counter(1));
         launch("-d", "n et", "--jar", "app.jar", "--load");
@@ -57,7 +66,7 @@ class DevnetIT extends Terminal {
         editsAreReleasedAndABadJarIsNot();
         assertThat(shell("./tallystick devnet add --validator")).contains("node5 is a validator");
         assertThat(shell("./tallystick devnet status"))
-                .containsPattern("node4 +STOPPED")
+                .containsPattern("node4 +Stopped")
                 .containsPattern("node5 .* validator");
         until("n et", "node5", "kv list load-node1", "reading");
 
