@@ -4,39 +4,54 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Projection;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.model.Bytes;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.support.AtomicFiles;
 import org.tallystick.testkit.TokenCalls;
 
 /** Prunes a node with a projection through its socket, and its store after it has stopped. */
 @Tag("slow")
 class PruneCommandTest extends Terminal {
-    @Test
-    void aRunningAndAStoppedNodeArePruned() throws Exception {
-        NodeSettings settings = new NodeSettings(
+    private NodeSettings developmentSettings() {
+        return new NodeSettings(
                 "",
                 Map.of(
                         Setting.DIRECTORY, directory.resolve("a").toString(),
                         Setting.DEVELOPMENT, "true",
                         Setting.LISTEN, "127.0.0.1:0"));
-        long head;
-        try (Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
-                ServerSocketChannel control = ControlSocket.listen(settings)) {
+    }
+
+    private static void serve(ServerSocketChannel control, Ledger ledger, NodeSettings settings) {
             new Thread(new FutureTask<>(() -> {
                         ControlSocket.serve(control, new RunningNode(ledger, settings));
                         return null;
                     }))
                     .start();
             ledger.ready().join();
+    }
+
+    @Test
+    void aRunningAndAStoppedNodeArePruned() throws Exception {
+        NodeSettings settings = developmentSettings();
+        long head;
+        try (Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+                ServerSocketChannel control = ControlSocket.listen(settings)) {
+            serve(control, ledger, settings);
             AccountClient account = settings.client(ledger);
             for (int i = 0; ledger.head().height() < 300; i++) {
                 account.call(TokenContract.ID, TokenCalls.issue("T" + i, account.id(), 1))
@@ -57,6 +72,41 @@ class PruneCommandTest extends Terminal {
         assertThat(member("firstRetained", "a", "prune")).isEqualTo(Long.toString(head - 279));
         assertThat(member("firstRetained", "a", "prune --keep-blocks 256")).isEqualTo(Long.toString(head - 255));
         assertThat(ok("a", "verify")).contains("Corrupt records: 0");
+    }
+
+    /** The projection and the watermark are on the same disk, as on a standalone node by default. */
+    @Test
+    @EnabledIfSystemProperty(named = "tallystick.small.disk", matches = ".+")
+    void theRemedyThatHealthNamesForAFullDiskWorks() throws Exception {
+        directory = Files.createTempDirectory(Path.of(System.getProperty("tallystick.small.disk")), "cli");
+        NodeSettings settings = developmentSettings();
+        try (Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+                ServerSocketChannel control = ControlSocket.listen(settings)) {
+            serve(control, ledger, settings);
+            KeyValueStore store = ledger.keyValueStore("bulk").as(settings.client(ledger));
+            Random random = new Random(1);
+            byte[] value = new byte[20_000];
+            long version = 0;
+            for (boolean isFull = false; !isFull; ) {
+                random.nextBytes(value);
+                Long next = store.put("key", Bytes.wrap(value.clone()))
+                        .exceptionally(failure -> null)
+                        .join();
+                isFull = next == null;
+                version = isFull ? version : next;
+            }
+            await().until(() -> ledger.health().describe().contains("`tallystick prune --keep-blocks 256`"));
+
+            System.out.println(ok("a", "prune --keep-blocks 256"));
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> ledger.health().isRunning());
+            assertThat(store.put("key", "more").join()).isGreaterThan(version);
+            Projection projection = ledger.service(Projection.class).orElseThrow();
+            await().atMost(Duration.ofMinutes(1)).until(() -> projection.lag().blocks() == 0);
+            assertThat(projection.lag().skippedBlocks()).isZero();
+        } finally {
+            AtomicFiles.deleteTree(directory);
+        }
     }
 
     @Test
