@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.SplittableRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.internal.crypto.AesGcm;
 
 /**
  * A file without data that sets disk space aside for pruning. Deleting rows writes to the database, so a full disk could not be
@@ -18,7 +18,7 @@ record SpaceReserve(Path file) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceReserve.class);
     private static final long UNIT = 1L << 20;
-    private static final int BUFFER_BYTES = 64 << 10;
+    private static final int BUFFER_BYTES = 256 << 10;
 
     static SpaceReserve in(Path directory) {
         return new SpaceReserve(directory.resolve("space.reserve"));
@@ -55,10 +55,8 @@ record SpaceReserve(Path file) {
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
             out.setLength(Math.min(size, target));
             out.seek(out.length());
-            SplittableRandom random = new SplittableRandom(file.hashCode() + size); // so that it is not compressed
-            byte[] part = new byte[BUFFER_BYTES];
+            byte[] part = AesGcm.random(BUFFER_BYTES); // so that the file system cannot compress it
             for (long left = target - size; left > 0; left -= part.length) {
-                random.nextBytes(part);
                 out.write(part, 0, (int) Math.min(left, part.length));
             }
         } catch (IOException e) {

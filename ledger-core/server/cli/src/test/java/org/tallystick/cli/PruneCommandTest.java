@@ -37,12 +37,12 @@ class PruneCommandTest extends Terminal {
     }
 
     private static void serve(ServerSocketChannel control, Ledger ledger, NodeSettings settings) {
-            new Thread(new FutureTask<>(() -> {
-                        ControlSocket.serve(control, new RunningNode(ledger, settings));
-                        return null;
-                    }))
-                    .start();
-            ledger.ready().join();
+        new Thread(new FutureTask<>(() -> {
+                    ControlSocket.serve(control, new RunningNode(ledger, settings));
+                    return null;
+                }))
+                .start();
+        ledger.ready().join();
     }
 
     @Test
