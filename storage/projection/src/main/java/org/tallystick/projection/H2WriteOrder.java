@@ -54,6 +54,18 @@ final class H2WriteOrder {
         }
     }
 
+    /**
+     * A failed write ends H2's background thread, and the JVM would print its stack trace after every reopening. The projection's
+     * next statement reports the same failure. H2 exposes that thread only by calling its file.
+     */
+    private static void catchWriterFailure() {
+        Thread current = Thread.currentThread();
+        if (current.getClass().getName().startsWith("org.h2.")) {
+            current.setUncaughtExceptionHandler(
+                    (thread, failure) -> LOG.debug("H2's background writer has failed", SafeText.thrown(failure)));
+        }
+    }
+
     /** A file path with this scheme. Public because H2 instantiates it by reflection. */
     public static final class OrderedPath extends FilePathWrapper {
         @Override
@@ -81,6 +93,7 @@ final class H2WriteOrder {
         /** H2 calls this again for any remaining bytes. A new file's header must be written in one piece. */
         @Override
         public int write(ByteBuffer bytes, long position) throws IOException {
+            catchWriterFailure();
             if (position == 0 || bytes.remaining() <= BLOCK_BYTES) {
                 return file.write(bytes, position);
             }
