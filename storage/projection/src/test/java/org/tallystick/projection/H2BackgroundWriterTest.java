@@ -14,6 +14,7 @@ class H2BackgroundWriterTest {
         String file = directory.resolve("lists.mv.db").toString();
         try (MVStore store = MVStore.open(H2WriteOrder.nameOf(file))) {
             store.setAutoCommitDelay(10);
+            H2WriteOrder.stopQueueing(store);
             store.<String, String>openMap("map").put("key", "value");
 
             await().atMost(Duration.ofMinutes(1))
