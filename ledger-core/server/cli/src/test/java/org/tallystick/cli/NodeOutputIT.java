@@ -166,36 +166,33 @@ class NodeOutputIT extends Terminal {
     @Test
     void aHostCountsTheSameErrorForEachTenantAndHasTheProcessMetricsOnce() throws Exception {
         String gateway = freeAddress();
-        String strangerAddress = freeAddress();
         ok("host", "init host --listen " + freeAddress());
-        ok("stranger", "init stranger --listen " + strangerAddress);
-        ok(
-                "stranger",
-                "join genesis.json " + member("id", "stranger", "found other stranger/card.json host/card.json"));
-        start("stranger");
         Files.setPosixFilePermissions(
                 Files.writeString(directory.resolve("host/token"), TOKEN),
                 PosixFilePermissions.fromString("rw-------"));
         environment.putAll(Map.of(
                 "TALLYSTICK_TENANTS", "true",
-                "TALLYSTICK_PEERS", strangerAddress,
                 "TALLYSTICK_LOG_FORMAT", "json",
                 "TALLYSTICK_GATEWAY_LISTEN", gateway,
                 "TALLYSTICK_GATEWAY_TOKEN_FILE", "token"));
         startWithLog("host", TallystickCli.class);
         until("host", "status", BuildInfo.current().describe());
         for (String tenant : List.of("one", "two")) {
-            Files.delete(directory.resolve("genesis.json"));
+            Files.deleteIfExists(directory.resolve("genesis.json"));
             String id = member("id", "host", "found " + tenant + " host/card.json");
             ok("host", "tenant add " + tenant + " genesis.json " + id);
         }
+        checkMetrics(gateway);
+        stop("host");
+
+        environment.put("TALLYSTICK_KEEP_BLOCKS", "1"); // too few, so no tenant opens
+        startWithLog("host", TallystickCli.class);
 
         await().atMost(Duration.ofMinutes(2))
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(entries("host"))
-                        .filteredOn(entry -> entry.get("message").matches(".*rejected.*repeated.*"))
+                        .filteredOn(entry -> entry.get("message").matches(".*has a problem.*keep-blocks.*repeated.*"))
                         .extracting(entry -> entry.get("tallystick.tenant"))
                         .contains("one", "two"));
-        checkMetrics(gateway);
     }
 }
