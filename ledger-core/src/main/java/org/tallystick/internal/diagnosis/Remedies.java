@@ -31,8 +31,9 @@ final class Remedies {
 
     static String joinAgreedGenesis(String name) {
         return "The operators of " + name + " and of this node compare the ledger id in `tallystick status` with the"
-                + " agreed one. The one whose id differs stops the node, moves `genesis.json` and `store` out of its"
-                + " directory, and runs `tallystick join GENESIS ID` with the agreed genesis, then `tallystick run`.";
+                + " agreed one. The one whose id differs stops the node, moves `genesis.json`, `store`, `store.witness`"
+                + " and any `lists` out of its directory, and runs `tallystick join GENESIS ID` with the agreed genesis,"
+                + " then `tallystick run`.";
     }
 
     static String alignVersions(String name) {

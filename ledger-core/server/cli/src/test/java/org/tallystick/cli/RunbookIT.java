@@ -105,10 +105,11 @@ class RunbookIT extends Terminal {
         assertThat(onPeer.remedy()).contains("The operators of d and of this node");
         assertThat(member("id", "d", "status", Exit.NOT_READY)).isNotEqualTo(chainId);
 
-        assertThat(printed.remedy()).contains("stops the node, moves `genesis.json` and `store` out of its directory");
+        assertThat(printed.remedy()).contains("stops the node, moves `genesis.json`, `store`, `store.witness`");
         stop("d");
-        Files.move(directory.resolve("d/genesis.json"), directory.resolve("wrong-genesis.json"));
-        Files.move(directory.resolve("d/store"), directory.resolve("wrong-store"));
+        for (String file : List.of("genesis.json", "store", "store.witness")) {
+            Files.move(directory.resolve("d").resolve(file), directory.resolve("wrong-" + file));
+        }
         ok("d", printed.command("join").replace("GENESIS", "agreed.json").replace("ID", chainId));
         configurePeers("d");
         run("d", printed);
