@@ -259,7 +259,7 @@ final class ChannelHandshake {
                             .setChannel(channel.number())
                             .setProof(proofFor(channel))
                             .setListen(listenAddress)
-                            .setUnknownFields(ChannelFeatures.own())
+                            .setAcceptsReports(true)
                             .build()));
         }
     }
@@ -283,13 +283,13 @@ final class ChannelHandshake {
         link.proofs().noteProven(node);
         channel.acceptedBy(node);
         if (!closeIfRejected(channel) && !closeIfKeyIsInUse(channel)) {
-            channel.setAcceptsReports(ChannelFeatures.acceptsReports(message));
+            channel.setAcceptsReports(message.getAcceptsReports());
             link.send(Frames.control(
                     FrameType.CONFIRM,
                     Wire.Confirm.newBuilder()
                             .setChannel(channel.number())
                             .setListen(listenAddress)
-                            .setUnknownFields(ChannelFeatures.own())
+                            .setAcceptsReports(true)
                             .build()));
             channel.ledger().establish(channel, message.getListen());
         }
@@ -298,7 +298,7 @@ final class ChannelHandshake {
     void onConfirm(PeerLink link, Wire.Confirm message) throws ProtocolViolation {
         PeerChannel channel = awaiting(link, message.getChannel(), PeerChannel.Stage.ACCEPTED);
         if (channel != null && !closeIfRejected(channel) && !closeIfKeyIsInUse(channel)) {
-            channel.setAcceptsReports(ChannelFeatures.acceptsReports(message));
+            channel.setAcceptsReports(message.getAcceptsReports());
             channel.ledger().establish(channel, message.getListen());
         }
     }
