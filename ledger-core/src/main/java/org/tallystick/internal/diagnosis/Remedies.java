@@ -62,7 +62,8 @@ final class Remedies {
     }
 
     static String awaitQuorum() {
-        return "It resumes automatically once the other validators' operators have resolved their problems.";
+        return "It resumes automatically once enough validators are connected to it and running. Resolve the other"
+                + " problems first.";
     }
 
     static String provideVotingKey(String name) {

@@ -15,10 +15,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,22 +27,24 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 import org.tallystick.api.Diagnosis.Cause;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * Causes the runbook's conditions one after another, on validator d of four standalone nodes. Each case checks the cause that
- * {@code status} names, applies the remedy that it prints, and sees a call become final with nothing lost.
+ * {@code status} names, applies the remedy that it prints, and sees a call become final with nothing lost. To save
+ * time, a case takes over the network of the previous one if that has passed. {@code -Drunbook.cases=REGEX} selects cases by name.
  */
 class RunbookIT extends Terminal {
     private static final List<String> NODES = List.of("a", "b", "c", "d");
     private static final Pattern COMMAND = Pattern.compile("`tallystick ([^`]+)`");
     private static final String LARGE_CALL = "call counter Note text=" + "x".repeat(20_000);
     private static final int SLOW_BYTES_PER_SECOND = 8_000;
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private final Map<String, PeerProxy> proxies = new LinkedHashMap<>();
-    private final ExecutorService callers = Executors.newCachedThreadPool();
     private String chainId;
     private long total;
-    private boolean hasFailed;
+    private boolean isNetworkHealthy;
 
     /** What {@code status} prints for one problem. */
     private record Printed(String evidence, String remedy) {
@@ -60,45 +60,44 @@ class RunbookIT extends Terminal {
     }
 
     @TestFactory
-    Stream<DynamicTest> eachCauseIsNamedAndItsRemedyWorks() throws Exception {
-        createNetworkBehindProxies();
+    Stream<DynamicTest> eachCauseIsNamedAndItsRemedyWorks() {
+        Pattern selected = Pattern.compile(System.getProperty("runbook.cases", ""));
         return Stream.of(
-                scenario("other genesis", this::otherGenesis),
-                scenario("duplicate key", this::duplicateKey),
-                scenario("reachable one way", this::oneWay),
-                scenario("saturated link", this::saturatedLink),
-                scenario("unreachable, then behind", this::unreachableThenBehind),
-                scenario("other version", this::otherVersion),
-                scenario("clock skew on an idle ledger", this::clockSkew),
-                scenario("waiting for consent", this::awaitingConsent),
-                scenario("full disk", this::fullDisk));
+                        dynamicTest("other genesis", this::otherGenesis),
+                        scenario("duplicate key", this::duplicateKey),
+                        scenario("reachable one way", this::oneWay),
+                        scenario("saturated link", this::saturatedLink),
+                        scenario("unreachable, then behind", this::unreachableThenBehind),
+                        scenario("other version", this::otherVersion),
+                        scenario("clock skew on an idle ledger", this::clockSkew),
+                        scenario("waiting for consent", this::awaitingConsent),
+                        scenario("full disk", this::fullDisk))
+                .filter(test -> selected.matcher(test.getDisplayName()).find());
     }
 
-    /** The cases share the network, so none runs after a failure. */
+    /** Returns a case that starts and ends with a healthy network. */
     private DynamicTest scenario(String name, Executable steps) {
         return dynamicTest(name, () -> {
-            assumeTrue(!hasFailed, "an earlier case has failed");
-            hasFailed = true;
+            if (!isNetworkHealthy) {
+                startNetwork("agreed");
+                assertRecovered();
+            }
+            isNetworkHealthy = false;
             steps.execute();
             assertRecovered();
-            hasFailed = false;
+            isNetworkHealthy = true;
         });
     }
 
     @AfterEach
     void closeProxies() throws IOException {
-        callers.shutdownNow();
         for (PeerProxy proxy : proxies.values()) {
             proxy.close();
         }
     }
 
     private void otherGenesis() throws Exception {
-        ok("d", "join other.json " + found("other"));
-        configurePeers("d");
-        for (String node : NODES) {
-            start(node);
-        }
+        startNetwork("other");
 
         Printed onPeer = awaitCause("a", Cause.OTHER_GENESIS, "d");
         Printed printed = awaitCause("d", Cause.OTHER_GENESIS, "a");
@@ -111,8 +110,9 @@ class RunbookIT extends Terminal {
             Files.move(directory.resolve("d").resolve(file), directory.resolve("wrong-" + file));
         }
         ok("d", printed.command("join").replace("GENESIS", "agreed.json").replace("ID", chainId));
-        configurePeers("d");
         run("d", printed);
+        assertRecovered();
+        isNetworkHealthy = true;
     }
 
     private void duplicateKey() throws Exception {
@@ -122,6 +122,7 @@ class RunbookIT extends Terminal {
                 Files.copy(file, copy.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
+        Files.delete(copy.resolve("store.witness")); // the copy has the keys and the settings, but no store
         configure("copy", "listen=" + freeAddress() + "\nannounce=");
         start("copy");
         awaitCause("copy", Cause.DUPLICATE_KEY, "d");
@@ -155,23 +156,24 @@ class RunbookIT extends Terminal {
 
     private void saturatedLink() throws Exception {
         throttle(SLOW_BYTES_PER_SECOND);
-        AtomicBoolean isNamed = new AtomicBoolean();
-        Runnable load = () -> {
-            while (!isNamed.get() && !callers.isShutdown()) {
-                type("a", LARGE_CALL);
-            }
-        };
-        List<CompletableFuture<Void>> calls = Stream.generate(() -> CompletableFuture.runAsync(load, callers))
-                .limit(8)
-                .toList();
+        ExecutorService callers = Executors.newCachedThreadPool();
+        for (int caller = 0; caller < 8; caller++) {
+            callers.execute(() -> {
+                while (!callers.isShutdown()) {
+                    type("a", LARGE_CALL);
+                }
+            });
+        }
+        try {
+            Printed printed = awaitCause("a", Cause.SATURATED_LINK, "d");
+            awaitCause("d", Cause.SATURATED_LINK, "a");
 
-        Printed printed = awaitCause("a", Cause.SATURATED_LINK, "d");
-        awaitCause("d", Cause.SATURATED_LINK, "a");
-
-        assertThat(printed.remedy()).contains("more bandwidth");
-        isNamed.set(true);
-        throttle(0);
-        calls.forEach(CompletableFuture::join);
+            assertThat(printed.remedy()).contains("more bandwidth");
+            throttle(0);
+        } finally {
+            callers.shutdown();
+        }
+        await().atMost(TIMEOUT).until(callers::isTerminated);
     }
 
     private void unreachableThenBehind() throws Exception {
@@ -205,7 +207,10 @@ class RunbookIT extends Terminal {
     }
 
     private void clockSkew() throws Exception {
-        String height = member("height", "a", "status");
+        String height = JsonText.parse(type("a", "status --json").out())
+                .members()
+                .get("height")
+                .text();
         Path fault = Files.createFile(directory.resolve(MisconfiguredNode.WRONG_CLOCK));
 
         Printed printed = awaitCause("a", Cause.CLOCK_SKEW, "d");
@@ -242,7 +247,7 @@ class RunbookIT extends Terminal {
         Process node = start("d", command);
         assertRecovered();
         Path filler = Path.of("/proc/" + node.pid() + "/root" + directory.resolve("d/store/old-backup"));
-        await().atMost(Duration.ofMinutes(4)).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             fill(filler);
             ok("a", LARGE_CALL);
             return type("d", "status").out().contains("Problem:    DISK_FULL (d)");
@@ -279,7 +284,7 @@ class RunbookIT extends Terminal {
     /** No node names a problem, a call through d becomes final, and every node has all earlier calls. */
     private void assertRecovered() throws Exception {
         for (String node : NODES) {
-            await().atMost(Duration.ofMinutes(4))
+            await().atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(300))
                     .untilAsserted(() -> assertThat(type(node, "status").out())
                             .contains("The node is finalizing transactions", "a online, b online, c online, d online")
@@ -297,12 +302,10 @@ class RunbookIT extends Terminal {
     private Printed awaitCause(String node, Cause cause, String validator) {
         Pattern problem = Pattern.compile("Problem: +" + cause + " \\(" + validator + "\\)\n +(.*)\nRemedy: +(.*)");
         String[] status = {""};
-        await().atMost(Duration.ofMinutes(4))
-                .pollInterval(Duration.ofMillis(300))
-                .untilAsserted(() -> {
-                    status[0] = type(node, "status").out();
-                    assertThat(status[0]).containsPattern(problem);
-                });
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(300)).untilAsserted(() -> {
+            status[0] = type(node, "status").out();
+            assertThat(status[0]).containsPattern(problem);
+        });
         System.out.println("status of " + node + ":\n" + status[0]);
         Matcher match = problem.matcher(status[0]);
         assertThat(match.find()).isTrue();
@@ -329,18 +332,29 @@ class RunbookIT extends Terminal {
         proxies.values().forEach(proxy -> proxy.throttle(bytesPerSecond));
     }
 
-    private void createNetworkBehindProxies() throws Exception {
+    /** Replaces any earlier network with a new one behind proxies. Validator d joins the genesis with the given name. */
+    private void startNetwork(String genesisOfD) throws Exception {
+        killNodes();
+        closeProxies();
+        AtomicFiles.deleteTree(directory);
+        Files.createDirectory(directory);
+        total = 0;
         for (String node : NODES) {
             String address = freeAddress();
-            ok(node, "init " + node + " --listen " + address);
             proxies.put(node, new PeerProxy(address));
+            ok(
+                    node,
+                    "init " + node + " --listen " + address + " --address "
+                            + proxies.get(node).address());
             configure(node, "announce=" + proxies.get(node).address());
         }
         buildCounter(1);
-        chainId = found("agreed");
-        for (String node : List.of("a", "b", "c")) {
-            ok(node, "join agreed.json " + chainId);
-            configurePeers(node);
+        Map<String, String> chainIds = Map.of("agreed", found("agreed"), "other", found("other"));
+        chainId = chainIds.get("agreed");
+        for (String node : NODES) {
+            String genesis = node.equals("d") ? genesisOfD : "agreed";
+            ok(node, "join " + genesis + ".json " + chainIds.get(genesis));
+            start(node);
         }
     }
 
@@ -350,11 +364,6 @@ class RunbookIT extends Terminal {
         String id = member("id", "coordinator", "found " + name + " " + cards + " --jar counter.jar");
         Files.move(directory.resolve("genesis.json"), directory.resolve(name + ".json"));
         return id;
-    }
-
-    private void configurePeers(String node) throws IOException {
-        configure(
-                node, proxies.values().stream().map(PeerProxy::address).collect(Collectors.joining(",", "peers=", "")));
     }
 
     private void configure(String node, String settings) throws IOException {
