@@ -19,6 +19,10 @@ const TICKS_BETWEEN_IDLE_REFRESHES = 2;
 /** The SQL projection lags slightly behind each block, so a single refresh would be too early. */
 const REFRESHES_AFTER_A_BLOCK = 2;
 
+/** After a refresh, the explorer pauses this many times its duration, leaving the rate limit to the user's own calls. */
+const BACKOFF_FACTOR = 4;
+const MAX_BACKOFF_MILLIS = 6_000;
+
 const BEHIND_TIMEOUT_MILLIS = 10_000;
 const RESTART_MILLIS = 1_000;
 const RETRY_MILLIS = 3_000;
@@ -57,22 +61,26 @@ async function watchBlocks(client, signal, onChange) {
 }
 
 /**
- * Refreshes the screen every second while blocks are arriving, and less often otherwise.
+ * Refreshes the screen every second while blocks are arriving, and less often otherwise or if the gateway is slow.
  * @param {Client} client
  * @param {AbortSignal} signal
  */
 async function keepUpToDate(client, signal) {
   let refreshesDue = 0;
+  let backoffMillis = 0;
   watchBlocks(client, signal, () => {
     refreshesDue = REFRESHES_AFTER_A_BLOCK;
   });
   for (let tick = 1; !signal.aborted; tick++) {
-    await new Promise((resolve) => setTimeout(resolve, TICK_MILLIS));
+    await new Promise((resolve) => setTimeout(resolve, Math.max(TICK_MILLIS, backoffMillis)));
+    backoffMillis = 0;
     const isWatched = !areUpdatesPaused() && !document.hidden;
     const isDue = refreshesDue > 0 || tick % TICKS_BETWEEN_IDLE_REFRESHES === 0;
     if (isWatched && isDue) {
       refreshesDue = Math.max(0, refreshesDue - 1);
+      const startedAt = performance.now();
       await readStatus(session.client).then(refresh, () => {}); // the stream reports a lost connection
+      backoffMillis = Math.min(BACKOFF_FACTOR * (performance.now() - startedAt), MAX_BACKOFF_MILLIS);
     }
     if (isWatched) {
       nameAccountsOnScreen();
