@@ -29,18 +29,28 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
             stall(stalled.report()).ifPresent(findings::add);
         } else if (health instanceof Health.Failed failed) {
             findings.add(failure(failed.failure()));
-        } else if (health instanceof Health.CatchingUp || health instanceof Health.SnapshotSync) {
+        } else if (isSyncing()) {
             findings.add(finding(Cause.BEHIND, health.describe(), Remedies.awaitSync(THIS_NODE)));
         }
         health.warningsOf(Health.MissingVersion.class).forEach(missing -> findings.add(version(missing)));
+        // Every restarted validator waits for its peers and their blocks, which is not a problem of its own.
         observed.suspension()
                 .filter(suspended -> !hasDuplicate) // the remedy would let a second process vote
+                .filter(suspended -> !suspended.remedy().isEmpty() || !(isSyncing() || hasNoPeers()))
                 .ifPresent(suspended -> findings.add(finding(
                         Cause.SUSPENDED,
                         "This validator does not vote: " + suspended.reason() + ".",
                         suspended.remedy().isEmpty() ? Remedies.awaitQuorum() : suspended.remedy())));
         clockSkew().ifPresent(findings::add);
         return findings;
+    }
+
+    private boolean isSyncing() {
+        return observed.health() instanceof Health.CatchingUp || observed.health() instanceof Health.SnapshotSync;
+    }
+
+    private boolean hasNoPeers() {
+        return observed.health() instanceof Health.Stalled stalled && stalled.report() instanceof StallReport.NoPeers;
     }
 
     /** The evidence is a proof of this node's key by another process, or the claim of a validator, never that of a stranger. */

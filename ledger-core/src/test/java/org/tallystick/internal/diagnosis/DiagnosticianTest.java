@@ -38,6 +38,7 @@ class DiagnosticianTest {
     private final List<Peer> peers = IntStream.range(0, 4).mapToObj(Peer::new).toList();
     private final List<ConnectionProblem> problems = new ArrayList<>();
     private Health health = new Health.Running(Health.Role.VALIDATOR, List.of());
+    private Optional<StallReport.VotingSuspended> suspension = Optional.empty();
 
     private static final class Peer {
         final int index;
@@ -83,16 +84,7 @@ class DiagnosticianTest {
     private Diagnostician diagnostician() {
         List<ObservedValidator> validators = peers.stream().map(Peer::observe).toList();
         return new Diagnostician(new Observations(
-                NODES.get(0),
-                health,
-                Optional.empty(),
-                0,
-                9,
-                9,
-                Optional.of(NODES.get(2)),
-                true,
-                validators,
-                problems));
+                NODES.get(0), health, suspension, 0, 9, 9, Optional.of(NODES.get(2)), true, validators, problems));
     }
 
     private Diagnosis diagnosis() {
@@ -157,6 +149,23 @@ class DiagnosticianTest {
         assertThat(diagnostician().health().describe())
                 .contains("Validator v1: voting suspended")
                 .doesNotContain("starts the node", "reconnect", "firewall");
+    }
+
+    @Test
+    void aSuspensionThatNeedsNoActionIsNotNamedBesideItsCause() {
+        suspension = Optional.of(new StallReport.VotingSuspended("it waits", "", Optional.empty()));
+        health = new Health.Stalled(suspension.get());
+        assertThat(diagnosis().causesOf("v0")).containsExactly(Cause.SUSPENDED);
+
+        health = new Health.CatchingUp(9, 30);
+        assertThat(diagnosis().causesOf("v0")).containsExactly(Cause.BEHIND);
+
+        peers.subList(1, 4).forEach(Peer::disconnect);
+        health = new Health.Stalled(new StallReport.NoPeers(List.of(), List.of()));
+        assertThat(diagnosis().findings()).map(Diagnosis.Finding::cause).containsOnly(Cause.UNREACHABLE);
+
+        suspension = Optional.of(new StallReport.VotingSuspended("it lost votes", "Act.", Optional.empty()));
+        assertThat(diagnosis().causesOf("v0")).containsExactly(Cause.SUSPENDED);
     }
 
     @Test

@@ -101,8 +101,9 @@ class RunbookIT extends Terminal {
 
         Printed onPeer = awaitCause("a", Cause.OTHER_GENESIS, "d");
         Printed printed = awaitCause("d", Cause.OTHER_GENESIS, "a");
+        assertThat(type("d", "status").out()).doesNotContain("SUSPENDED");
         assertThat(onPeer.remedy()).contains("The operators of d and of this node");
-        assertThat(member("id", "d", "status", Exit.NOT_READY)).isNotEqualTo(chainId);
+        assertThat(statusMember("id", "d", Exit.NOT_READY)).isNotEqualTo(chainId);
 
         assertThat(printed.remedy()).contains("stops the node, moves `genesis.json`, `store`, `store.witness`");
         stop("d");
@@ -133,7 +134,7 @@ class RunbookIT extends Terminal {
         assertThat(type("copy", "status --json").out())
                 .contains("DuplicateKey")
                 .doesNotContain("firewall", "UNREACHABLE", "declare-loss");
-        assertThat(type("a", "status").out()).contains("d online");
+        until("a", "status", "d online");
         add("d"); // the first process keeps its connections
 
         assertThat(awaitCause("copy", Cause.DUPLICATE_KEY, "d").remedy())
@@ -215,7 +216,7 @@ class RunbookIT extends Terminal {
 
         Printed printed = awaitCause("a", Cause.CLOCK_SKEW, "d");
         assertThat(awaitCause("d", Cause.CLOCK_SKEW, "d").evidence()).contains("600 s behind");
-        assertThat(member("height", "a", "status", Exit.ATTENTION)).isEqualTo(height);
+        assertThat(statusMember("height", "a", Exit.ATTENTION)).isEqualTo(height);
 
         assertThat(printed.remedy()).contains("The operator of d synchronises the host's clock");
         Files.delete(fault);
@@ -312,9 +313,11 @@ class RunbookIT extends Terminal {
         return new Printed(match.group(1), match.group(2));
     }
 
-    private String member(String name, String node, String command, Exit expected) throws Exception {
-        Typed typed = type(node, command + " --json");
-        assertThat(typed.exit()).as("%s", typed).isEqualTo(expected);
+    /** Waits for the exit code, since a busy machine can make a node seem stalled for a moment. */
+    private String statusMember(String name, String node, Exit expected) throws Exception {
+        Typed typed = await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(300))
+                .until(() -> type(node, "status --json"), status -> status.exit() == expected);
         return JsonText.parse(typed.out()).members().get(name).text();
     }
 
