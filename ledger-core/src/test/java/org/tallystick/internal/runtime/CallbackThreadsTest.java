@@ -85,18 +85,20 @@ class CallbackThreadsTest {
     @Test
     void tasksThatDoNotBlockShareOneThread() {
         Queue<Integer> inOrder = new ConcurrentLinkedQueue<>();
-        Map<Thread, Integer> lastOfThread = new ConcurrentHashMap<>();
+        Map<Integer, Thread> threadOf = new ConcurrentHashMap<>();
         IntStream.range(0, 20_000)
                 .forEach(number -> callbacks.execute(() -> {
-                    lastOfThread.put(Thread.currentThread(), number);
+                    threadOf.put(number, Thread.currentThread());
                     inOrder.add(number);
                 }));
         await().until(() -> inOrder.size() == 20_000);
-        inOrder.removeAll(lastOfThread.values()); // a task that the machine pauses counts as blocked, and is overtaken
+        // A task that the machine pauses counts as blocked, and is overtaken. Its thread may be reused later.
+        List<Integer> overtaken = upTo(20_000).stream()
+                .filter(number -> !threadOf.get(number).equals(threadOf.get(number + 1)))
+                .toList();
+        inOrder.removeAll(overtaken);
         assertThat(List.copyOf(inOrder)).isSorted();
-        assertThat(threads.size())
-                .as("one more after each pause of the machine")
-                .isLessThan(100);
+        assertThat(overtaken).as("one for each pause of the machine").hasSizeLessThan(100);
     }
 
     @Test
