@@ -70,7 +70,7 @@ final class DevnetNodes implements AutoCloseable {
         String reason = process.jvm().lastError().replaceFirst("^tallystick: ", "");
         boolean wasStarting = process.listening()
                 .completeExceptionally(exit.because(name + " has not started (exit code " + code + "): " + reason));
-        if (!wasStarting && code != 0 && process.equals(processes.get(name))) {
+        if (!wasStarting && process.equals(processes.get(name))) {
             events.accept(name + " has exited with code " + code + "; see " + logOf(name) + "\nTo start it: ./"
                     + DevnetDirectory.LAUNCHER + " devnet start " + name);
         }

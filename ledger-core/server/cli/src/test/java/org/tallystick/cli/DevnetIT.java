@@ -14,19 +14,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs {@code tallystick devnet} as a process, and uses it as the guide does. */
-@Timeout(900)
+@Timeout(1200)
 class DevnetIT extends Terminal {
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration PATIENCE = Duration.ofMinutes(6);
     private static final String READY = "Ctrl-C stops the network.";
+
+    /** A background job ignores SIGINT, and so do its children. Unlike a shell, Perl can restore the default. */
+    private static final List<String> WITH_SIGINT = List.of("perl", "-e", "$SIG{INT} = 'DEFAULT'; exec @ARGV", "--");
 
     private final List<ProcessHandle> children = new ArrayList<>();
     private Process devnet;
+
+    private interface Signal {
+        void send() throws Exception;
+    }
 
     @AfterEach
     void killChildren() {
@@ -47,9 +55,10 @@ class DevnetIT extends Terminal {
     @Test
     void theCheckPassesWithTheOtherEngines() throws Exception {
         for (String engine : List.of("poa", "pow")) {
-            launch("--check", "--nodes", "1", "--engine", engine);
+            launch("--check", "--nodes", "2", "--engine", engine);
 
             assertThat(devnet.waitFor()).as(output()).isZero();
+            assertThat(output()).contains("node1 and node2, with the " + engine, "commands worked");
         }
     }
 
@@ -59,7 +68,7 @@ class DevnetIT extends Terminal {
         launch("-d", "n et", "--jar", "app.jar", "--load");
         awaitOutput("Released from app.jar: counter version 1");
         assertThat(typeIn("n et", "devnet")).contains("runs in", "already");
-        assertThat(shell("./tallystick status -d .; true")).contains("name one of its nodes");
+        assertThat(shell("./tallystick status -d . 2>&1; true")).contains("name one of its nodes");
 
         governorsDecideByHand();
         shell("./tallystick devnet stop node4");
@@ -83,6 +92,7 @@ class DevnetIT extends Terminal {
             until("n et", node, "vote", id);
             shell("./tallystick -d " + node + " vote " + id);
         }
+        assertThat(typeIn("n et/node3", "kv", "access", "team")).contains("Owner:  " + printed("alice +(\\w{64})"));
         assertThat(shell("./tallystick -d node3 kv put team a b --key accounts/alice.p12"))
                 .contains("Final in block");
     }
@@ -109,9 +119,9 @@ class DevnetIT extends Terminal {
                 + printed("bob +(\\w{64})");
         assertThat(shell("./tallystick -d node1 " + balance)).isEqualTo("1000000");
 
-        end(devnet::destroy);
-        assertThat(devnet.exitValue()).isZero();
-        assertThat(output()).endsWith("The devnet has stopped.\n");
+        end(this::pressCtrlC);
+        assertThat(devnet.exitValue()).as(output()).isZero();
+        assertThat(output()).endsWith("The devnet has stopped.\n").doesNotContain("has exited");
     }
 
     @Test
@@ -126,6 +136,11 @@ class DevnetIT extends Terminal {
         until("n et", "node2", "query counter Total", "3");
         Jars.build(directory.resolve("app.jar"), Jars.counter(2));
         awaitOutput("cannot change its contracts");
+
+        devnet.children().findFirst().orElseThrow().destroy();
+        awaitOutput("has exited with code 0");
+        end(devnet::destroy);
+        assertThat(devnet.exitValue()).as(output()).isZero();
     }
 
     private void launch(String... options) throws IOException {
@@ -133,14 +148,21 @@ class DevnetIT extends Terminal {
         ProcessBuilder command = java(System.getProperty("java.class.path"), TallystickCli.class, words)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("output").toFile());
+        command.command().addAll(0, WITH_SIGINT);
         devnet = start("devnet", command);
     }
 
+    /** A terminal signals the nodes too. */
+    private void pressCtrlC() throws Exception {
+        shell("kill -INT " + devnet.pid() + " "
+                + children.stream().map(child -> Long.toString(child.pid())).collect(Collectors.joining(" ")));
+    }
+
     /** Ends the devnet, and waits until none of its nodes is left. */
-    private void end(Runnable signal) throws InterruptedException {
+    private void end(Signal signal) throws Exception {
         devnet.descendants().forEach(children::add);
         assertThat(children).isNotEmpty();
-        signal.run();
+        signal.send();
         devnet.waitFor();
         // An orphan that nobody reaps counts as alive, but has no command.
         await().atMost(PATIENCE)
@@ -160,9 +182,12 @@ class DevnetIT extends Terminal {
         return found.group(1);
     }
 
-    private void awaitOutput(String text) throws IOException {
-        await().atMost(PATIENCE).until(() -> output().contains(text) || !devnet.isAlive());
-        assertThat(output()).contains(READY, text);
+    private void awaitOutput(String text) {
+        for (String expected : List.of(READY, text)) {
+            await().atMost(PATIENCE)
+                    .failFast(() -> assertThat(devnet.isAlive()).as(output()).isTrue())
+                    .untilAsserted(() -> assertThat(output()).contains(expected));
+        }
     }
 
     private void until(String network, String node, String command, String text) {
@@ -179,13 +204,15 @@ class DevnetIT extends Terminal {
         return typed.exit() == Exit.OK ? typed.out() : typed.err().replaceAll("[0-9]", "#");
     }
 
-    /** Runs a line after the printed {@code cd}, as in another terminal. */
+    /** Runs a line after the printed {@code cd}, as in another terminal, and returns its standard output. */
     private String shell(String line) throws Exception {
+        Path errors = directory.resolve("errors");
         Process shell = new ProcessBuilder("sh", "-c", printed("  (cd .*)") + "\n" + line)
-                .redirectErrorStream(true)
+                .redirectError(errors.toFile())
                 .start();
         String text = String.join("\n", shell.inputReader().lines().toList());
-        assertThat(shell.waitFor()).as("%s: %s", line, text).isZero();
+        int exit = shell.waitFor();
+        assertThat(exit).as("%s: %s%n%s", line, text, Files.readString(errors)).isZero();
         return text;
     }
 }
