@@ -98,7 +98,7 @@ record PeerClassifier(Observations observed, ClockComparison clocks, ObservedVal
                 reported(
                         Cause.SUSPENDED,
                         "it waits for other validators to confirm its votes",
-                        Remedies.resumeVoting(name));
+                        Remedies.awaitConfirmation(name));
             case LOST_JOURNAL ->
                 reported(Cause.SUSPENDED, "it has lost votes of this epoch", Remedies.resumeVoting(name));
             case BELOW_WATERMARK ->

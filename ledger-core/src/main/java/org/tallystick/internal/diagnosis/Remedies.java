@@ -56,6 +56,11 @@ final class Remedies {
                 + " which names the cause if it stalls.";
     }
 
+    static String awaitConfirmation(String name) {
+        return "This is normal after a start, and usually ends within seconds. " + operatorOf(name)
+                + " runs `tallystick status` if it lasts, to see what it waits for.";
+    }
+
     static String resumeVoting(String name) {
         return operatorOf(name) + " runs `tallystick status`, which names the step that lets it vote again."
                 + " A restart does not help.";

@@ -169,6 +169,16 @@ class DiagnosticianTest {
     }
 
     @Test
+    void aValidatorThatHasJustStartedNeedsNoAction() {
+        peers.get(3).condition = NodeCondition.CONFIRMING;
+        peers.get(3).votes = false;
+
+        assertThat(diagnosis().findings().get(0).remedy())
+                .startsWith("This is normal after a start")
+                .doesNotContain("restart");
+    }
+
+    @Test
     void aValidatorThatWaitsForAbsentOnesIsNotTheCauseOfAStall() {
         peers.get(1).votes = false;
         peers.get(1).condition = NodeCondition.CONFIRMING;
