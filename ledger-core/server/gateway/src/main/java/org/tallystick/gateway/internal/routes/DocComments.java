@@ -4,18 +4,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Strips JSDoc from the gateway's own modules, since browsers do not need it and it is a fifth of the download.
+ * Strips JSDoc and line comments from the gateway's own modules. Browsers do not need them, and they are a quarter of the download.
  *
  * <p>This is not a parser: it would also shorten a template literal with a line that looks like such a comment. The gateway's modules
  * have none, and an application's files are not given to it.
  */
 final class DocComments {
     private static final Pattern START_OF_LINE = Pattern.compile("(?m)^ */\\*\\*");
+    private static final Pattern LINE_COMMENT = Pattern.compile("(?m)^ *//.*$");
     private static final String END = "*/";
 
     private DocComments() {}
 
-    /** Removes documentation comments that occupy entire lines. Preserves line breaks, so line numbers in errors stay correct. */
+    /** Removes comments that occupy entire lines. Preserves line breaks, so line numbers in errors stay correct. */
     static String removedFrom(String module) {
         StringBuilder kept = new StringBuilder();
         Matcher start = START_OF_LINE.matcher(module);
@@ -34,6 +35,7 @@ final class DocComments {
             }
             copiedTo = after;
         }
-        return kept.append(module, copiedTo, module.length()).toString();
+        kept.append(module, copiedTo, module.length());
+        return LINE_COMMENT.matcher(kept).replaceAll("");
     }
 }

@@ -15,6 +15,13 @@ class DocCommentsTest {
     }
 
     @Test
+    void lineCommentsGoAndAddressesStay() {
+        String code = "const base = 'https://example.org';\n";
+
+        assertThat(DocComments.removedFrom("// One.\n  // Two.\n" + code)).isEqualTo("\n\n" + code);
+    }
+
+    @Test
     void codeBetweenACastAndTheNextCommentStays() {
         String cast = "  /** @type {Page} */ (found).draw();\n";
 
@@ -22,7 +29,7 @@ class DocCommentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "// A remark.\n", "const glob = '/** x */';\n", "/** never ends\nconst a = 1;\n"})
+    @ValueSource(strings = {"", "go(); // A remark.\n", "const glob = '/** x */';\n", "/** never ends\nconst a = 1;\n"})
     void everythingElseStays(String module) {
         assertThat(DocComments.removedFrom(module)).isEqualTo(module);
     }
