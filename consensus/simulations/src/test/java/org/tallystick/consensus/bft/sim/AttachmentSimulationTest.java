@@ -23,7 +23,7 @@ class AttachmentSimulationTest {
     @LongRun
     void nothingErasedIsServedNoCustodianConfirmsEarlyAndNothingIsLost() {
         List<AttachmentRun.Result> results = new ArrayList<>();
-        for (long seed = 1; seed <= RunLength.of(1, 12); seed++) {
+        for (long seed = 1; seed <= RunLength.of(3, 12); seed++) {
             AttachmentRun.Result result = play(seed);
             assertThat(result.violations()).as("seed %d", seed).isEmpty();
             results.add(result);
