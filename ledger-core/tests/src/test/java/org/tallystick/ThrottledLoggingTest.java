@@ -25,7 +25,7 @@ class ThrottledLoggingTest {
     void everyWarningGoesThroughAThrottledLogger() throws IOException {
         List<Path> sources = new ArrayList<>();
         for (String module : List.of("ledger-core", "p2p", "storage", "consensus")) {
-            addSources(Path.of("../..", module), sources);
+            addSources(Path.of("..", module), sources);
         }
         List<Path> plain = new ArrayList<>();
         for (Path source : sources) {
