@@ -12,6 +12,7 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.node.internal.JoiningNode;
 import org.tallystick.node.internal.ReadinessAnnouncer;
 import org.tallystick.node.internal.ReleaseErrors;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -42,7 +43,8 @@ final class GovernanceWorker implements AutoCloseable {
     GovernanceWorker(Ledger ledger, NodeSettings settings, UnreleasedContracts unreleased) {
         TaskWarnings warnings = ledger.operations().taskWarnings();
         this.ledger = ledger;
-        this.announcer = new ReadinessAnnouncer(ledger, settings);
+        this.announcer =
+                new ReadinessAnnouncer(ledger, new JoiningNode(settings::file, settings::identity, settings::client));
         this.unreleased = unreleased;
         this.threads = new SystemRuntime("tallystick", warnings);
         this.callbacks = threads.callbacks("governance-callbacks");

@@ -81,7 +81,7 @@ final class NetworkJoiner {
         GenesisFile.save(settings.path(Setting.GENESIS), content);
         List<String> stored = storePeers(settings, content.peers(), own);
         if (acceptsCode) {
-            JoiningConsent.give(settings);
+            JoiningConsent.give(settings.file(JoiningConsent.FILE));
         }
         String advice = shared.map(NetworkJoiner::sharedAccountWarning)
                 .orElseGet(() -> advice(genesis, isValidator && isGovernor));

@@ -24,6 +24,7 @@ import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.ProcessMetrics;
 import org.tallystick.node.Setting;
+import org.tallystick.node.internal.JoiningNode;
 import org.tallystick.node.internal.ReadinessService;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.support.BackgroundTask;
@@ -110,7 +111,7 @@ final class RunCommand implements Local {
         LedgerBuilder builder = settings.builder(List.of())
                 .onHealthChange(onHealthChange)
                 .service(progress)
-                .service(new ReadinessService(settings))
+                .service(new ReadinessService(new JoiningNode(settings::file, settings::identity, settings::client)))
                 .service(new ProcessMetrics(settings.path(Setting.DIRECTORY)));
         settings.addServices(
                 builder, settings.flag(Setting.PROJECTION) ? Optional.of(projection(settings)) : Optional.empty());

@@ -12,6 +12,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.SafeText;
+import org.tallystick.node.internal.JoiningNode;
 import org.tallystick.node.internal.ReadinessAnnouncer;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.LogScope;
@@ -66,7 +67,10 @@ final class TenantSlot {
     }
 
     void opened(Ledger ledger, NodeSettings settings) {
-        open = Optional.of(new Open(ledger, settings, new ReadinessAnnouncer(ledger, settings)));
+        open = Optional.of(new Open(
+                ledger,
+                settings,
+                new ReadinessAnnouncer(ledger, new JoiningNode(settings::file, settings::identity, settings::client))));
     }
 
     /** Blocks until the ledger has stopped and can no longer vote. */

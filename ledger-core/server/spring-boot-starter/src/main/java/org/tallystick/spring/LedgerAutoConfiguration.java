@@ -36,6 +36,7 @@ import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
+import org.tallystick.node.internal.JoiningNode;
 import org.tallystick.node.internal.ReadinessService;
 import org.tallystick.projection.SqlProjection;
 
@@ -143,7 +144,11 @@ public final class LedgerAutoConfiguration {
             ListenerWarnings listeners,
             LedgerActivation activation,
             List<LedgerCustomizer> customizers) {
-        settings.addServices(builder.service(listeners).service(new ReadinessService(settings)), tables.projection());
+        settings.addServices(
+                builder.service(listeners)
+                        .service(new ReadinessService(
+                                new JoiningNode(settings::file, settings::identity, settings::client))),
+                tables.projection());
         customizers.forEach(customizer -> customizer.customize(builder));
         activation.holdUntilStarted(builder);
         Ledger ledger = builder.open();

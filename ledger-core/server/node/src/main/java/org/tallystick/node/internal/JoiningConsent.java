@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.model.Hash;
-import org.tallystick.node.NodeSettings;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.ThrottledLogger;
 
@@ -24,22 +23,21 @@ public final class JoiningConsent {
     public static final String FILE = "accept-code";
 
     private final Ledger ledger;
-    private final NodeSettings settings;
+    private final JoiningNode node;
     private final Path file;
     private boolean isInForce;
 
-    JoiningConsent(Ledger ledger, NodeSettings settings) {
+    JoiningConsent(Ledger ledger, JoiningNode node) {
         this.ledger = ledger;
-        this.settings = settings;
-        this.file = settings.file(FILE);
+        this.node = node;
+        this.file = node.files().apply(FILE);
         this.isInForce = Files.exists(file);
     }
 
-    /** Gives the consent for the next start of a node. */
-    public static void give(NodeSettings settings) throws IOException {
+    /** Gives the consent for the next start of a node, in the {@link #FILE} of its directory. */
+    public static void give(Path file) throws IOException {
         AtomicFiles.replaceText(
-                settings.file(FILE),
-                "This node accepts all released code until it is a validator. To end that, delete this file.\n");
+                file, "This node accepts all released code until it is a validator. To end that, delete this file.\n");
     }
 
     /** Returns the code that a node needs and lacks consent for. Omits code that would not run even with consent. */
@@ -64,7 +62,7 @@ public final class JoiningConsent {
         }
         // Read first: a release that follows the node's admission must not be accepted.
         Optional<Hash> next = withheldIn(ledger.health()).stream().findFirst();
-        if (ledger.config().validators().indexOf(settings.identity().nodeId()).isPresent()) {
+        if (ledger.config().validators().indexOf(node.identity().get().nodeId()).isPresent()) {
             end();
             return Optional.empty();
         }

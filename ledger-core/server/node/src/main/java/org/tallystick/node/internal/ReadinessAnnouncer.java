@@ -12,7 +12,6 @@ import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.model.PublicKey;
-import org.tallystick.node.NodeSettings;
 import org.tallystick.support.ThrottledLogger;
 
 /**
@@ -25,16 +24,16 @@ public final class ReadinessAnnouncer {
     private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(5);
 
     private final Ledger ledger;
-    private final NodeSettings settings;
+    private final JoiningNode node;
     private final JoiningConsent consent;
     private volatile Instant next = Instant.MIN;
     private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
 
-    /** Creates an announcer for an open node with these settings. */
-    public ReadinessAnnouncer(Ledger ledger, NodeSettings settings) {
+    /** Creates an announcer for an open node. */
+    public ReadinessAnnouncer(Ledger ledger, JoiningNode node) {
         this.ledger = ledger;
-        this.settings = settings;
-        this.consent = new JoiningConsent(ledger, settings);
+        this.node = node;
+        this.consent = new JoiningConsent(ledger, node);
     }
 
     /** Call every few seconds from a single thread. Never blocks on the ledger or throws. */
@@ -78,7 +77,9 @@ public final class ReadinessAnnouncer {
 
     /** The organisation's account may not be admitted before the proposal executes; the node's account is exempt. */
     private AccountClient sender() {
-        return hasMembers() ? ledger.account(settings.identity().nodeKey()) : settings.client(ledger);
+        return hasMembers()
+                ? ledger.account(node.identity().get().nodeKey())
+                : node.account().apply(ledger);
     }
 
     private boolean hasMembers() {

@@ -4,7 +4,6 @@ import java.time.Duration;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.internal.runtime.SystemRuntime;
-import org.tallystick.node.NodeSettings;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
@@ -15,19 +14,19 @@ import org.tallystick.support.TaskWarnings;
 public final class ReadinessService implements LedgerService {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-    private final NodeSettings settings;
+    private final JoiningNode node;
     private NodeRuntime threads; // null until started; guarded by this
     private BackgroundTask task; // likewise
 
-    /** Creates the service of the node with these settings. */
-    public ReadinessService(NodeSettings settings) {
-        this.settings = settings;
+    /** Creates the service of a node. */
+    public ReadinessService(JoiningNode node) {
+        this.node = node;
     }
 
     @Override
     public synchronized void start(Ledger ledger) {
         TaskWarnings warnings = ledger.operations().taskWarnings();
-        ReadinessAnnouncer announcer = new ReadinessAnnouncer(ledger, settings);
+        ReadinessAnnouncer announcer = new ReadinessAnnouncer(ledger, node);
         RetryPolicy policy = RetryPolicy.of(Backoff.fixed(INTERVAL), "announces this validator's readiness");
         threads = new SystemRuntime("tallystick", warnings);
         task = BackgroundTask.builder(policy, threads, threads.serial("readiness"))
