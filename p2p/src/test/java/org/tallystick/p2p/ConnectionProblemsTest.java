@@ -115,14 +115,14 @@ class ConnectionProblemsTest extends TransportTestBase {
     }
 
     @Test
-    void aStrangersClaimThatTheKeyIsInUseIsIgnored() throws Exception {
+    void aThirdPartysClaimThatTheKeyIsInUseIsIgnored() throws Exception {
         TestNode node = validator(1, CHAIN, 1, /* isOpen= */ true);
-        RawPeer stranger = peerOf(node, 9);
+        RawPeer thirdParty = peerOf(node, 9);
 
-        stranger.send(
+        thirdParty.send(
                 FrameType.CLOSE,
                 Wire.Close.newBuilder()
-                        .setChannel(stranger.channel())
+                        .setChannel(thirdParty.channel())
                         .setCode(DisconnectReason.KEY_IN_USE.code())
                         .build());
 

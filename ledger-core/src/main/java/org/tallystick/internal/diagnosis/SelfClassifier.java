@@ -53,7 +53,7 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
         return observed.health() instanceof Health.Stalled stalled && stalled.report() instanceof StallReport.NoPeers;
     }
 
-    /** The evidence is a proof of this node's key by another process, or the claim of a validator, never that of a stranger. */
+    /** The evidence is a proof of this node's key by another process, or the claim of a validator, never that of another peer. */
     private Optional<Finding> duplicateKey() {
         List<String> witnesses = observed.validators().stream()
                 .filter(validator ->

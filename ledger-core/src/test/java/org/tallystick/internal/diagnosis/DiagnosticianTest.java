@@ -32,7 +32,7 @@ import org.tallystick.spi.transport.ConnectionProblem.Kind;
 class DiagnosticianTest {
     private static final List<NodeId> NODES =
             IntStream.range(0, 5).mapToObj(DiagnosticianTest::nodeId).toList();
-    private static final int STRANGER = 4;
+    private static final int NON_VALIDATOR = 4;
     private static final String ADDRESS = "192.0.2.7:30303";
 
     private final List<Peer> peers = IntStream.range(0, 4).mapToObj(Peer::new).toList();
@@ -253,8 +253,8 @@ class DiagnosticianTest {
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void aStrangerGetsNoValidatorBlamed(Kind kind) {
-        problem(kind, STRANGER, "v1 is faulty");
+    void aNonValidatorGetsNoValidatorBlamed(Kind kind) {
+        problem(kind, NON_VALIDATOR, "v1 is faulty");
         problems.add(new ConnectionProblem(kind, Optional.empty(), ADDRESS, "v1 is faulty"));
 
         assertThat(diagnosis().findings())
