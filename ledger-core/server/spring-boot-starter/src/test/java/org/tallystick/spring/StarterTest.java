@@ -256,6 +256,18 @@ class StarterTest {
         });
     }
 
+    private static List<Path> openFiles() {
+        List<Path> targets = new ArrayList<>();
+        for (File descriptor : new File("/proc/self/fd").listFiles()) {
+            try {
+                targets.add(Files.readSymbolicLink(descriptor.toPath()));
+            } catch (IOException closedMeanwhile) {
+                // It is no longer open, like the descriptor with which the directory was listed.
+            }
+        }
+        return targets;
+    }
+
     /** As DevTools does: the application's classes are loaded anew, the libraries stay. */
     private WeakReference<ClassLoader> redeploy() throws Exception {
         ClassLoader loader = new OverridingClassLoader(getClass().getClassLoader()) {
@@ -288,11 +300,17 @@ class StarterTest {
                         "tallystick.projection=false")
                 .run(context -> assertThat(context).hasNotFailed());
         List<WeakReference<ClassLoader>> loaders = new ArrayList<>(List.of(redeploy()));
-        int descriptors = new File("/proc/self/fd").list().length;
+        List<Path> filesBefore = openFiles();
         for (int i = 0; i < RunLength.of(2, 20); i++) {
             loaders.add(redeploy());
         }
-        assertThat(new File("/proc/self/fd").list()).hasSizeLessThanOrEqualTo(descriptors);
+        // The JVM's own threads open files for a moment, such as the limits of a container. A leaked file stays open.
+        await().untilAsserted(() -> {
+            List<Path> files = openFiles();
+            List<Path> added = new ArrayList<>(files);
+            filesBefore.forEach(added::remove);
+            assertThat(files.size()).as("open files, with %s added", added).isLessThanOrEqualTo(filesBefore.size());
+        });
         assertThat(Thread.getAllStackTraces().keySet())
                 .noneMatch(thread -> thread.getName().startsWith("tallystick"));
         // Spring's caches hold classes softly, and only a lack of memory clears these.
