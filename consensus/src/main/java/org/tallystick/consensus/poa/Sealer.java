@@ -288,7 +288,7 @@ final class Sealer implements Producer {
 
     /** Whether this authority may have sealed final blocks of which it has no record. It then does not count itself. */
     private boolean lacksRecord() {
-        return role == Role.CONFIRMING && core.own().isEmpty() && !hasWatermark && tree.rootHeight() > 0;
+        return role == Role.CONFIRMING && core.own().isEmpty() && !hasWatermark;
     }
 
     private long missingReports() {
@@ -513,8 +513,9 @@ final class Sealer implements Producer {
                     + " watermark records whether it sealed that block. It seals again once another authority has sealed"
                     + " that height";
         } else if (canDeclareLoss()) {
-            return "it has no record of its seals, as after a restore on a new machine. So it does not count itself, and"
-                    + " needs a report on later blocks from " + missingReports() + " more of these validators: "
+            return "it has no record of its seals, and cannot tell a first start from a lost disk. So it does not count"
+                    + " itself, and needs a report on later blocks from " + missingReports()
+                    + " more of these validators: "
                     + IntStream.range(0, core.validators().size())
                             .filter(authority -> authority != core.self() && !hasReached(authority))
                             .mapToObj(authority ->

@@ -22,6 +22,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus.Role;
 import org.tallystick.spi.consensus.FinalityVerifier;
+import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.testkit.MockVerifier;
 
 class PoaProtocolTest {
@@ -305,7 +306,9 @@ class PoaProtocolTest {
         probe.fire(SETTLE);
         assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING); // no peer has been seen yet
         probe.announceHead(2, earlier.hash(), 1, 0);
-        probe.announceHead(3, HeaderCodec.hash(ForkProbe.genesis()), 0, 0);
+        reportGenesis(probe, 3);
+        assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING); // it does not count itself
+        reportGenesis(probe, 0);
         assertThat(probe.status().role()).isEqualTo(Role.VALIDATOR);
         assertThat(probe.published()).isEmpty();
     }
@@ -381,8 +384,9 @@ class PoaProtocolTest {
 
     @Test
     void aFalseHeightOnlyDelaysAnAuthorityWithAnEmptyJournal() {
-        ForkProbe probe = probe(FOUR, 1);
-        reportGenesis(probe, 0, 2);
+        ForkProbe probe = new ForkProbe(new PoaEngine(), FOUR, 1, Parameters.DEFAULT);
+        probe.watermark = SigningWatermark.UNUSED;
+        reportGenesis(probe.start(), 0, 2);
         probe.announceHead(3, ForkProbe.CHAIN, 1_000_000, 0);
         for (int wait = 0; wait < 9; wait++) {
             assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING);

@@ -43,6 +43,31 @@ class FirstStartTest {
     }
 
     @Test
+    void aWipedAuthorityDoesNotStartTheLedgerAgainWithALateOne() {
+        SimOperator operator = new SimOperator(Kind.POA, 3, 0, 5);
+        operator.start(0, 1);
+        operator.assertFinalizesACall();
+        operator.cluster.crash(0);
+        operator.cluster.crash(1);
+        operator.cluster.wipe(0);
+
+        operator.start(0, 2);
+        assertThat(operator.finalizesACall()).isFalse();
+        assertThat(operator.health(0)).contains("cannot tell a first start from a lost disk", "validators: v1");
+        operator.start(1);
+        operator.assertFinalizesACall();
+    }
+
+    @Test
+    void authoritiesWithCopiedKeysStartOnceTheirOperatorsHaveDeclaredIt() {
+        SimOperator operator = new SimOperator(Kind.POA, 3, 0, 6);
+        IntStream.range(0, 3).forEach(operator.cluster::wipe);
+        operator.start(0, 1);
+        assertThat(operator.applyRemedies()).containsExactly("declare-loss");
+        operator.assertFinalizesACall();
+    }
+
+    @Test
     void validatorsWithCopiedKeysNameTheMissingOnesAndStartWithOneOfThem() {
         SimOperator operator = withCopiedKeys();
         assertThat(operator.health(0))
