@@ -1,6 +1,8 @@
 package org.tallystick.cli;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Preview;
@@ -9,40 +11,49 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.Outcome;
 
 /**
  * One governor's vote for calls that every governor submits with the same command, in any order.
  *
  * <p>The governor proposes them unless an open proposal has exactly these calls, and then approves every such proposal. Concurrent
  * commands may create several, but each governor sees the earliest, which therefore gets all approvals.
+ * {@link VoteCommand} likewise retracts or opposes all of them.
  */
 record JointProposal(RunningNode node, AccountClient governor, Preview preview) {
     /** Blocks until the vote is final. */
     Reply vote() {
-        List<OpenProposal> matching = matching();
-        Hash id = null; // of the latest vote; there is at least one
-        CallResult<?> result = null;
+        List<OpenProposal> matching = node.openProposalsLike(preview.proposal());
+        Map<Hash, CallResult<?>> results = new LinkedHashMap<>();
         if (matching.isEmpty()) {
             CallResult<Hash> proposed = governor.call(new GovernanceContract.Propose(preview.proposal()))
                     .join();
-            id = proposed.resultOrThrow();
-            result = proposed;
-            matching = matching().stream()
+            results.put(proposed.resultOrThrow(), proposed);
+            matching = node.openProposalsLike(preview.proposal()).stream()
                     .filter(open -> !open.approvals().contains(governor.id()))
                     .toList();
         }
         for (OpenProposal open : matching) {
-            id = open.id();
-            result = governor.call(new GovernanceContract.Approve(open.proposer(), id))
-                    .join();
+            results.put(
+                    open.id(),
+                    governor.call(new GovernanceContract.Approve(open.proposer(), open.id()))
+                            .join());
             if (isDecided()) { // by this vote, or by another one that made it revert
                 return Reply.ok(preview + "\nIt has been executed.")
-                        .with("id", id)
+                        .with("id", open.id())
                         .with("executed", true)
                         .with("preview", preview);
             }
         }
-        return VoteCommand.replyAfterVote(node, id, preview, result, List.of(governor.id()));
+        if (results.values().stream().anyMatch(result -> !hasReverted(result))) {
+            // A copy was withdrawn meanwhile. An error would hide the approvals that count.
+            results.values().removeIf(JointProposal::hasReverted);
+        }
+        return VoteCommand.replyAfterVotes(node, results, preview, List.of(governor.id()));
+    }
+
+    private static boolean hasReverted(CallResult<?> result) {
+        return result.receiptOrThrow().outcome() instanceof Outcome.Reverted;
     }
 
     /** Whether a later epoch has the validators that the calls lead to. */
@@ -51,13 +62,5 @@ record JointProposal(RunningNode node, AccountClient governor, Preview preview) 
         LedgerConfig wanted = preview.validators().orElseThrow().config();
         return decided.epoch() > preview.proposal().epoch()
                 && decided.validators().validators().equals(wanted.validators().validators());
-    }
-
-    private List<OpenProposal> matching() {
-        return node.governance().open().stream()
-                .filter(open -> node.isAlive(open)
-                        && open.proposal().atHeight() == 0
-                        && open.proposal().calls().equals(preview.proposal().calls()))
-                .toList();
     }
 }

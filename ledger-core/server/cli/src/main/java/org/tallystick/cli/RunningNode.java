@@ -17,6 +17,12 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.Call;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
@@ -149,6 +155,31 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
     /** Whether a proposal belongs to the current epoch and has not expired. */
     boolean isAlive(OpenProposal open) {
         return open.proposal().isValidAt(ledger.config().epoch(), ledger.now());
+    }
+
+    /** Returns the open proposals with the same calls and earliest height, which the CLI treats as one decision. */
+    List<OpenProposal> openProposalsLike(Proposal proposal) {
+        return governance().open().stream()
+                .filter(open -> isAlive(open)
+                        && open.proposal().atHeight() == proposal.atHeight()
+                        && open.proposal().calls().equals(proposal.calls()))
+                .toList();
+    }
+
+    /** Returns what a transaction proposed, even if it is no longer open; empty after pruning, and for any other text. */
+    Optional<Proposal> submittedProposal(String id) {
+        Optional<Transaction> transaction = id.matches("[0-9a-f]{64}")
+                ? ledger.chain().transaction(Hash.fromHex(id)).join().map(SignedTransaction::body)
+                : Optional.empty();
+        if (transaction.isEmpty() || !transaction.get().contract().equals(GovernanceContract.ID)) {
+            return Optional.empty();
+        }
+        try {
+            Call<?> call = ledger.state().codec(GovernanceContract.Propose.class).call(transaction.get().call());
+            return call instanceof GovernanceContract.Propose propose ? Optional.of(propose.proposal()) : Optional.empty();
+        } catch (MalformedException e) {
+            return Optional.empty();
+        }
     }
 
     Governor governor(String name) {

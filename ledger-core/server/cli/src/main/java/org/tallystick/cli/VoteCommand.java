@@ -96,7 +96,10 @@ final class VoteCommand implements Remote {
         }
         GovernanceStatus status = node.governance();
         List<OpenProposal> alive = status.open().stream().filter(node::isAlive).toList();
-        return id == null ? list(node, alive, status) : cast(node, alive);
+        if (id == null) {
+            return list(node, alive, status);
+        }
+        return retract || oppose ? cancel(node, alive) : approve(node, alive);
     }
 
     private Reply list(RunningNode node, List<OpenProposal> alive, GovernanceStatus status) {
@@ -182,28 +185,64 @@ final class VoteCommand implements Remote {
         }
     }
 
-    private Reply cast(RunningNode node, List<OpenProposal> alive) {
+    private Reply approve(RunningNode node, List<OpenProposal> alive) {
         for (OpenProposal open : alive) {
             if (open.id().toHex().equals(id)) {
                 Preview preview = preview(node, open); // before the vote, which may execute the proposal
-                if (!retract && !oppose) {
-                    requireApprovable(node, preview);
-                }
+                requireApprovable(node, preview);
                 AccountClient governor = signing.at(node);
                 CallResult<Void> result = governor.call(vote(open)).join();
                 List<AccountId> approvals = new ArrayList<>(open.approvals());
-                approvals.remove(governor.id());
-                if (!retract && !oppose) {
-                    approvals.add(governor.id());
-                }
+                approvals.add(governor.id());
                 return replyAfterVote(node, open.id(), preview, result, approvals);
             }
         }
         List<Release> released = node.releasesOf(id);
-        if (released.isEmpty() || retract || oppose) {
-            throw Exit.REJECTED.because("this node knows no open proposal " + id + "; tallystick vote lists them");
+        if (released.isEmpty()) {
+            throw Exit.REJECTED.because(noOpenProposal());
         }
         return approveLate(node, released);
+    }
+
+    /** Retracts or opposes a proposal and its copies, since any of them would make the change, even after it is withdrawn. */
+    private Reply cancel(RunningNode node, List<OpenProposal> alive) {
+        Optional<OpenProposal> named =
+                alive.stream().filter(open -> open.id().toHex().equals(id)).findFirst();
+        List<OpenProposal> equal = named.map(OpenProposal::proposal)
+                .or(() -> node.submittedProposal(id))
+                .map(node::openProposalsLike)
+                .orElse(List.of());
+        if (equal.isEmpty()) {
+            throw Exit.REJECTED.because(noOpenProposal() + remainingApprovals(node, alive));
+        }
+        OpenProposal shown = named.filter(equal::contains).orElse(equal.get(0));
+        Preview preview = preview(node, shown); // before the vote, which may withdraw the proposal
+        AccountClient governor = signing.at(node);
+        Map<Hash, CallResult<?>> results = new LinkedHashMap<>();
+        Stream.concat(Stream.of(shown), equal.stream())
+                .distinct()
+                .forEach(open -> results.put(open.id(), governor.call(vote(open)).join()));
+        List<AccountId> approvals = new ArrayList<>(shown.approvals());
+        approvals.remove(governor.id());
+        Reply reply = replyAfterVotes(node, results, preview, approvals);
+        String note = named.isPresent()
+                ? ""
+                : "Proposal " + id + " is no longer open.\nThe vote applies to " + shown.id() + ", which has the same calls.\n";
+        return new Reply(reply.exit(), note + reply.text(), reply.json());
+    }
+
+    private String noOpenProposal() {
+        return "this node knows no open proposal " + id + "; tallystick vote lists them";
+    }
+
+    /** Any of these may be a copy of a proposal that this node can no longer look up. */
+    private String remainingApprovals(RunningNode node, List<OpenProposal> alive) {
+        AccountId governor = signing.account(node);
+        List<String> approved = alive.stream()
+                .filter(open -> open.approvals().contains(governor))
+                .map(open -> open.id().toHex())
+                .toList();
+        return approved.isEmpty() ? "" : ". You still approve " + String.join(", ", approved);
     }
 
     /** A node that has stalled for lack of consent accepts its own governor's approval of that code. */
@@ -249,13 +288,7 @@ final class VoteCommand implements Remote {
         result.resultOrThrow();
         boolean executed = result.events().contains(new GovernanceContract.Executed(id));
         GovernanceStatus status = node.governance();
-        String state = executed
-                ? "It has been executed."
-                : status.open().stream()
-                        .filter(open -> open.id().equals(id))
-                        .findFirst()
-                        .map(open -> progress(open, status))
-                        .orElse("It is no longer open.");
+        String state = executed ? "It has been executed." : progress(id, status);
         if (executed && !preview.releases().isEmpty()) {
             state +=
                     " It takes effect when all validators have announced it,\nor a quorum after the grace period; tallystick status shows that.";
@@ -264,6 +297,20 @@ final class VoteCommand implements Remote {
                 .with("id", id)
                 .with("executed", executed)
                 .with("preview", preview);
+    }
+
+    /** Like {@link #replyAfterVote}, for the same vote on equal proposals, by id. Reports each; throws if any call failed. */
+    static Reply replyAfterVotes(
+            RunningNode node, Map<Hash, CallResult<?>> results, Preview preview, List<AccountId> approvals) {
+        results.values().forEach(CallResult::resultOrThrow);
+        List<Hash> ids = List.copyOf(results.keySet());
+        Reply first = replyAfterVote(node, ids.get(0), preview, results.get(ids.get(0)), approvals);
+        GovernanceStatus status = node.governance();
+        String copies = ids.stream()
+                .skip(1)
+                .map(copy -> "\n\nThe vote also applies to " + copy + ", which has the same calls.\n" + progress(copy, status))
+                .collect(Collectors.joining());
+        return new Reply(first.exit(), first.text() + copies, first.json()).with("ids", ids);
     }
 
     /** Lists the validators that the release may wait for and the commands their operators can run, as newline-terminated lines. */
@@ -288,6 +335,14 @@ final class VoteCommand implements Remote {
         return "Validators whose approval was not seen: " + silent + ".\n"
                 + "A node without consent stalls after the grace period. Its governor can vote\n"
                 + "even after the decision, or its operator types:\n" + commands;
+    }
+
+    private static String progress(Hash id, GovernanceStatus status) {
+        return status.open().stream()
+                .filter(open -> open.id().equals(id))
+                .findFirst()
+                .map(open -> progress(open, status))
+                .orElse("Proposal " + id + " is no longer open.");
     }
 
     /** The votes on an open proposal, and the command that a governor would run next. */
