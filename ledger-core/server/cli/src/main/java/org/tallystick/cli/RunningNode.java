@@ -15,14 +15,11 @@ import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
-import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.Call;
-import org.tallystick.codec.MalformedException;
-import org.tallystick.model.SignedTransaction;
-import org.tallystick.model.Transaction;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
@@ -35,6 +32,8 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
@@ -175,8 +174,12 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
             return Optional.empty();
         }
         try {
-            Call<?> call = ledger.state().codec(GovernanceContract.Propose.class).call(transaction.get().call());
-            return call instanceof GovernanceContract.Propose propose ? Optional.of(propose.proposal()) : Optional.empty();
+            Call<?> call = ledger.state()
+                    .codec(GovernanceContract.Propose.class)
+                    .call(transaction.get().call());
+            return call instanceof GovernanceContract.Propose propose
+                    ? Optional.of(propose.proposal())
+                    : Optional.empty();
         } catch (MalformedException e) {
             return Optional.empty();
         }

@@ -221,13 +221,15 @@ final class VoteCommand implements Remote {
         Map<Hash, CallResult<?>> results = new LinkedHashMap<>();
         Stream.concat(Stream.of(shown), equal.stream())
                 .distinct()
-                .forEach(open -> results.put(open.id(), governor.call(vote(open)).join()));
+                .forEach(
+                        open -> results.put(open.id(), governor.call(vote(open)).join()));
         List<AccountId> approvals = new ArrayList<>(shown.approvals());
         approvals.remove(governor.id());
         Reply reply = replyAfterVotes(node, results, preview, approvals);
         String note = named.isPresent()
                 ? ""
-                : "Proposal " + id + " is no longer open.\nThe vote applies to " + shown.id() + ", which has the same calls.\n";
+                : "Proposal " + id + " is no longer open.\nThe vote applies to " + shown.id()
+                        + ", which has the same calls.\n";
         return new Reply(reply.exit(), note + reply.text(), reply.json());
     }
 
@@ -308,7 +310,8 @@ final class VoteCommand implements Remote {
         GovernanceStatus status = node.governance();
         String copies = ids.stream()
                 .skip(1)
-                .map(copy -> "\n\nThe vote also applies to " + copy + ", which has the same calls.\n" + progress(copy, status))
+                .map(copy -> "\n\nThe vote also applies to " + copy + ", which has the same calls.\n"
+                        + progress(copy, status))
                 .collect(Collectors.joining());
         return new Reply(first.exit(), first.text() + copies, first.json()).with("ids", ids);
     }

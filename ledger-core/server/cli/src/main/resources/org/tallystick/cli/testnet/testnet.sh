@@ -103,8 +103,12 @@ start() {
 }
 
 stop() {
+    stopped=''
     for name in "$@"; do
-        if is_running "$name"; then kill "$pid"; fi
+        if is_running "$name"; then
+            kill "$pid"
+            stopped="$stopped $name"
+        fi
     done
     for name in "$@"; do
         seconds=0
@@ -114,7 +118,7 @@ stop() {
         done
         rm -f "$run/$name.pid"
     done
-    echo "Stopped: $*"
+    if [ -n "$stopped" ]; then echo "Stopped:$stopped"; else echo "Not running: $*"; fi
 }
 
 status() {
