@@ -32,6 +32,7 @@ import org.tallystick.internal.block.RejoinPolicy;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.chain.ProjectionCursorStore;
 import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.chain.StoreVerifier;
 import org.tallystick.internal.diagnosis.ReportExchange;
@@ -515,6 +516,9 @@ public final class NodeFactory {
     }
 
     private void pruneStore() {
+        if (supervisor.hasProjection()) {
+            new ProjectionCursorStore(store).attach();
+        }
         pruning = new PruningTask(
                 runtime,
                 ledgerThread::execute,

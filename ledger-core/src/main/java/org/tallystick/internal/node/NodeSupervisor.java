@@ -89,6 +89,7 @@ public final class NodeSupervisor {
     private final RecoveryConsent recoveries = new RecoveryConsent();
     private final NodeCode code;
     private final HealthWatch watch;
+    private final boolean hasProjection;
     private final boolean autoRestart;
     private final Standby standby;
     private final NodeMeters meters;
@@ -117,6 +118,7 @@ public final class NodeSupervisor {
             Retention retention,
             List<Consumer<StoreCorruption>> corruptionListeners,
             boolean keepsChanges,
+            boolean hasProjection,
             boolean autoRestart,
             boolean inStandby) {
         this.standby = new Standby(inStandby);
@@ -128,6 +130,7 @@ public final class NodeSupervisor {
         this.supervisorThread = runtime.serial("revival");
         this.pruningCoordinator = new PruningCoordinator(this, config.storage(), supervisorThread);
         this.restartedAt = runtime.nanoTime() - BACKOFF_RESET_NANOS;
+        this.hasProjection = hasProjection;
         this.autoRestart = autoRestart;
         this.meters = new NodeMeters(runtime::nanoTime);
         this.recent = new RecentChanges(keepsChanges);
@@ -160,9 +163,10 @@ public final class NodeSupervisor {
             boolean inStandby) {
         Optional<AttachmentProvider> provider = custodian.map(setup -> AttachmentModule.provider());
         boolean keepsChanges = !services.isEmpty() || custodian.isPresent();
+        boolean hasProjection = services.stream().anyMatch(Projection.class::isInstance);
         LogScope logScope = newLogScope(config);
-        NodeSupervisor supervisor = logScope.call(
-                () -> new NodeSupervisor(config, retention, corruptionListeners, keepsChanges, autoRestart, inStandby));
+        NodeSupervisor supervisor = logScope.call(() -> new NodeSupervisor(
+                config, retention, corruptionListeners, keepsChanges, hasProjection, autoRestart, inStandby));
         supervisor.awaitsAttachments = custodian.isPresent();
         try {
             supervisor.node = logScope.call(supervisor::openNode);
@@ -347,8 +351,17 @@ public final class NodeSupervisor {
         if (projection.isEmpty()) {
             return OptionalLong.of(ProjectionCursorStore.NONE);
         }
-        long projected = node.chain().head().height() - projection.get().lag().blocks();
-        return projected > 0 ? OptionalLong.of(projected + 1) : OptionalLong.empty();
+        long head = node.chain().head().height(); // read first, so that a new block can only lower the result
+        Projection.Lag lag = projection.get().lag();
+        if (lag.blocks() < head) {
+            return OptionalLong.of(head - lag.blocks() + 1);
+        }
+        return lag.problem().isPresent() ? OptionalLong.empty() : OptionalLong.of(ProjectionCursorStore.START);
+    }
+
+    /** Returns whether one of the services is a projection, even if it has not started yet. */
+    boolean hasProjection() {
+        return hasProjection;
     }
 
     /** Closes the node, prunes its store, and reopens it. Runs on the supervisor thread. */

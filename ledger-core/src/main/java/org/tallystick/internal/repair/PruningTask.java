@@ -181,7 +181,7 @@ public final class PruningTask {
         run = new PruningRun(chain, store, retention, isIdle ? Effort.IDLE : Effort.ROUTINE);
     }
 
-    /** A projection that has not started needs everything, but one that cannot start on a full disk must not block a request. */
+    /** If the projection cannot be asked, the background deletes no block, and a request deletes those below the recorded cursor. */
     private CompletableFuture<Duration> delete(long start) {
         OptionalLong cursor = projectionCursor.get();
         long neededFrom = cursor.orElseGet(() -> serving.isPresent() ? cursorStore.read() : 0);
@@ -220,7 +220,7 @@ public final class PruningTask {
     private Duration finish(Duration delayIfIdle) {
         respond();
         boolean awaitsIdleRun = run.effort() != Effort.IDLE && !retention.keepsAllBlocks();
-        boolean isLagging = cursorStore.read() != ProjectionCursorStore.NONE;
+        boolean isLagging = cursorStore.isLagging(chain.head().height());
         boolean repeats =
                 hasNewBlocks.get() || awaitsIdleRun || isLagging || run.isHeld() || run.effort() == Effort.FULL;
         run = null;

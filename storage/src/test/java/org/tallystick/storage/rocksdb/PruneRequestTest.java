@@ -37,6 +37,7 @@ import org.tallystick.support.AtomicFiles;
 @Timeout(300)
 class PruneRequestTest {
     private static final int CALL_BYTES = 15_000;
+    private static final Optional<String> DATABASE_DOWN = Optional.of("Connection refused");
 
     @TempDir
     Path directory;
@@ -109,12 +110,77 @@ class PruneRequestTest {
         }
     }
 
+    @Test
+    void aProjectionWhoseDatabaseIsDownAfterARestartRetainsTheBlocksSinceItsRecordedCursor() throws Exception {
+        try (Ledger ledger = bulky.open(storage(), Retention.ALL_BLOCKS, projectionBehindBy(new AtomicLong()))) {
+            bulky.grow(ledger, 130, 10);
+            assertThat(ledger.operations().prune(LAST_BLOCKS).join().obstacle()).isEmpty();
+        }
+        long first;
+        try (Ledger ledger = bulky.open(storage(), Retention.ALL_BLOCKS, unverifiedProjection(DATABASE_DOWN))) {
+            bulky.grow(ledger, 300, 10);
+            PruneResult result = ledger.operations().prune(LAST_BLOCKS).join();
+            first = result.firstRetained();
+            assertThat(first).isBetween(129L, 131L);
+            assertThat(result.obstacle()).contains(PruneResult.Obstacle.PROJECTION);
+        }
+        assertHeldAt(first, LedgerStores.prune(storage(), bulky.genesis(), LAST_BLOCKS));
+
+        try (Ledger ledger = bulky.open(storage(), Retention.ALL_BLOCKS, projectionBehindBy(new AtomicLong()))) {
+            assertThat(ledger.operations().prune(LAST_BLOCKS).join().obstacle()).isEmpty();
+        }
+    }
+
+    @Test
+    void aNewProjectionRetainsAllBlocksUntilTheNodeRunsWithoutIt() throws Exception {
+        try (Ledger ledger = bulky.open(storage(), Retention.ALL_BLOCKS)) {
+            bulky.grow(ledger, 300, 10);
+        }
+        bulky.open(storage(), Retention.ALL_BLOCKS, unverifiedProjection(DATABASE_DOWN))
+                .close();
+        assertHeldAt(0, LedgerStores.prune(storage(), bulky.genesis(), LAST_BLOCKS));
+
+        try (Ledger ledger = bulky.open(storage(), Retention.ALL_BLOCKS, unverifiedProjection(DATABASE_DOWN))) {
+            assertHeldAt(0, ledger.operations().prune(LAST_BLOCKS).join());
+        }
+        try (Ledger ledger = bulky.open(storage(), Retention.ALL_BLOCKS)) {
+            assertThat(ledger.operations().prune(LAST_BLOCKS).join().obstacle()).isEmpty();
+        }
+        assertThat(LedgerStores.prune(storage(), bulky.genesis(), LAST_BLOCKS).obstacle())
+                .isEmpty();
+    }
+
+    @Test
+    void aProjectionThatIsBeingRebuiltRetainsAllBlocks() throws Exception {
+        try (Ledger ledger = bulky.open(storage(), Retention.ALL_BLOCKS, projectionBehindBy(new AtomicLong()))) {
+            bulky.grow(ledger, 300, 10);
+            ledger.operations().prune().join(); // records the cursor
+        }
+        try (Ledger ledger = bulky.open(storage(), Retention.ALL_BLOCKS, unverifiedProjection(Optional.empty()))) {
+            assertHeldAt(0, ledger.operations().prune(LAST_BLOCKS).join());
+        }
+    }
+
+    private static void assertHeldAt(long height, PruneResult result) {
+        assertThat(result.firstRetained()).isEqualTo(height);
+        assertThat(result.obstacle()).contains(PruneResult.Obstacle.PROJECTION);
+    }
+
+    /** Lags by more than the whole chain, as a SQL projection does until it has verified a block in its database. */
+    private static Projection unverifiedProjection(Optional<String> problem) {
+        return projectionBehindBy(new AtomicLong(1_000_000), problem);
+    }
+
     private static Projection projectionBehindBy(AtomicLong blocks) {
+        return projectionBehindBy(blocks, Optional.empty());
+    }
+
+    private static Projection projectionBehindBy(AtomicLong blocks, Optional<String> problem) {
         return (Projection) Proxy.newProxyInstance(
                 Projection.class.getClassLoader(),
                 new Class<?>[] {Projection.class},
                 (proxy, method, arguments) -> method.getName().equals("lag")
-                        ? new Projection.Lag(blocks.get(), Duration.ZERO, Optional.empty(), 0)
+                        ? new Projection.Lag(blocks.get(), Duration.ZERO, problem, 0)
                         : (method.getReturnType() == List.class ? List.of() : null));
     }
 
