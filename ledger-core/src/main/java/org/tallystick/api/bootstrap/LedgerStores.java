@@ -32,11 +32,12 @@ public final class LedgerStores {
      * by the node that wrote the backup, which verifies its own signature; on any other node it starts after the backup.
      *
      * @param engine the ledger's engine, which verifies the certificates
+     * @return the height of the backup's last block
      * @throws LedgerException if the file is unreadable, corrupt, modified or from another ledger, or the storage is not empty;
      *     also if the backup contains a recovery, which only the other overload can accept
      */
-    public static void restore(Path file, Storage storage, Genesis genesis, ConsensusEngine engine) {
-        restore(file, storage, genesis, engine, HostEnvironment.open(() -> Checkpoint.of(genesis)), Set.of());
+    public static long restore(Path file, Storage storage, Genesis genesis, ConsensusEngine engine) {
+        return restore(file, storage, genesis, engine, HostEnvironment.open(() -> Checkpoint.of(genesis)), Set.of());
     }
 
     /**
@@ -45,15 +46,16 @@ public final class LedgerStores {
      * @param trusted a checkpoint, or {@link Checkpoint#of} the genesis
      * @param recoveries the ids of the recoveries after the checkpoint that the backup may contain, as the current governors
      *     confirm them
+     * @return the height of the backup's last block
      */
-    public static void restore(
+    public static long restore(
             Path file,
             Storage storage,
             Genesis genesis,
             ConsensusEngine engine,
             Checkpoint trusted,
             Set<Hash> recoveries) {
-        HostEnvironment.open(() -> DedicatedThread.call(
+        return HostEnvironment.open(() -> DedicatedThread.call(
                 "restore", () -> BackupService.restore(file, storage, genesis, engine, trusted, recoveries)));
     }
 

@@ -193,11 +193,12 @@ public final class Backup {
      * Restores a backup into empty storage, which cannot be opened as a ledger until the restore is complete and
      * verified. After a failure it has only the marker of an unfinished restore, and can be restored into again.
      *
+     * @return the height of its last block
      * @throws StorageException of kind CORRUPT if the file is corrupt or not a backup, WRONG_CHAIN if it belongs to another
      *     ledger, WRONG_SCHEMA if its layout is unknown, LOCKED if the storage already contains a ledger, or as thrown by the
      *     storage
      */
-    public static void restore(InputStream source, Storage storage, BackupVerifier verifier, int schema)
+    public static long restore(InputStream source, Storage storage, BackupVerifier verifier, int schema)
             throws IOException {
         Hash chainId = GenesisCodec.chainId(verifier.genesis());
         MessageDigest digest = Sha256.digest();
@@ -207,19 +208,21 @@ public final class Backup {
             checkHeader(in, chainId, schema);
             try (LedgerStore store = storage.open(chainId, schema)) {
                 begin(store);
+                long height;
                 try {
                     Optional<SignatureCheck> signature = read(in, digest, chainId, store);
                     if (signature.isEmpty()) {
                         LOG.warn("the backup is not signed, so the history of keys starts after its last block");
                         KeyHistoryStore.clear(store);
                     }
-                    verifier.verify(store);
+                    height = verifier.verify(store);
                     signature.ifPresent(check -> recordSigner(store, check));
                 } catch (IOException | RuntimeException e) {
                     clearAfter(e, store);
                     throw e;
                 }
                 store.commit(new WriteBatch().delete(ColumnFamily.META, Columns.RESTORING));
+                return height;
             }
         } catch (EOFException | UTFDataFormatException e) {
             throw new StorageException(Kind.CORRUPT, "the backup is truncated or corrupt", e);

@@ -54,11 +54,12 @@ public record BackupVerifier(
         }
     }
 
-    /** Throws CORRUPT at the first record that fails. Removes harmless records that cannot be verified. */
-    void verify(LedgerStore store) {
+    /** Returns the last height. Throws CORRUPT at the first record that fails. Removes harmless records that cannot be verified. */
+    long verify(LedgerStore store) {
         List<RecoveryNotice> unaccepted;
+        StoreReport report;
         try {
-            StoreReport report = StoreVerifier.full(store, genesis);
+            report = StoreVerifier.full(store, genesis);
             if (!report.clean()) {
                 throw invalid(report.findings().get(0).toString(), null);
             }
@@ -76,6 +77,7 @@ public record BackupVerifier(
                             + " the setting recoveries or pass it to LedgerStores.restore; or use a checkpoint from after"
                             + " the recovery");
         }
+        return report.height();
     }
 
     static void require(boolean condition, String otherwise) {

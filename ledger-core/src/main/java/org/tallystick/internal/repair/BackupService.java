@@ -115,7 +115,7 @@ public final class BackupService {
     }
 
     /** Restores a backup into the given storage; see {@code LedgerStores.restore}. */
-    public static Path restore(
+    public static long restore(
             Path file,
             Storage storage,
             Genesis genesis,
@@ -124,8 +124,7 @@ public final class BackupService {
             Set<Hash> recoveries) {
         BackupVerifier verifier = new BackupVerifier(genesis, engine, new Ed25519Verifier(), trusted, recoveries);
         try (InputStream in = InputFiles.openFileOrPipe(file)) {
-            Backup.restore(in, storage, verifier, FinalChain.SCHEMA_VERSION);
-            return file;
+            return Backup.restore(in, storage, verifier, FinalChain.SCHEMA_VERSION);
         } catch (NoSuchFileException e) {
             throw new LedgerException("there is no backup " + file, e);
         } catch (IOException e) {

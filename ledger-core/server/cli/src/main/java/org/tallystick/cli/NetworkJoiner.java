@@ -67,6 +67,11 @@ final class NetworkJoiner {
 
     /** Stores the genesis and the peers, and returns what the operator must review. */
     Reply join(NodeSettings settings, GenesisFile.Content content) throws IOException {
+        return join(settings, content, /* hasNewKeys= */ false);
+    }
+
+    /** Likewise. A node with new keys cannot be a founder, so it gets no warning that the genesis lacks its card. */
+    Reply join(NodeSettings settings, GenesisFile.Content content, boolean hasNewKeys) throws IOException {
         Genesis genesis = content.genesis();
         MemberCard own = MemberCard.read(settings.file(MemberCard.FILE));
         Optional<AccountId> shared = own.accountSharedBy(genesis);
@@ -84,7 +89,7 @@ final class NetworkJoiner {
             JoiningConsent.give(settings.file(JoiningConsent.FILE));
         }
         String advice = shared.map(NetworkJoiner::sharedAccountWarning)
-                .orElseGet(() -> advice(genesis, isValidator && isGovernor));
+                .orElseGet(() -> advice(genesis, isValidator && isGovernor, hasNewKeys));
         return Reply.ok(NetworkSetupCommands.summary(genesis) + peersLine(stored, genesis, isValidator) + advice)
                 .with("validator", isValidator && shared.isEmpty())
                 .with("governor", isGovernor && shared.isEmpty())
@@ -124,13 +129,16 @@ final class NetworkJoiner {
                 + "They can act in your name. Unless they are yours, stop here.";
     }
 
-    private static String advice(Genesis genesis, boolean hasOwnCard) {
+    private static String advice(Genesis genesis, boolean hasOwnCard, boolean hasNewKeys) {
         if (hasOwnCard) {
             return "Your card is in it unchanged. Next: tallystick run";
         }
-        return "Your card is NOT in it, or was changed. If you are a founder, stop here.\n"
+        return (hasNewKeys
+                        ? "Next"
+                        : "Your card is NOT in it, or was changed. If you are a founder, stop here.\nOtherwise")
                 + (genesis.economy().isPresent()
-                        ? "Otherwise: tallystick run. Your account needs the ledger's token for its calls."
-                        : "Otherwise send it to the governors, and at any time: tallystick run");
+                        ? ": tallystick run. Your account needs the ledger's token for its calls."
+                        : ": send your card to the governors. To add a validator, each runs:\ntallystick propose add CARD\n"
+                                + "You can start the node before that: tallystick run");
     }
 }

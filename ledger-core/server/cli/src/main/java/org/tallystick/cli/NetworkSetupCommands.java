@@ -107,8 +107,9 @@ final class NetworkSetupCommands {
                 return createNode(settings);
             }
             GenesisFile.Content content = joiner.verify(settings, program.file(network.get(0)), network.get(1));
+            boolean hasNewKeys = !Files.exists(settings.path(Setting.KEYS));
             Reply created = createNode(settings);
-            Reply joined = joiner.join(settings, content);
+            Reply joined = joiner.join(settings, content, hasNewKeys);
             Map<String, Object> json = new LinkedHashMap<>(created.json());
             json.putAll(joined.json());
             return new Reply(Exit.OK, created.text() + "\n" + joined.text(), json);
@@ -249,7 +250,7 @@ final class NetworkSetupCommands {
                     ? joinOwnNode(own.get(), content, cards)
                     : notJoined(genesis, "There is no node here, so none has joined.");
             Hash id = GenesisCodec.chainId(genesis);
-            String next = "\nSend " + out + " to all members, and confirm its id over a separate channel:\n" + id;
+            String next = "\nSend " + out + " to all members, and confirm its chain id over a separate channel:\n" + id;
             return new Reply(Exit.OK, reply.text() + next, reply.json()).with("id", id);
         }
 

@@ -84,6 +84,13 @@ final class StoreCommands {
                         List.of("tenant", "restore", program.tenant().get(), file.toString())));
             }
             NodeSettings settings = program.settingsAsOwner();
+            if (!Files.exists(settings.path(Setting.GENESIS))) {
+                throw Exit.USAGE.because(
+                        "there is no " + settings.path(Setting.GENESIS) + "; first copy the node's genesis"
+                                + " file, settings and keys to " + settings.path(Setting.DIRECTORY)
+                                + ", or give its --directory."
+                                + " On a host of many ledgers, give --tenant");
+            }
             Genesis genesis = settings.genesis();
             Path store = settings.storage().directory();
             if (settings.storage().hasDatabase()
@@ -94,6 +101,7 @@ final class StoreCommands {
             if (!Files.exists(file)) {
                 throw new NoSuchFileException(file.toString());
             }
+            long height;
             try (FileChannel lock = FileChannel.open(
                     settings.file("restore.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 if (lock.tryLock() == null) {
@@ -101,9 +109,11 @@ final class StoreCommands {
                 }
                 // An existing directory may be a mount point; staging must be on the same volume for the move.
                 Path staging = Files.exists(store) ? store.resolve("restoring") : settings.file("restoring");
-                restoreAtomically(settings, staging, store, genesis);
+                height = restoreAtomically(settings, staging, store, genesis);
             }
-            return Reply.ok("Restored. Next: tallystick run\n" + validatorAdvice(settings, genesis))
+            return Reply.ok("Restored up to block " + height + ". Next: tallystick run\n"
+                            + validatorAdvice(settings, genesis))
+                    .with("height", height)
                     .with("store", store);
         }
 
@@ -121,13 +131,14 @@ final class StoreCommands {
         }
 
         /** Restores into a staging directory, so that a bad backup or a signal leaves no partial store. */
-        private void restoreAtomically(NodeSettings settings, Path staging, Path store, Genesis genesis)
+        private long restoreAtomically(NodeSettings settings, Path staging, Path store, Genesis genesis)
                 throws IOException {
             AtomicFiles.deleteTree(staging); // left over from a killed restore
             AtomicFiles.createOwnerOnlyDirectory(staging);
             try {
-                settings.restore(file, RocksDbStorage.at(staging.resolve("store")), genesis);
+                long height = settings.restore(file, RocksDbStorage.at(staging.resolve("store")), genesis);
                 moveInto(staging.resolve("store"), store);
+                return height;
             } finally {
                 AtomicFiles.deleteTree(staging);
             }

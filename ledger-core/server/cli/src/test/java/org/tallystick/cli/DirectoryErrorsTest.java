@@ -91,7 +91,11 @@ class DirectoryErrorsTest extends Terminal {
         assertThat(type("a", "verify").err()).contains("there is no store");
         assertThatThrownBy(() -> settings.builder(List.of()).open().close()).hasMessageContaining("Mount its volume");
 
-        ok("a", "restore backup");
+        Files.move(home.resolve("genesis.json"), directory.resolve("genesis.json"));
+        assertThat(type("a", "restore backup").err()).contains("first copy the node's genesis file");
+        Files.move(directory.resolve("genesis.json"), home.resolve("genesis.json"));
+
+        assertThat(ok("a", "restore backup")).contains("Restored up to block 0.");
         assertThat(ok("a", "verify")).contains("Corrupt records: 0");
         assertThat(type("a", "restore backup").exit()).isEqualTo(Exit.IN_USE);
     }

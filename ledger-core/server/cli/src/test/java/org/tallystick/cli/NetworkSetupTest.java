@@ -32,10 +32,12 @@ class NetworkSetupTest extends Terminal {
         Files.writeString(
                 edited, Files.readString(directory.resolve("b/genesis.json")).replace("a.example", "x"));
         assertThat(ok("c", "init c --listen 0.0.0.0:7002 --join edited.json " + id))
-                .contains("NOT in it");
+                .contains("tallystick propose add CARD")
+                .doesNotContain("NOT in it");
         assertThat(settingsOf("c")).containsEntry("peers", "x:7000,10.0.0.2:7001");
         assertThat(MemberCard.read(directory.resolve("c/card.json")).address()).isEmpty();
         assertThat(directory.resolve("c/accept-code")).doesNotExist();
+        assertThat(ok("c", "join edited.json " + id)).contains("NOT in it", "tallystick propose add CARD");
     }
 
     @Test

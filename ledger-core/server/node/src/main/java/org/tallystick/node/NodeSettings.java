@@ -607,11 +607,16 @@ public final class NodeSettings implements AutoCloseable {
         return Files.exists(path(Setting.GENESIS)) || Files.exists(storage().directory());
     }
 
-    /** Restores a backup into empty storage, verified with the ledger's built-in engine and the settings {@code checkpoint} and {@code recoveries}. Blocks. */
-    public void restore(Path backup, Storage target, Genesis genesis) {
+    /**
+     * Restores a backup into empty storage, verified with the ledger's built-in engine and the settings {@code checkpoint} and
+     * {@code recoveries}. Blocks.
+     *
+     * @return the height of the backup's last block
+     */
+    public long restore(Path backup, Storage target, Genesis genesis) {
         ConsensusEngine engine = BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new);
         Checkpoint trusted = text(Setting.CHECKPOINT).isEmpty() ? Checkpoint.of(genesis) : checkpoint();
-        LedgerStores.restore(
+        return LedgerStores.restore(
                 backup, target, genesis, engine, trusted, Set.copyOf(each(Setting.RECOVERIES, Hash::fromHex)));
     }
 
