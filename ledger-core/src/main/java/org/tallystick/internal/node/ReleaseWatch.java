@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.tallystick.api.Health.MissingVersion;
 import org.tallystick.api.Health.ReleasePending;
 import org.tallystick.api.SubmitResult;
@@ -62,6 +64,9 @@ final class ReleaseWatch {
     private volatile Map<Release, Optional<MissingVersion>> verdicts = Map.of();
 
     private volatile Map<Release, Progress> progressByRelease = Map.of();
+
+    /** The call of the previous attempt, if it failed. */
+    private volatile Optional<Call<?>> failedCall = Optional.empty();
 
     private record Sample(long height, long millis) {}
 
@@ -182,14 +187,31 @@ final class ReleaseWatch {
 
     private void announceOnce() {
         nextTry = Long.MAX_VALUE;
-        CompletableFuture.supplyAsync(this::announce, thread)
+        AtomicReference<Optional<Call<?>>> call = new AtomicReference<>(Optional.empty());
+        CompletableFuture.supplyAsync(() -> announce(call::set), thread)
                 .thenCompose(sent -> sent)
                 .whenComplete((sent, error) -> {
-                    if (error != null) {
-                        LOG.warn("failed to announce a version; retrying: {}", error.getMessage());
-                    }
+                    logOutcome(call.get(), error);
                     nextTry = clock.monotonicMillis() + (error == null ? 0 : RETRY_MS);
                 });
+    }
+
+    /**
+     * Validators race to send their calls, and those that are pending when the release activates fail. Such a call is not due
+     * again, so only a call whose retry also fails is a problem.
+     */
+    private void logOutcome(Optional<Call<?>> call, Throwable error) {
+        boolean isRetry = call.isEmpty() || call.equals(failedCall);
+        failedCall = error == null ? Optional.empty() : call;
+        if (error != null && isRetry) {
+            boolean endsGracePeriod = call.orElse(null) instanceof RegistryContract.EndGracePeriod;
+            LOG.warn(
+                    "failed to {}; retrying: {}",
+                    endsGracePeriod ? "end the grace period of a release" : "announce a version",
+                    error.getMessage());
+        } else if (error != null) {
+            LOG.debug("a call for a release failed; it is retried if it is still due", error);
+        }
     }
 
     /** Returns the call with which a validator updates a release's progress, if that is out of date. */
@@ -201,8 +223,8 @@ final class ReleaseWatch {
         return carries && hasElapsed ? Optional.of(new RegistryContract.EndGracePeriod(release)) : Optional.empty();
     }
 
-    /** Sends the first call that is due from this validator. */
-    private CompletableFuture<Bytes> announce() {
+    /** Sends the first call that is due from this validator, after passing it to the listener. */
+    private CompletableFuture<Bytes> announce(Consumer<Optional<Call<?>>> onDue) {
         try (ChainView view = chain.view()) {
             StateReads state = view::state;
             ValidatorSet validators = view.head().epochInfo().config().validators();
@@ -215,6 +237,7 @@ final class ReleaseWatch {
                 for (Signer key : keys) {
                     Optional<Call<?>> due = dueCall(release, progress, key.publicKey(), missing.isEmpty());
                     if (validators.indexOf(key.publicKey()).isPresent() && due.isPresent()) {
+                        onDue.accept(due);
                         Bytes call = RegistryState.encode(due.get());
                         Transaction body =
                                 ValidatorCalls.of(view, key.publicKey(), RegistryContract.ID, call, clock.now());
