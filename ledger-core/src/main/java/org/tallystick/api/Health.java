@@ -481,9 +481,10 @@ public sealed interface Health {
 
             /** Describes what this node's operator must do. */
             public String remedy() {
-                return "Free disk space, for example with `tallystick prune --keep-blocks 256`"
-                        + " (LedgerOperations.prune), or restore write access. The node"
-                        + " resumes within about 10 seconds. Until then it gets no blocks, and so no erasure orders.";
+                return "Free disk space by enlarging the volume or removing other files, or restore write access. The node"
+                        + " resumes within about 10 seconds. Until then it gets no blocks, and so no erasure orders."
+                        + " As a last resort, `tallystick prune --keep-blocks 256` (LedgerOperations.prune) deletes older"
+                        + " blocks permanently: first write a backup to another disk, unless another node retains them.";
             }
         }
 

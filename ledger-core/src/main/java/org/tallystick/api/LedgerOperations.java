@@ -33,7 +33,8 @@ public interface LedgerOperations {
 
     /**
      * Deletes the blocks and historical state that a policy does not retain, and returns their space to the file system at once.
-     * The policy applies to this call only. Blocks that a {@link Projection} has not processed are retained.
+     * The policy applies to this call only. Blocks that a {@link Projection} has not processed are retained; those that a
+     * subscriber has not read are not. The deletion is permanent: write a {@link #backup} first, unless another node retains them.
      *
      * <p>The node keeps running. If its disk is full or at its quota, the store is instead closed, pruned and reopened, and
      * reads fail meanwhile. A crash at any point loses nothing that the policy retains.

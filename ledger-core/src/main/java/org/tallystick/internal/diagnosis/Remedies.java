@@ -91,7 +91,7 @@ final class Remedies {
     }
 
     static String freeDiskSpace(String name) {
-        return operatorOf(name) + " frees disk space, for example with `tallystick prune --keep-blocks 256`, or"
+        return operatorOf(name) + " frees disk space by enlarging the volume or removing other files, or"
                 + " restores write access. A running node then resumes automatically.";
     }
 

@@ -24,6 +24,11 @@ final class PruneCommand implements Remote {
             description = "Retain the last N blocks, at least 256. Default: the setting keep-blocks.")
     private Long keepBlocks;
 
+    @Option(
+            names = "--confirm",
+            description = "Confirm the permanent deletion of blocks that the setting keep-blocks retains.")
+    private boolean isConfirmed;
+
     @Override
     public Optional<Reply> runIfStopped(TallystickCli program) throws IOException {
         Optional<Retention> requested = requested();
@@ -34,6 +39,7 @@ final class PruneCommand implements Remote {
             throw Exit.USAGE.because(
                     "there is no store in " + settings.storage().directory() + "; is its volume mounted?");
         }
+        requireConfirmation(settings);
         // An application that embeds the node may retain historical state, which no setting shows.
         Retention retention = requested.orElseGet(
                 () -> new Retention(settings.retention().blocks(), Optional.empty(), /* oldState= */ true));
@@ -49,9 +55,20 @@ final class PruneCommand implements Remote {
 
     @Override
     public Reply run(RunningNode node) {
+        requireConfirmation(node.settings());
         LedgerOperations operations = node.ledger().operations();
         return reply(
                 requested().map(operations::prune).orElseGet(operations::prune).join(), node.settings());
+    }
+
+    /** No node knows whether its blocks are the last copy, so only its operator can decide to delete more than configured. */
+    private void requireConfirmation(NodeSettings settings) {
+        if (keepBlocks != null && !isConfirmed && keepBlocks < settings.retention().blocks().orElse(Long.MAX_VALUE)) {
+            throw Exit.USAGE.because("this permanently deletes the transactions, receipts, events and historical state of"
+                    + " all but the last " + keepBlocks + " blocks, also if a subscriber or relay has not read them."
+                    + " Unless another node retains them, first run tallystick backup FILE with a file on another disk."
+                    + " Then repeat this command with --confirm");
+        }
     }
 
     private Optional<Retention> requested() {

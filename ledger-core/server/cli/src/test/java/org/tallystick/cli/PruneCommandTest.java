@@ -63,14 +63,19 @@ class PruneCommandTest extends Terminal {
             head = ledger.head().height();
 
             assertThat(ok("a", "prune")).contains("from block 0 on", "tallystick prune --keep-blocks N");
-            assertThat(ok("a", "prune --keep-blocks 290"))
+            assertThat(type("a", "prune --keep-blocks 290").err())
+                    .contains("permanently deletes", "tallystick backup FILE", "--confirm");
+            assertThat(ledger.chain().firstRetained()).isZero();
+            assertThat(ok("a", "prune --keep-blocks 290 --confirm"))
                     .containsPattern("The store took \\d+ bytes .*, and now takes \\d+ bytes")
                     .contains("from block " + (head - 289) + " on", "set keep-blocks=290");
             assertThat(ledger.health().isRunning()).isTrue();
         }
         environment.put("TALLYSTICK_KEEP_BLOCKS", "280");
         assertThat(member("firstRetained", "a", "prune")).isEqualTo(Long.toString(head - 279));
-        assertThat(member("firstRetained", "a", "prune --keep-blocks 256")).isEqualTo(Long.toString(head - 255));
+        assertThat(type("a", "prune --keep-blocks 256").exit()).isEqualTo(Exit.USAGE);
+        assertThat(member("firstRetained", "a", "prune --keep-blocks 280")).isEqualTo(Long.toString(head - 279));
+        assertThat(member("firstRetained", "a", "prune --keep-blocks 256 --confirm")).isEqualTo(Long.toString(head - 255));
         assertThat(ok("a", "verify")).contains("Corrupt records: 0");
     }
 
@@ -97,7 +102,7 @@ class PruneCommandTest extends Terminal {
             }
             await().until(() -> ledger.health().describe().contains("`tallystick prune --keep-blocks 256`"));
 
-            System.out.println(ok("a", "prune --keep-blocks 256"));
+            System.out.println(ok("a", "prune --keep-blocks 256 --confirm"));
 
             await().atMost(Duration.ofMinutes(1)).until(() -> ledger.health().isRunning());
             assertThat(store.put("key", "more").join()).isGreaterThan(version);
