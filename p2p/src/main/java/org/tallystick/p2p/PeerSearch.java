@@ -13,7 +13,7 @@ import org.tallystick.model.NodeId;
  */
 final class PeerSearch {
     private static final String UNANSWERED =
-            "no response: the peer does not host this ledger, or does not admit this node";
+            "no response: the peer does not host this ledger, or does not admit this node, or is still starting";
     private static final int MAX_FAILURES = 20;
 
     private final PortContext port;

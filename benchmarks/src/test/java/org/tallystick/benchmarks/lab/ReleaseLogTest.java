@@ -53,7 +53,8 @@ class ReleaseLogTest {
             System.setErr(standardError);
         }
 
-        assertThat(caller.query(new RegistryContract.AllVersions()).versionOf("counter")).isEqualTo(2);
+        assertThat(caller.query(new RegistryContract.AllVersions()).versionOf("counter"))
+                .isEqualTo(2);
         assertThat(captured.toString(StandardCharsets.UTF_8).lines().filter(line -> line.contains("ReleaseWatch")))
                 .as("only the warning of the validator without consent")
                 .isNotEmpty()
@@ -62,8 +63,10 @@ class ReleaseLogTest {
 
     private void decide(Release release) {
         Proposal proposal = Proposal.of(0, caller.now().plusSeconds(3_600), List.of(SimContracts.encode(release)));
-        Receipt proposed = caller.call(governor(0), new GovernanceContract.Propose(proposal)).get(0);
-        var approval = new GovernanceContract.Approve(AccountCodec.idOf(governor(0).publicKey()), proposed.transactionId());
+        Receipt proposed = caller.call(governor(0), new GovernanceContract.Propose(proposal))
+                .get(0);
+        var approval =
+                new GovernanceContract.Approve(AccountCodec.idOf(governor(0).publicKey()), proposed.transactionId());
         caller.call(governor(1), approval);
         caller.call(governor(2), approval);
     }

@@ -46,7 +46,10 @@ final class WatermarkTracker {
         if (stored.isEmpty() && isFirstUse) {
             write(empty(watermark.declarations(), true));
         } else if (config.declaredLosses().contains(lossCode())) {
-            LOG.warn("the history up to {} is declared lost; this validator may sign there again", watermark.signed());
+            LOG.about(watermark.signed())
+                    .warn(
+                            "the history up to {} is declared lost; this validator may sign there again",
+                            watermark.signed());
             write(watermark.afterDeclaredLoss());
         }
     }

@@ -77,8 +77,8 @@ record LogMessage(
         return new LogMessage(logger, level, "", "", List.of(), shorten(textWithCause(), "..."), null);
     }
 
-    LogMessage withSuffix(String suffix) {
-        return new LogMessage(logger, level, subject, format, constants, text + suffix, thrown);
+    LogMessage between(String prefix, String suffix) {
+        return new LogMessage(logger, level, subject, format, constants, prefix + text + suffix, thrown);
     }
 
     private String textWithCause() {

@@ -15,7 +15,7 @@ final class RepetitionCounter {
     /** A message that has not occurred for this long is new again. */
     static final Duration EXPIRY = Duration.ofMinutes(10);
 
-    /** A report says how old the last occurrence is, so that it is not mistaken for the current state. */
+    /** A report starts with the age of the last occurrence, so that it is not mistaken for the current state. */
     private static final Duration MIN_REPORTED_AGE = Duration.ofSeconds(2);
 
     static final int MAX_ENTRIES = 512;
@@ -110,8 +110,8 @@ final class RepetitionCounter {
         long seconds = Math.max(1, Duration.ofNanos(now - entry.writtenAt).toSeconds());
         String times = entry.count == 1 ? "1 time" : entry.count + " times";
         Duration silence = Duration.ofNanos(now - entry.seenAt);
-        String age = silence.compareTo(MIN_REPORTED_AGE) < 0 ? "" : ", last " + silence.toSeconds() + " s ago";
-        reports.add(entry.latest.withSuffix(" (" + what + times + " in the last " + seconds + " s" + age + ")"));
+        String age = silence.compareTo(MIN_REPORTED_AGE) < 0 ? "" : silence.toSeconds() + " s ago: ";
+        reports.add(entry.latest.between(age, " (" + what + times + " in the last " + seconds + " s)"));
         entry.count = 0;
         entry.latest = null;
         entry.writtenAt = now;

@@ -66,7 +66,7 @@ class ThrottledLoggerTest {
                 .containsExactly(
                         "cannot write block 0 with a stack trace",
                         "cannot write block 100: java.io.IOException: disk full (repeated 100 times in the last 10 s)",
-                        "cannot write block 299: java.io.IOException: disk full (repeated 199 times in the last 60 s, last 40 s ago)");
+                        "40 s ago: cannot write block 299: java.io.IOException: disk full (repeated 199 times in the last 60 s)");
         assertThat(debugLines).hasSize(299);
         assertThat(scheduler.pending()).as("timers of a quiet scope").isZero();
     }
@@ -144,7 +144,7 @@ class ThrottledLoggerTest {
                 .containsExactly(
                         "rejected: HOURS, another reason",
                         "disk full",
-                        "rejected: DAYS, ottt (this or a similar message repeated 4989 times in the last 10 s, last 10 s ago)",
+                        "10 s ago: rejected: DAYS, ottt (this or a similar message repeated 4989 times in the last 10 s)",
                         "rejected: DAYS, after the flood");
     }
 

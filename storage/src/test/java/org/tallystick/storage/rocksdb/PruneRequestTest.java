@@ -78,7 +78,8 @@ class PruneRequestTest {
             await().until(() -> ledger.health() instanceof Health.Stalled);
             assertThat(ledger.health().describe())
                     .containsSubsequence("enlarging the volume", "permanently", "first write a backup");
-            assertThat(ledger.operations().backup(directory.resolve("backup")).join()).isEqualTo(ledger.head());
+            assertThat(ledger.operations().backup(directory.resolve("backup")).join())
+                    .isEqualTo(ledger.head());
 
             PruneResult result = ledger.operations().prune(LAST_BLOCKS).join();
 

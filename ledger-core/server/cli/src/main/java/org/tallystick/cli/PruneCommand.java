@@ -63,11 +63,15 @@ final class PruneCommand implements Remote {
 
     /** No node knows whether its blocks are the last copy, so only its operator can decide to delete more than configured. */
     private void requireConfirmation(NodeSettings settings) {
-        if (keepBlocks != null && !isConfirmed && keepBlocks < settings.retention().blocks().orElse(Long.MAX_VALUE)) {
-            throw Exit.USAGE.because("this permanently deletes the transactions, receipts, events and historical state of"
-                    + " all but the last " + keepBlocks + " blocks, also if a subscriber or relay has not read them."
-                    + " Unless another node retains them, first run tallystick backup FILE with a file on another disk."
-                    + " Then repeat this command with --confirm");
+        if (keepBlocks != null
+                && !isConfirmed
+                && keepBlocks < settings.retention().blocks().orElse(Long.MAX_VALUE)) {
+            throw Exit.USAGE.because(
+                    "this permanently deletes the transactions, receipts, events and historical state of"
+                            + " all but the last " + keepBlocks
+                            + " blocks, also if a subscriber or relay has not read them."
+                            + " Unless another node retains them, first run tallystick backup FILE with a file on another disk."
+                            + " Then repeat this command with --confirm");
         }
     }
 

@@ -81,7 +81,8 @@ final class StartProgress implements LedgerService {
                         || (lag.blocks() > 0 && lag.time().compareTo(Duration.ofSeconds(1)) >= 0))
                 .map(lag -> lag.problem().isPresent()
                         ? lag.suggestion()
-                        : "Writing the SQL tables: " + lag.blocks() + " blocks to go.");
+                        : "Writing the SQL tables: " + lag.blocks() + (lag.blocks() == 1 ? " block" : " blocks")
+                                + " to go.");
     }
 
     @Override

@@ -139,7 +139,7 @@ class NodeOutputIT extends Terminal {
                 .endsWith("The node has stopped.")
                 .contains(NOISE + "stdout", NOISE + "stderr", NOISE + "JUL")
                 .anyMatch(message -> message.startsWith("The node listens on"))
-                .filteredOn(message -> message.startsWith(NOISE + "Netty"))
+                .filteredOn(message -> message.contains(NOISE + "Netty"))
                 .satisfiesExactly(
                         first -> assertThat(first).endsWith("port 1"),
                         count -> assertThat(count).contains("port 100 (repeated 99 times"));

@@ -75,7 +75,8 @@ class PruneCommandTest extends Terminal {
         assertThat(member("firstRetained", "a", "prune")).isEqualTo(Long.toString(head - 279));
         assertThat(type("a", "prune --keep-blocks 256").exit()).isEqualTo(Exit.USAGE);
         assertThat(member("firstRetained", "a", "prune --keep-blocks 280")).isEqualTo(Long.toString(head - 279));
-        assertThat(member("firstRetained", "a", "prune --keep-blocks 256 --confirm")).isEqualTo(Long.toString(head - 255));
+        assertThat(member("firstRetained", "a", "prune --keep-blocks 256 --confirm"))
+                .isEqualTo(Long.toString(head - 255));
         assertThat(ok("a", "verify")).contains("Corrupt records: 0");
     }
 

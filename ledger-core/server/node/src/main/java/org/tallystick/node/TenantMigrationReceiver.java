@@ -122,7 +122,7 @@ final class TenantMigrationReceiver implements HostLink.Handler {
             removeEarlierCopy(slot);
             receive(request, connection);
             tenants.admit(sent.in(Stage.HERE, sent.generation(), register().self()));
-            LOG.info("Received tenant {} from host {}.", sent.name(), connection.peerId());
+            LOG.about(sent.name()).info("Received tenant {} from host {}.", sent.name(), connection.peerId());
             open(slot);
             return Response.of(Verdict.ACCEPTED, "");
         } finally {

@@ -133,7 +133,7 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
         }
         requireAccepted(response);
         register().put(leaving.in(Stage.MOVED));
-        LOG.info("The tenant {} has moved to {}.", slot.name, leaving.holder());
+        LOG.about(slot.name).info("The tenant {} has moved to {}.", slot.name, leaving.holder());
         tenants.reconcile(slot);
     }
 

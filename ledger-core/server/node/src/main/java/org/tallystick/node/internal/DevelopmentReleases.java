@@ -82,7 +82,9 @@ public final class DevelopmentReleases {
             if (obstacle().isEmpty()) {
                 new ReleaseProposer(ledger, account, changed).step();
                 await(versions -> changed.stream().allMatch(code -> isActive(code, versions)));
-                ThrottledLogger.of(DevelopmentReleases.class).info("development mode has released {}", changed);
+                ThrottledLogger.of(DevelopmentReleases.class)
+                        .about(changed)
+                        .info("development mode has released {}", changed);
             }
         } catch (CompletionException | IllegalArgumentException | IllegalStateException e) {
             throw ReleaseErrors.of(Throwables.unwrap(e));

@@ -67,7 +67,9 @@ public final class JoiningConsent {
             return Optional.empty();
         }
         return next.map(code -> {
-            ThrottledLogger.of(JoiningConsent.class).info("Accepting the code {}, as {} allows.", code, file);
+            ThrottledLogger.of(JoiningConsent.class)
+                    .about(code)
+                    .info("Accepting the code {}, as {} allows.", code, file);
             return ledger.governance().acceptCode(code);
         });
     }
