@@ -101,7 +101,7 @@ public record Diagnosis(Optional<String> leader, List<ValidatorState> validators
         BEHIND("behind"),
         /** The validator runs, but does not vote, for example because it might contradict a vote that it has lost. */
         SUSPENDED("voting suspended"),
-        /** The node's operator has not consented to released contract code. */
+        /** The node's operator has not consented to released contract code, or to a recovery. */
         AWAITING_CONSENT("waiting for consent"),
         /** Two processes run with one node key. */
         DUPLICATE_KEY("duplicate key"),
@@ -110,7 +110,13 @@ public record Diagnosis(Optional<String> leader, List<ValidatorState> validators
         /** The node cannot write to its disk, which is full, read-only or failing. */
         DISK_FULL("disk full or failing"),
         /** The node is frozen or overloaded, or has failed for another reason. */
-        UNRESPONSIVE("unresponsive");
+        UNRESPONSIVE("unresponsive"),
+        /** The validator claims that this node's key is duplicated, but too few confirm that to rule out a lie. */
+        UNCONFIRMED_CLAIM("unconfirmed claim"),
+        /** The node has stopped making progress, and has proof that the ledger has forked. */
+        FORKED("stopped by a fork"),
+        /** The node computes another result for a block than other nodes. */
+        DIVERGED("other results");
 
         private final String title;
 

@@ -398,7 +398,7 @@ public sealed interface Health {
          * No peers are connected.
          *
          * @param attempts the result of the last connection attempt for each configured address; at most 32
-         * @param findings the causes that are more specific than an unreachable address; at most eight
+         * @param findings the causes and remedies; at most eight, and none if all validators are merely unreachable
          */
         record NoPeers(List<String> attempts, List<Diagnosis.Finding> findings) implements StallReport {
             /** Copies the lists. */
@@ -419,7 +419,7 @@ public sealed interface Health {
             }
         }
 
-        /** Another process with this node's key is connected to the validators, which therefore reject this one. */
+        /** Another process runs with this node's key, and this one is rejected by validators or does not vote. */
         record DuplicateKey(Diagnosis.Finding finding) implements StallReport {
             @Override
             public String suggestion() {
@@ -442,9 +442,18 @@ public sealed interface Health {
         record RecoveryPending(RecoveryNotice recovery) implements StallReport {
             @Override
             public String suggestion() {
-                return "A peer offers the " + recovery.describe()
-                        + ". Ask the current governors for its id, since former governors can also sign a recovery."
-                        + " If they confirm it, accept it on this node.";
+                return evidence() + " " + remedy();
+            }
+
+            /** Describes the recovery. */
+            public String evidence() {
+                return "A peer offers the " + recovery.describe() + ".";
+            }
+
+            /** Describes what this node's operator must do. */
+            public String remedy() {
+                return "Ask the current governors for its id, since former governors can also sign a recovery. If they"
+                        + " confirm it, run `tallystick accept --recovery ID` (LedgerGovernance.acceptRecovery).";
             }
         }
 

@@ -50,6 +50,7 @@ final class LedgerPeers {
     private final Set<PeerChannel> channels = new HashSet<>(); // up or not
     private final Map<NodeId, InetAddress> essentialHosts = new HashMap<>();
     private final Map<NodeId, InetAddress> memberHosts = new HashMap<>();
+    private volatile Set<NodeId> replaceable = Set.of();
 
     /** May be called from any thread. */
     LedgerPeers(PortContext port, List<InetSocketAddress> bootstrap, NetworkContext context, NetworkListener listener) {
@@ -178,12 +179,12 @@ final class LedgerPeers {
 
     /**
      * Returns the reason, if any, why a channel cannot replace the one to another process with the same node key. The
-     * connected process stays as long as it responds to a probe, so that two processes never displace each other. A process
+     * connected process stays as long as it responds to a probe, unless the ledger has declared it replaceable. A process
      * that arrives both before and after that response ran at the same time as the connected one, which no restart does.
      */
     Optional<DisconnectCause> rivalryOf(PeerChannel newcomer) {
         PeerChannel current = peers.get(newcomer.peer());
-        if (current == null) {
+        if (current == null || replaceable.contains(newcomer.peer())) {
             return Optional.empty();
         }
         boolean isNew = current.addRival(newcomer.link().port());
@@ -196,6 +197,11 @@ final class LedgerPeers {
         return isNew || unanswered.isPresent()
                 ? rejection(DisconnectReason.DUPLICATE, "checking whether this node's previous process still runs")
                 : rejection(DisconnectReason.KEY_IN_USE, "another process with this node key is connected");
+    }
+
+    /** Thread-safe. */
+    void setReplaceable(Set<NodeId> nodes) {
+        replaceable = nodes;
     }
 
     /** How long a live peer may take to respond to a probe or an offer. */

@@ -3,6 +3,7 @@ package org.tallystick.p2p;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -152,6 +153,11 @@ final class NettyNetwork implements Network {
     @Override
     public List<ConnectionProblem> problems() {
         return ledger.problems().list();
+    }
+
+    @Override
+    public void setReplaceable(Set<NodeId> peers) {
+        ledger.setReplaceable(peers);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Hash;
@@ -63,6 +64,19 @@ class ConnectionProblemsTest extends TransportTestBase {
         first.network().close();
         await("the second takes over", () -> peer.listener().connected().size() == 2);
         assertThat(peer.network().problems()).map(ConnectionProblem::kind).doesNotContain(Kind.DUPLICATE_KEY);
+    }
+
+    @Test
+    void aSecondProcessTakesOverFromAReplaceableOne() {
+        TestNode peer = validator(1);
+        TestNode first = validator(2, peer);
+        awaitConnected(peer, first);
+        peer.network().setReplaceable(Set.of(idOf(2)));
+
+        TestNode second = validator(2, peer);
+
+        awaitConnected(peer, second);
+        await("the first is replaced", () -> !first.listener().disconnected().isEmpty());
     }
 
     @Test

@@ -43,7 +43,7 @@ public final class Diagnostician {
             observed.validators().stream()
                     .filter(validator -> validator.connection() != Connection.SELF)
                     .forEach(validator ->
-                            peerFindings.addAll(new PeerClassifier(observed, clocks, validator).findings()));
+                            peerFindings.addAll(new PeerClassifier(observed, clocks, ownDuplicateKey.isPresent(), validator).findings()));
             observed.problems().forEach(problem -> ofOtherNode(problem).ifPresent(peerFindings::add));
         }
         if (isDisplaced()) { // its peers reject it, so it cannot tell which of them run
@@ -150,7 +150,7 @@ public final class Diagnostician {
         }
         // Other causes matter only if a validator does not vote. A one-way link or a relay, for example, may be
         // intended.
-        Set<Cause> alwaysRelevant = Set.of(Cause.DUPLICATE_KEY, Cause.CLOCK_SKEW, Cause.SATURATED_LINK);
+        Set<Cause> alwaysRelevant = Set.of(Cause.DUPLICATE_KEY, Cause.UNCONFIRMED_CLAIM, Cause.CLOCK_SKEW, Cause.SATURATED_LINK);
         int offline = running.warningsOf(Health.ValidatorsOffline.class).size();
         Set<Optional<String>> notVoting = names(validator -> offline > 0 && !validator.isVoting());
         warnings.addAll(
@@ -160,13 +160,12 @@ public final class Diagnostician {
     }
 
     private StallReport explain(StallReport report) {
-        boolean lacksPeers = report instanceof StallReport.NoPeers
-                || report instanceof StallReport.NoQuorum
-                || report instanceof StallReport.VotingSuspended;
-        if (lacksPeers && ownDuplicateKey.isPresent() && (isDisplaced() || isRejected())) {
+        if (ownDuplicateKey.isPresent() && isExplainedByDuplicate(report)) {
             return new StallReport.DuplicateKey(ownDuplicateKey.get());
         } else if (report instanceof StallReport.NoPeers noPeers) {
-            return new StallReport.NoPeers(noPeers.attempts(), select(finding -> finding.cause() != Cause.UNREACHABLE));
+            // The attempts describe unreachable validators. Findings replace them, so they must then name those too.
+            boolean isSpecific = peerFindings.stream().anyMatch(finding -> finding.cause() != Cause.UNREACHABLE);
+            return new StallReport.NoPeers(noPeers.attempts(), select(finding -> isSpecific));
         } else if (report instanceof StallReport.NoQuorum noQuorum) {
             // A validator that only waits for absent ones is not a cause.
             Set<Optional<String>> absent = names(validator -> !validator.isVoting()
@@ -180,10 +179,12 @@ public final class Diagnostician {
         return report;
     }
 
-    private boolean isRejected() {
-        return observed.problems().stream()
-                .filter(problem -> problem.kind() == Kind.OWN_KEY_IN_USE)
-                .anyMatch(problem -> problem.node().flatMap(this::validatorOf).isPresent());
+    /** The duplicate also replaces a suspension, whose remedy would let a second process vote. */
+    private boolean isExplainedByDuplicate(StallReport report) {
+        boolean lacksPeers = report instanceof StallReport.NoPeers || report instanceof StallReport.NoQuorum;
+        boolean isRejected = observed.validators().stream().anyMatch(observed::isRejectedBy);
+        return report instanceof StallReport.VotingSuspended
+                || (lacksPeers && (isDisplaced() || isRejected));
     }
 
     /** This node's other findings are derived from its health, which therefore need not repeat them. */

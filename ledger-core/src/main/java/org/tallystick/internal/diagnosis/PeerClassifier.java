@@ -8,13 +8,15 @@ import java.util.stream.Stream;
 import org.tallystick.api.Diagnosis.Cause;
 import org.tallystick.api.Diagnosis.Connection;
 import org.tallystick.api.Diagnosis.Finding;
+import org.tallystick.api.Health;
+import org.tallystick.api.Health.StallReport;
 import org.tallystick.internal.diagnosis.Observations.ObservedValidator;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.transport.ConnectionProblem;
 import org.tallystick.spi.transport.ConnectionProblem.Kind;
 
 /** Classifies the problems of one other validator. Only this node's observations and that validator's own report count. */
-record PeerClassifier(Observations observed, ClockComparison clocks, ObservedValidator validator) {
+record PeerClassifier(Observations observed, ClockComparison clocks, boolean isOwnKeyDuplicated, ObservedValidator validator) {
     private static final int MAX_ATTEMPTS = 4;
     private static final int MAX_DETAIL_LENGTH = 200;
 
@@ -26,6 +28,18 @@ record PeerClassifier(Observations observed, ClockComparison clocks, ObservedVal
                         "Two running processes have proven its node key. This node stays connected to the first, and"
                                 + " rejects the one at " + hostOf(problem) + ".",
                         Remedies.stopDuplicate(name()))));
+        if (!isOwnKeyDuplicated && observed.claimsDuplicateKey(validator)) {
+            findings.add(finding(
+                    Cause.UNCONFIRMED_CLAIM,
+                    (observed.isRejectedBy(validator) ? "It rejects this node, and claims" : "It claims")
+                            + " that a second process has this node's key. Too few validators confirm that.",
+                    Remedies.checkClaim(name())));
+        }
+        if (observed.health() instanceof Health.Stalled stalled
+                && stalled.report() instanceof StallReport.DivergedResults diverged
+                && diverged.validator().equals(name())) {
+            findings.add(finding(Cause.DIVERGED, SafeText.line(diverged.suggestion()), Remedies.compareResults(name())));
+        }
         if (!validator.isConnected()) {
             absence().ifPresent(findings::add);
         } else if (validator.isHeard()) {
@@ -43,7 +57,7 @@ record PeerClassifier(Observations observed, ClockComparison clocks, ObservedVal
     }
 
     private Optional<Finding> absence() {
-        if (problem(Kind.OWN_KEY_IN_USE).isPresent()) {
+        if (isOwnKeyDuplicated && observed.isRejectedBy(validator)) {
             return Optional.empty(); // it runs and is reachable; this node is the problem
         }
         return problem(Kind.OTHER_VERSION)
@@ -92,37 +106,38 @@ record PeerClassifier(Observations observed, ClockComparison clocks, ObservedVal
 
     private Optional<Finding> condition(NodeReport report) {
         String name = name();
-        return switch (report.condition()) {
+        NodeCondition condition = report.condition();
+        return switch (condition) {
             case NORMAL -> Optional.empty();
             case CONFIRMING ->
-                reported(
-                        Cause.SUSPENDED,
-                        "it waits for other validators to confirm its votes",
-                        Remedies.awaitConfirmation(name));
-            case LOST_JOURNAL ->
-                reported(Cause.SUSPENDED, "it has lost votes of this epoch", Remedies.resumeVoting(name));
+                reported(condition, "it waits for other validators to confirm its votes", Remedies.awaitConfirmation(name));
+            case LOST_JOURNAL -> reported(condition, "it has lost votes of this epoch", Remedies.resumeVoting(name));
             case BELOW_WATERMARK ->
-                reported(Cause.SUSPENDED, "its store is older than its last vote", Remedies.resumeVoting(name));
+                reported(condition, "its store is older than its last vote", Remedies.resumeVoting(name));
             case NO_VOTING_KEY ->
-                reported(Cause.SUSPENDED, "it does not have its voting key", Remedies.provideVotingKey(name));
-            case BEHIND -> reported(Cause.BEHIND, "it is catching up", Remedies.awaitSync(name));
-            case BLOCKED -> reported(Cause.UNRESPONSIVE, "its consensus thread is blocked", Remedies.inspect(name));
-            case DISK_UNAVAILABLE ->
-                reported(Cause.DISK_FULL, "it cannot write to its disk", Remedies.freeDiskSpace(name));
+                reported(condition, "it does not have its voting key", Remedies.provideVotingKey(name));
+            case BEHIND -> reported(condition, "it is catching up", Remedies.awaitSync(name));
+            case CANNOT_SYNC -> reported(condition, "it cannot catch up", Remedies.followStatus(name));
+            case BLOCKED -> reported(condition, "its consensus thread is blocked", Remedies.inspect(name));
+            case DISK_UNAVAILABLE -> reported(condition, "it cannot write to its disk", Remedies.freeDiskSpace(name));
             case AWAITS_CONSENT ->
-                reported(
-                        Cause.AWAITING_CONSENT,
-                        "its operator has not consented to released code",
-                        Remedies.consent(name));
-            case LACKS_VERSION ->
-                reported(Cause.OTHER_VERSION, "it cannot run a released version", Remedies.upgrade(name));
-            case FAILED -> reported(Cause.UNRESPONSIVE, "it has failed", Remedies.inspect(name));
+                reported(condition, "its operator has not consented to released code", Remedies.consent(name));
+            case AWAITS_RECOVERY ->
+                reported(condition, "its operator has not accepted a recovery", Remedies.acceptRecovery(name));
+            case LACKS_VERSION -> reported(condition, "it cannot run a released version", Remedies.upgrade(name));
+            case FORKED -> reported(condition, "it has proof of a fork", Remedies.followStatus(name));
+            case DIVERGED -> reported(condition, "it cannot reproduce a final block", Remedies.followStatus(name));
+            case FAILED -> reported(condition, "it has failed", Remedies.inspect(name));
         };
     }
 
-    private Optional<Finding> reported(Cause cause, String statement, String remedy) {
+    private Optional<Finding> reported(NodeCondition condition, String statement, String remedy) {
+        return condition.cause().map(cause -> reported(cause, statement, remedy));
+    }
+
+    private Finding reported(Cause cause, String statement, String remedy) {
         String source = validator.isConnected() ? "It reports that " : "When it left the network, it reported that ";
-        return Optional.of(finding(cause, source + statement + ".", remedy));
+        return finding(cause, source + statement + ".", remedy);
     }
 
     private Optional<Finding> oneWay() {
@@ -148,7 +163,7 @@ record PeerClassifier(Observations observed, ClockComparison clocks, ObservedVal
                     Remedies.addBandwidth(name())));
         }
         return report().filter(NodeReport::isSaturated)
-                .flatMap(report -> reported(
+                .map(report -> reported(
                         Cause.SATURATED_LINK,
                         "it has more data queued for this node than the link carries",
                         Remedies.addBandwidth(name())));
@@ -176,7 +191,7 @@ record PeerClassifier(Observations observed, ClockComparison clocks, ObservedVal
     }
 
     private Optional<ConnectionProblem> problem(Kind kind) {
-        return problems(kind).findFirst();
+        return observed.problem(kind, validator.node());
     }
 
     private Finding finding(Cause cause, String evidence, String remedy) {

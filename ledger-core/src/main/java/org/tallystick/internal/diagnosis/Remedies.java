@@ -57,8 +57,8 @@ final class Remedies {
     }
 
     static String awaitConfirmation(String name) {
-        return "This is normal after a start, and usually ends within seconds. " + operatorOf(name)
-                + " runs `tallystick status` if it lasts, to see what it waits for.";
+        return "It resumes once enough validators are connected to it and running. " + operatorOf(name)
+                + " runs `tallystick status` to see what it waits for.";
     }
 
     static String resumeVoting(String name) {
@@ -80,9 +80,28 @@ final class Remedies {
                 + " `tallystick accept HASH`; no restart is needed.";
     }
 
+    static String acceptRecovery(String name) {
+        return operatorOf(name) + " asks the current governors for the id of their recovery, and runs"
+                + " `tallystick accept --recovery ID`; no restart is needed.";
+    }
+
+    static String followStatus(String name) {
+        return operatorOf(name) + " runs `tallystick status`, and applies the remedy that it prints.";
+    }
+
+    static String compareResults(String name) {
+        return "The operators of " + name + " and of this node compare `tallystick --version` with that of the other"
+                + " validators. If it is the same, the governors pause the contract that is not deterministic.";
+    }
+
     static String stopDuplicate(String name) {
-        return operatorOf(name) + " stops the process that was started last, and never starts it with this key again."
-                + " If that operator runs only one, the key may be compromised: notify the governors.";
+        return operatorOf(name) + " keeps the process that has the current store and signing watermark, and stops the"
+                + " other one. If that operator runs only one, the key may be compromised: notify the governors.";
+    }
+
+    static String checkClaim(String name) {
+        return "Keep this node running. Its operator checks that no copy of it runs; if none does, " + name
+                + " is faulty, and its operator inspects it.";
     }
 
     static String addBandwidth(String name) {

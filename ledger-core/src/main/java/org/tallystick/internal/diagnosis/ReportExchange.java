@@ -1,6 +1,7 @@
 package org.tallystick.internal.diagnosis;
 
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,9 @@ public final class ReportExchange {
     /** A delay makes a clock seem behind, so the highest sample counts. It loses one part in so many of its age. */
     private static final int SAMPLE_DECAY = 10;
 
+    /** For this long, a process that does not vote keeps its connection against another one with its key. */
+    private static final long REPLACEABLE_AFTER_MILLIS = 5_000;
+
     /**
      * What this node reports.
      *
@@ -58,6 +62,11 @@ public final class ReportExchange {
         private boolean isSaturated;
         private int deafRounds;
         private long ownHeightAtStatus;
+        private OptionalLong obstructsSince = OptionalLong.empty();
+
+        private boolean makesProgress() {
+            return received == null || received.condition().makesProgress();
+        }
     }
 
     private final NodeId self;
@@ -149,7 +158,35 @@ public final class ReportExchange {
                 state.sent = null;
             }
         });
+        network.setReplaceable(replaceable(own));
         sendChanges(own);
+    }
+
+    /**
+     * Returns the validators whose connected process does not vote, while it keeps out another one with its key. Otherwise a
+     * stale copy that connects during a restart would exclude the process that has the vote journal.
+     */
+    private Set<NodeId> replaceable(OwnState own) {
+        long now = monotonicMillis.getAsLong();
+        Set<NodeId> duplicated = duplicated();
+        Set<NodeId> replaceable = new HashSet<>();
+        peers.forEach((peer, state) -> {
+            boolean obstructs = duplicated.contains(peer)
+                    && own.validators().indexOf(peer).isPresent()
+                    && !(own.isHeard().test(peer) && state.makesProgress());
+            state.obstructsSince = obstructs ? OptionalLong.of(state.obstructsSince.orElse(now)) : OptionalLong.empty();
+            if (now - state.obstructsSince.orElse(now) >= REPLACEABLE_AFTER_MILLIS) {
+                replaceable.add(peer);
+            }
+        });
+        return Set.copyOf(replaceable);
+    }
+
+    private Set<NodeId> duplicated() {
+        return network.problems().stream()
+                .filter(problem -> problem.kind() == ConnectionProblem.Kind.DUPLICATE_KEY)
+                .flatMap(problem -> problem.node().stream())
+                .collect(Collectors.toSet());
     }
 
     private boolean hasClockStepped() {
@@ -174,10 +211,7 @@ public final class ReportExchange {
             PeerState state = peers.get(node);
             heard.set(i, state != null && state.isConnected && own.isHeard().test(node));
         }
-        Set<NodeId> duplicated = network.problems().stream()
-                .filter(problem -> problem.kind() == ConnectionProblem.Kind.DUPLICATE_KEY)
-                .flatMap(problem -> problem.node().stream())
-                .collect(Collectors.toSet());
+        Set<NodeId> duplicated = duplicated();
         peers.forEach((peer, state) -> {
             NodeReport report = new NodeReport(
                     own.condition(),

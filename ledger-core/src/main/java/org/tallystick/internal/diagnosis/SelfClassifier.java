@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.tallystick.api.Diagnosis.Cause;
 import org.tallystick.api.Diagnosis.Connection;
 import org.tallystick.api.Diagnosis.Finding;
@@ -11,9 +13,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Health.Failure;
 import org.tallystick.api.Health.StallReport;
 import org.tallystick.internal.diagnosis.Observations.ObservedValidator;
-import org.tallystick.model.NodeId;
 import org.tallystick.model.SafeText;
-import org.tallystick.spi.transport.ConnectionProblem;
 import org.tallystick.spi.transport.ConnectionProblem.Kind;
 
 /** Classifies the problems of this node. Where its health has a remedy, the finding repeats it. */
@@ -22,21 +22,20 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
 
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
-        duplicateKey().ifPresent(findings::add);
-        boolean hasDuplicate = !findings.isEmpty();
-        Health health = observed.health();
-        if (health instanceof Health.Stalled stalled) {
-            stall(stalled.report()).ifPresent(findings::add);
-        } else if (health instanceof Health.Failed failed) {
-            findings.add(failure(failed.failure()));
-        } else if (isSyncing()) {
-            findings.add(finding(Cause.BEHIND, health.describe(), Remedies.awaitSync(THIS_NODE)));
+        if (observed.isKeyDuplicated()) {
+            findings.add(duplicateKey());
         }
+        Health health = observed.health();
+        Optional<NodeCondition> condition = NodeCondition.of(health);
+        condition.map(this::ofHealth).ifPresent(findings::add);
         health.warningsOf(Health.MissingVersion.class).forEach(missing -> findings.add(version(missing)));
+        // The remedy would let a second process vote, or continue an epoch that a recovery has ended.
+        boolean isRemedyHarmful =
+                observed.isKeyDuplicated() || condition.equals(Optional.of(NodeCondition.AWAITS_RECOVERY));
         // Every restarted validator waits for its peers and their blocks, which is not a problem of its own.
+        boolean isWaitExplained = condition.isPresent() || hasNoPeers();
         observed.suspension()
-                .filter(suspended -> !hasDuplicate) // the remedy would let a second process vote
-                .filter(suspended -> !suspended.remedy().isEmpty() || !(isSyncing() || hasNoPeers()))
+                .filter(suspended -> !isRemedyHarmful && !(suspended.remedy().isEmpty() && isWaitExplained))
                 .ifPresent(suspended -> findings.add(finding(
                         Cause.SUSPENDED,
                         "This validator does not vote: " + suspended.reason() + ".",
@@ -45,78 +44,54 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
         return findings;
     }
 
-    private boolean isSyncing() {
-        return observed.health() instanceof Health.CatchingUp || observed.health() instanceof Health.SnapshotSync;
-    }
-
     private boolean hasNoPeers() {
         return observed.health() instanceof Health.Stalled stalled && stalled.report() instanceof StallReport.NoPeers;
     }
 
-    /** The evidence is a proof of this node's key by another process, or the claim of a validator, never that of another peer. */
-    private Optional<Finding> duplicateKey() {
-        List<String> witnesses = observed.validators().stream()
-                .filter(validator ->
-                        problem(Kind.OWN_KEY_IN_USE, validator.node()).isPresent())
-                .map(ObservedValidator::name)
-                .toList();
-        List<String> reporters = observed.validators().stream()
-                .filter(validator -> validator.isConnected()
-                        && validator
-                                .peer()
-                                .report()
-                                .filter(NodeReport::isKeyDuplicated)
-                                .isPresent())
-                .map(ObservedValidator::name)
-                .toList();
+    private Finding duplicateKey() {
+        String witnesses = names(observed::isRejectedBy);
+        String reporters = names(ObservedValidator::reportsDuplicateKey);
         List<String> evidence = new ArrayList<>();
-        problem(Kind.DUPLICATE_KEY, observed.self())
+        observed.problem(Kind.DUPLICATE_KEY, observed.self())
                 .ifPresent(problem -> evidence.add(
                         "Another process at " + PeerClassifier.hostOf(problem) + " has proven this node's key."));
         if (!witnesses.isEmpty()) {
-            evidence.add("This process is rejected by " + String.join(", ", witnesses)
+            evidence.add("This process is rejected by " + witnesses
                     + ", because another one with its key connected first.");
         }
         if (!reporters.isEmpty()) {
-            evidence.add("This process connected first; a second one with its key is rejected by "
-                    + String.join(", ", reporters) + ".");
+            evidence.add("This process connected first; a second one with its key is rejected by " + reporters + ".");
         }
-        return evidence.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        finding(Cause.DUPLICATE_KEY, String.join(" ", evidence), Remedies.stopDuplicate(THIS_NODE)));
+        observed.suspension()
+                .filter(suspended -> !suspended.remedy().isEmpty())
+                .ifPresent(suspended -> evidence.add("This process does not vote: " + suspended.reason() + "."));
+        return finding(Cause.DUPLICATE_KEY, String.join(" ", evidence), Remedies.stopDuplicate(THIS_NODE));
     }
 
-    private Optional<ConnectionProblem> problem(Kind kind, NodeId node) {
-        return observed.problems().stream()
-                .filter(problem -> problem.kind() == kind && problem.node().equals(Optional.of(node)))
-                .findFirst();
+    private String names(Predicate<ObservedValidator> which) {
+        return observed.validators().stream()
+                .filter(which)
+                .map(ObservedValidator::name)
+                .collect(Collectors.joining(", "));
     }
 
-    private Optional<Finding> stall(StallReport report) {
-        if (report instanceof StallReport.StorageUnavailable storage) {
-            return Optional.of(finding(Cause.DISK_FULL, storage.evidence(), storage.remedy()));
-        } else if (report instanceof StallReport.VersionNeeded needed) {
-            return Optional.of(version(needed.missing()));
-        } else if (report instanceof StallReport.BlocksPrunedByPeers
-                || report instanceof StallReport.SnapshotUnavailable) {
-            return Optional.of(ofHealth(Cause.BEHIND));
-        } else if (report instanceof StallReport.KeyUnavailable || report instanceof StallReport.OutOfMemory) {
-            return Optional.of(ofHealth(Cause.UNRESPONSIVE));
-        }
-        return Optional.empty();
-    }
-
-    private Finding failure(Failure failure) {
-        if (failure instanceof Failure.VersionMissing stopped) {
-            return version(stopped.missing());
-        }
-        return ofHealth(failure instanceof Failure.StorageFailed ? Cause.DISK_FULL : Cause.UNRESPONSIVE);
-    }
-
-    private Finding ofHealth(Cause cause) {
+    private Finding ofHealth(NodeCondition condition) {
+        Cause cause = condition.cause().orElseThrow();
         Health health = observed.health();
-        return finding(cause, "This node's state is " + health.code() + ".", health.describe());
+        if (health instanceof Health.Failed failed && failed.failure() instanceof Failure.VersionMissing stopped) {
+            return version(stopped.missing());
+        } else if (health instanceof Health.Stalled stalled) {
+            if (stalled.report() instanceof StallReport.VersionNeeded needed) {
+                return version(needed.missing());
+            } else if (stalled.report() instanceof StallReport.StorageUnavailable storage) {
+                return finding(cause, storage.evidence(), storage.remedy());
+            } else if (stalled.report() instanceof StallReport.RecoveryPending pending) {
+                return finding(cause, pending.evidence(), pending.remedy());
+            }
+        }
+        return condition == NodeCondition.BEHIND
+                ? finding(cause, health.describe(), Remedies.awaitSync(THIS_NODE))
+                : finding(cause, "This node's state is " + health.code() + ".", health.describe());
     }
 
     private Finding version(Health.MissingVersion missing) {

@@ -67,7 +67,7 @@ public final class LedgerClock {
         long offset = runtime.wallClockMillis() - steady;
         boolean jumped = offset > highest + MAX_AHEAD_MS;
         if (jumped && steady - trustedAt >= JUMP_CONFIRMATION_MS) {
-            Arrays.fill(blockOffsets, UNKNOWN); // after a suspend, the monotonic clock is the one that lags
+            forgetBlocks(); // after a suspend, the monotonic clock is the one that lags
             jumped = false;
         }
         if (!jumped) {
@@ -98,6 +98,18 @@ public final class LedgerClock {
     /** Records the timestamp of a newly produced block. */
     public synchronized void observe(BlockHeader block) {
         blockOffsets[(int) (block.height() % blockOffsets.length)] = block.timestamp() - base();
+    }
+
+    /** Whether the host's clock is too far ahead of the time that recent blocks imply, and has not just jumped. */
+    public synchronized boolean isAheadOfBlocks() {
+        long offset = runtime.wallClockMillis() - base();
+        long newest = newest();
+        return newest != UNKNOWN && offset - newest >= MAX_AHEAD_MS && offset <= highest + MAX_AHEAD_MS;
+    }
+
+    /** Follows the host's clock until the next block, as after a start. */
+    public synchronized void forgetBlocks() {
+        Arrays.fill(blockOffsets, UNKNOWN);
     }
 
     private long newest() {

@@ -8,7 +8,11 @@ final class ChainProgress {
     /** Longer than it takes for all nodes to learn of a validator's first vote. */
     private static final int RECENT_ROUNDS = 3;
 
+    /** A start takes fewer rounds, if enough validators are running. */
+    private static final int START_ROUNDS = 30;
+
     private long height;
+    private int roundsSinceStart;
     private int roundsWithoutBlock = RECENT_ROUNDS;
     private int roundsWaited;
     private int roundsExcluded;
@@ -22,8 +26,10 @@ final class ChainProgress {
      *
      * @param waiting whether transactions are waiting for a block
      * @param confirming whether this validator is still waiting for the others to confirm its vote journal
+     * @param isIdle whether rounds are rare from now on
      */
-    synchronized void round(long currentHeight, boolean waiting, boolean confirming) {
+    synchronized void round(long currentHeight, boolean waiting, boolean confirming, boolean isIdle) {
+        roundsSinceStart = isIdle ? START_ROUNDS : Math.min(roundsSinceStart + 1, START_ROUNDS);
         boolean advanced = currentHeight != height;
         height = currentHeight;
         roundsWithoutBlock = advanced ? 0 : Math.min(roundsWithoutBlock + 1, RECENT_ROUNDS);
@@ -38,6 +44,11 @@ final class ChainProgress {
         } else if (isRecent(currentHeight)) {
             roundsExcluded = Math.min(roundsExcluded + 1, RECENT_ROUNDS);
         }
+    }
+
+    /** Whether the node started within about the last 15 seconds. */
+    synchronized boolean isStarting() {
+        return roundsSinceStart < START_ROUNDS;
     }
 
     /** Whether a block became final within about the last two seconds. */

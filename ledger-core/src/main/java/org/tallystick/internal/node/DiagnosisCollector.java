@@ -34,6 +34,7 @@ record DiagnosisCollector(HealthMonitor monitor) {
                 isOnNetwork ? monitor.driver().leader() : Optional.empty(),
                 isOnNetwork,
                 observe(validators, isOnNetwork ? monitor.present(validators) : new BitSet()),
+                validators.maxFaulty(),
                 isOnNetwork ? monitor.peerNetwork().problems() : List.of()));
     }
 
@@ -51,6 +52,7 @@ record DiagnosisCollector(HealthMonitor monitor) {
             observed.add(new ObservedValidator(
                     names.get(i),
                     node,
+                    validators.power(i),
                     connections.getOrDefault(node, Connection.NONE),
                     liveness.isAlive(node),
                     voting.get(i),

@@ -46,6 +46,7 @@ import org.tallystick.support.TaskWarnings;
  *
  * @param stakeWarnings the latest warnings about this validator's stake
  * @param taskWarnings the warnings of background tasks that end with this node, not with its supervisor
+ * @param healthCondition the condition that the health showed in the last round
  * @param lastSentStatus the last status sent to peers
  */
 record HealthMonitor(
@@ -67,6 +68,7 @@ record HealthMonitor(
         ChainProgress blocks,
         AtomicReference<List<Health.Warning>> stakeWarnings,
         TaskWarnings taskWarnings,
+        AtomicReference<Optional<NodeCondition>> healthCondition,
         AtomicReference<byte[]> lastSentStatus) {
     private static final long ROUND_MS = 500;
 
@@ -87,7 +89,7 @@ record HealthMonitor(
     void round(boolean isIdle) {
         long round = synchronizer.liveness().nextRound();
         EngineStatus now = driver.status();
-        blocks.round(chain.head().height(), now.waiting() || isStuck(), now.role() == Role.CONFIRMING);
+        blocks.round(chain.head().height(), now.waiting() || isStuck(), now.role() == Role.CONFIRMING, isIdle);
         followReleases();
         forkDetector.compareReachedHeads();
         byte[] status = synchronizer.liveness().status(chain.head(), self, votes(), isIdle);
@@ -96,6 +98,10 @@ record HealthMonitor(
         if (!Arrays.equals(lastSentStatus.getAndSet(status), status) || (validates && !isIdle && round % 2 == 0)) {
             peerNetwork.peers().forEach(peer -> peerNetwork.send(peer.id(), MessageKind.STATUS, status));
         }
+        if (areBlocksStale()) {
+            clock.forgetBlocks();
+        }
+        healthCondition.set(NodeCondition.of(health()));
         reports.round(ownState(), isIdle);
     }
 
@@ -108,7 +114,7 @@ record HealthMonitor(
         Optional<Health.Failure> failure = lifecycle.failure();
         ValidatorSet validators = chain.head().epochInfo().config().validators();
         return new ReportExchange.OwnState(
-                failure.map(NodeCondition::of).orElseGet(() -> condition(validators)),
+                failure.map(NodeCondition::of).or(healthCondition::get).orElseGet(() -> condition(validators)),
                 failure.isPresent(),
                 validators,
                 synchronizer.liveness()::isAlive);
@@ -125,7 +131,7 @@ record HealthMonitor(
                 && status.epoch() == validators.epoch()
                 && validators.indexOf(self).isPresent();
         return switch (status.role()) {
-            case CONFIRMING -> NodeCondition.CONFIRMING;
+            case CONFIRMING -> blocks.isStarting() ? NodeCondition.NORMAL : NodeCondition.CONFIRMING;
             case LOST_JOURNAL -> NodeCondition.LOST_JOURNAL;
             case BELOW_WATERMARK -> NodeCondition.BELOW_WATERMARK;
             case OBSERVER -> shouldVote ? NodeCondition.NO_VOTING_KEY : NodeCondition.NORMAL;
@@ -137,13 +143,30 @@ record HealthMonitor(
         };
     }
 
-    /** Returns why this validator does not vote, if it is suspended. */
+    /** Returns why this validator does not vote, if it is suspended. The short wait after every start does not count. */
     Optional<StallReport.VotingSuspended> suspension() {
         EngineStatus status = driver.status();
         return switch (status.role()) {
             case VALIDATOR, OBSERVER -> Optional.empty();
-            case CONFIRMING, LOST_JOURNAL, BELOW_WATERMARK -> Optional.of(suspension(status));
+            case CONFIRMING ->
+                Optional.of(suspension(status))
+                        .filter(suspended -> !blocks.isStarting() || !suspended.remedy().isEmpty());
+            case LOST_JOURNAL, BELOW_WATERMARK -> Optional.of(suspension(status));
         };
+    }
+
+    /**
+     * Whether recent blocks imply an earlier time than the host's clock, although an honest validator's clock agrees with it.
+     * Those blocks were then delayed, for example by an outage of the quorum.
+     */
+    private boolean areBlocksStale() {
+        if (!clock.isAheadOfBlocks()) {
+            return false;
+        }
+        ValidatorSet validators = chain.head().epochInfo().config().validators();
+        IntPredicate agrees = i -> reports.observationOf(validators.get(i).node()).clockOffsetMillis().stream()
+                .anyMatch(offset -> Math.abs(offset) <= LedgerClock.MAX_AHEAD_MS);
+        return validators.powerOf(agrees) > validators.maxFaulty();
     }
 
     /** Returns the cause and the remedy while this validator lacks a record of its votes, and logs them. */
@@ -388,7 +411,7 @@ record HealthMonitor(
             warnings.add(knownCorruption);
         }
         long steps = Math.round(clock.skewMillis() / (double) CLOCK_STEP.toMillis());
-        if (steps != 0) {
+        if (steps < 0 || (steps > 0 && !areBlocksStale())) {
             warnings.add(new Health.ClockDifference(CLOCK_STEP.multipliedBy(steps)));
         }
         warnings.addAll(releases.missingVersions());

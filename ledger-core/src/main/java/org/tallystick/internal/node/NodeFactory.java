@@ -464,6 +464,7 @@ public final class NodeFactory {
                 new ChainProgress(chain.head().height()),
                 new AtomicReference<>(List.of()),
                 new TaskWarnings(),
+                new AtomicReference<>(Optional.empty()),
                 new AtomicReference<>(new byte[0]));
         router = new PeerMessageRouter(
                 lifecycle,

@@ -3,6 +3,7 @@ package org.tallystick.internal.peers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -72,6 +73,11 @@ public final class PeerNetwork {
     /** See {@link Network#problems}. */
     public List<ConnectionProblem> problems() {
         return network.map(Network::problems).orElse(List.of());
+    }
+
+    /** See {@link Network#setReplaceable}. */
+    public void setReplaceable(Set<NodeId> peers) {
+        network.ifPresent(open -> open.setReplaceable(peers));
     }
 
     /** See {@link Network#warnings}. */

@@ -2,6 +2,7 @@ package org.tallystick.spi.transport;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -95,6 +96,12 @@ public interface Network extends AutoCloseable {
     default List<ConnectionProblem> problems() {
         return List.of();
     }
+
+    /**
+     * Names the peers whose connection another process with the same node key may take over, although the connected one
+     * responds. Each call replaces the previous set, which is immutable and initially empty. By default, it is ignored.
+     */
+    default void setReplaceable(Set<NodeId> peers) {}
 
     /** Returns warnings for the node's health, such as a failed timer of the transport. Called frequently; must not block. */
     default List<String> warnings() {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.api.Diagnosis;
 import org.tallystick.api.Diagnosis.Cause;
 import org.tallystick.api.Diagnosis.Connection;
@@ -49,6 +50,7 @@ class DiagnosticianTest {
         boolean seesDuplicate;
         boolean isSaturated;
         long clockOffset;
+        long power = 1;
 
         Peer(int index) {
             this.index = index;
@@ -71,7 +73,7 @@ class DiagnosticianTest {
                     false,
                     7);
             OptionalLong height = isConnected ? OptionalLong.of(5) : OptionalLong.empty();
-            return new ObservedValidator("v" + index, NODES.get(index), connection, isConnected, votes, height, peer);
+            return new ObservedValidator("v" + index, NODES.get(index), power, connection, isConnected, votes, height, peer);
         }
     }
 
@@ -83,8 +85,9 @@ class DiagnosticianTest {
 
     private Diagnostician diagnostician() {
         List<ObservedValidator> validators = peers.stream().map(Peer::observe).toList();
+        long maxFaulty = (peers.stream().mapToLong(peer -> peer.power).sum() - 1) / 3;
         return new Diagnostician(new Observations(
-                NODES.get(0), health, suspension, 0, 9, 9, Optional.of(NODES.get(2)), true, validators, problems));
+                NODES.get(0), health, suspension, 0, 9, 9, Optional.of(NODES.get(2)), true, validators, maxFaulty, problems));
     }
 
     private Diagnosis diagnosis() {
@@ -125,7 +128,11 @@ class DiagnosticianTest {
         "FAILED, UNRESPONSIVE",
         "DISK_UNAVAILABLE, DISK_FULL",
         "AWAITS_CONSENT, AWAITING_CONSENT",
-        "LACKS_VERSION, OTHER_VERSION"
+        "LACKS_VERSION, OTHER_VERSION",
+        "AWAITS_RECOVERY, AWAITING_CONSENT",
+        "CANNOT_SYNC, BEHIND",
+        "FORKED, FORKED",
+        "DIVERGED, DIVERGED"
     })
     void aValidatorsReportConcernsOnlyItself(NodeCondition condition, Cause cause) {
         peers.get(3).condition = condition;
@@ -169,12 +176,12 @@ class DiagnosticianTest {
     }
 
     @Test
-    void aValidatorThatHasJustStartedNeedsNoAction() {
+    void aValidatorThatAwaitsConfirmationNeedsNoRestart() {
         peers.get(3).condition = NodeCondition.CONFIRMING;
         peers.get(3).votes = false;
 
         assertThat(diagnosis().findings().get(0).remedy())
-                .startsWith("This is normal after a start")
+                .startsWith("It resumes once enough validators are connected")
                 .doesNotContain("restart");
     }
 
@@ -235,6 +242,7 @@ class DiagnosticianTest {
     void aRejectedDuplicateNamesItsKeyAndNotTheNetwork() {
         peers.subList(1, 4).forEach(Peer::disconnect);
         problem(Kind.OWN_KEY_IN_USE, 1, "");
+        problem(Kind.OWN_KEY_IN_USE, 2, "");
         health = new Health.Stalled(new StallReport.NoPeers(List.of(ADDRESS + ": rejected"), List.of()));
 
         assertThat(diagnosis().findings()).map(Finding::cause).containsExactly(Cause.DUPLICATE_KEY);
@@ -242,13 +250,89 @@ class DiagnosticianTest {
         assertThat(diagnostician().health().describe()).doesNotContain("firewall");
     }
 
+    private void loseVotes() {
+        suspension = Optional.of(new StallReport.VotingSuspended("it lost votes", "Recover.", Optional.of("code")));
+        health = new Health.Stalled(suspension.get());
+    }
+
     @Test
-    void aValidatorsClaimOfADuplicateKeyIsAttributedAndOnlyAWarning() {
+    void oneValidatorsClaimOfADuplicateKeyIsAWarningAboutTheClaimant() {
         peers.get(2).seesDuplicate = true;
 
         assertThat(diagnostician().health().warningsOf(Finding.class))
                 .singleElement()
-                .satisfies(finding -> assertThat(finding.evidence()).contains("rejected by v2"));
+                .satisfies(finding -> {
+                    assertThat(finding.suggestion()).startsWith("Validator v2: unconfirmed claim. Keep this node");
+                    assertThat(finding.remedy()).doesNotContain("stop", "compromised");
+                });
+    }
+
+    @Test
+    void oneValidatorsClaimsHideNothing() {
+        loseVotes();
+        peers.get(3).seesDuplicate = true;
+        problem(Kind.OWN_KEY_IN_USE, 3, "");
+        assertThat(diagnosis().causesOf("v0")).containsExactly(Cause.SUSPENDED);
+        assertThat(diagnostician().health()).isEqualTo(health);
+
+        peers.subList(1, 4).forEach(Peer::disconnect);
+        health = new Health.Stalled(new StallReport.NoPeers(List.of(ADDRESS + ": refused"), List.of()));
+        assertThat(diagnosis().causesOf("v3")).containsExactly(Cause.UNCONFIRMED_CLAIM, Cause.UNREACHABLE);
+        assertThat(diagnostician().health().describe()).contains("No peer is connected", "v1: unreachable");
+    }
+
+    @Test
+    void claimsCountByVotingPower() {
+        peers.get(1).power = 10;
+        peers.subList(2, 4).forEach(peer -> peer.seesDuplicate = true);
+        assertThat(diagnosis().causesOf("v0")).isEmpty();
+
+        peers.forEach(peer -> peer.seesDuplicate = peer.index == 1);
+        assertThat(diagnosis().findings()).map(Finding::cause).containsExactly(Cause.DUPLICATE_KEY);
+    }
+
+    @Test
+    void aStaleCopyThatConnectedFirstAdvisesNoRecovery() {
+        loseVotes();
+        peers.subList(1, 3).forEach(peer -> peer.seesDuplicate = true);
+
+        assertThat(diagnostician().health().describe())
+                .contains("keeps the process that has the current store")
+                .doesNotContain("Recover.");
+        assertThat(diagnosis().findings())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.evidence()).contains("This process does not vote"));
+    }
+
+    static List<StallReport> stallsThatNeedTheOperator() {
+        return List.of(
+                new Health.Forked(0, 3),
+                new StallReport.BlocksPrunedByPeers(9, 900),
+                new StallReport.SnapshotUnavailable("none is offered"),
+                new StallReport.KeyUnavailable("it is offline"),
+                new StallReport.OutOfMemory("heap"),
+                new StallReport.StorageUnavailable("it is full"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("stallsThatNeedTheOperator")
+    void aNodeAndItsPeersNameTheSameCauseOfAStall(StallReport stall) {
+        suspension = Optional.of(new StallReport.VotingSuspended("it waits", "", Optional.empty()));
+        health = new Health.Stalled(stall);
+        peers.get(3).condition = NodeCondition.of(health).orElseThrow();
+
+        assertThat(diagnosis().causesOf("v0")).hasSize(1).isEqualTo(diagnosis().causesOf("v3"));
+        assertThat(diagnosis().findings())
+                .map(Finding::remedy)
+                .noneMatch(remedy -> remedy.matches("It (resumes|catches up) automatically.*"));
+    }
+
+    @Test
+    void anotherResultForAProposalIsNoFindingAboutThisNode() {
+        health = new Health.Stalled(new StallReport.DivergedResults(10, "v2", "state root", Optional.empty()));
+
+        assertThat(diagnosis().causesOf("v0")).isEmpty();
+        assertThat(diagnosis().causesOf("v2")).containsExactly(Cause.DIVERGED);
     }
 
     @ParameterizedTest

@@ -8,11 +8,24 @@ import java.util.Optional;
 import org.tallystick.api.Diagnosis;
 import org.tallystick.api.Diagnosis.Finding;
 import org.tallystick.api.Diagnosis.ValidatorState;
+import org.tallystick.api.Health;
 import org.tallystick.model.SafeText;
 
 /** The diagnosis section of {@code status}. */
 record DiagnosisReport(Diagnosis diagnosis) {
     private static final String INDENT = " ".repeat(12);
+
+    /** Describes the health without the remedies that {@link #lines} prints. */
+    String headline(Health health) {
+        String text = health.describe();
+        for (Finding finding : diagnosis.findings()) {
+            text = text.replace(" " + SafeText.line(finding.suggestion()), "");
+        }
+        for (Finding finding : diagnosis.findings()) {
+            text = text.replace(" " + finding.remedy(), "");
+        }
+        return text;
+    }
 
     /** Returns one line for each validator, and three for each finding. */
     List<String> lines() {

@@ -100,7 +100,7 @@ final class StatusCommand implements Remote {
         DiagnosisReport diagnosis = new DiagnosisReport(ledger.operations().diagnosis());
         VersionReport report = VersionReport.of(node, health);
         List<String> lines = new ArrayList<>(List.of(
-                health.describe(),
+                diagnosis.headline(health),
                 "Ledger:     " + ledger.chainId(),
                 "Last block: " + now.head().height() + " of " + now.head().timestamp() + ", epoch " + now.epoch(),
                 "Validators: " + line(validators)));

@@ -137,8 +137,14 @@ class RunbookIT extends Terminal {
         until("a", "status", "d online");
         add("d"); // the first process keeps its connections
 
+        stop("d");
+        awaitCause("a", Cause.SUSPENDED, "d"); // the copy has taken over, and has lost its votes
+        start("d");
+        until("a", "status", "d online");
+        add("d"); // the process with the vote journal has replaced it
+
         assertThat(awaitCause("copy", Cause.DUPLICATE_KEY, "d").remedy())
-                .contains("stops the process that was started last");
+                .contains("keeps the process that has the current store");
         stop("copy");
     }
 

@@ -6,14 +6,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.spi.transport.ConnectionProblem;
 import org.tallystick.spi.transport.LinkStatus;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.testkit.node.SilentNetwork;
@@ -30,6 +35,8 @@ class ReportExchangeTest {
 
     private final List<byte[]> sent = new ArrayList<>();
     private final List<NodeId> penalized = new ArrayList<>();
+    private final List<ConnectionProblem> problems = new ArrayList<>();
+    private Set<NodeId> replaceable = Set.of();
     private long monotonic;
     private long wallOffset = 1_000_000_000;
     private long sendCapacity = 1;
@@ -53,6 +60,16 @@ class ReportExchangeTest {
             @Override
             public LinkStatus linkStatus(NodeId peer) {
                 return new LinkStatus(sendCapacity, 0, false);
+            }
+
+            @Override
+            public List<ConnectionProblem> problems() {
+                return problems;
+            }
+
+            @Override
+            public void setReplaceable(Set<NodeId> peers) {
+                replaceable = peers;
             }
 
             @Override
@@ -125,6 +142,23 @@ class ReportExchangeTest {
         exchange.onReport(PEER, report(false, 0, 0));
         exchange.onDisconnected(PEER, VALIDATORS);
         assertThat(exchange.observationOf(PEER)).isEqualTo(PeerObservation.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NORMAL, false", "BEHIND, false", "LOST_JOURNAL, true", "BELOW_WATERMARK, true", "BLOCKED, true"})
+    void onlyAProcessThatDoesNotVoteGivesWayToItsDuplicate(NodeCondition condition, boolean givesWay) {
+        exchange.onReport(PEER, new NodeReport(condition, false, 0, new BitSet(), 0, false, false).encode(0));
+        rounds(20, /* isIdle= */ false);
+        problems.add(new ConnectionProblem(ConnectionProblem.Kind.DUPLICATE_KEY, Optional.of(PEER), "copy:1", ""));
+        rounds(9, /* isIdle= */ false);
+        assertThat(replaceable).isEmpty();
+
+        rounds(2, /* isIdle= */ false);
+        assertThat(replaceable.contains(PEER)).isEqualTo(givesWay);
+
+        exchange.onConnected(PEER);
+        rounds(1, /* isIdle= */ false);
+        assertThat(replaceable).isEmpty();
     }
 
     @Test

@@ -296,6 +296,9 @@ export const EN = {
   'cause.SATURATED_LINK': 'Saturated link',
   'cause.DISK_FULL': 'Disk full',
   'cause.UNRESPONSIVE': 'Unresponsive',
+  'cause.UNCONFIRMED_CLAIM': 'Doubtful claim',
+  'cause.FORKED': 'Forked',
+  'cause.DIVERGED': 'Other results',
 
   'activity.title': 'Activity',
   'activity.none': 'The latest blocks have no transactions.',

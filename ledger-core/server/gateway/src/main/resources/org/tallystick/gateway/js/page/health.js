@@ -25,7 +25,8 @@ export function healthNote({ health, warnings, head }, isShown = () => true) {
   const lastBlock = el('p', phrase('health.lastBlock', { block: blockLink(head.height), time: time(head.timestamp) }));
   if (!health.ready) {
     const advice = findText(`health.${health.state}`) ?? t('health.tellOperator');
-    return note('bad', el('h2', t('health.waits')), el('p', advice), lastBlock, forOperator([health.detail]));
+    const details = health.state === 'NoQuorum' ? [] : [health.detail]; // the diagnosis has the same remedies
+    return note('bad', el('h2', t('health.waits')), el('p', advice), lastBlock, forOperator(details));
   }
   if (warnings.length > 0) {
     return note('warn', el('h2', t('health.attention')), lastBlock, forOperator(warnings.filter(isShown)));

@@ -304,6 +304,9 @@ export const NL = {
   'cause.SATURATED_LINK': 'Verbinding vol',
   'cause.DISK_FULL': 'Schijf vol',
   'cause.UNRESPONSIVE': 'Reageert niet',
+  'cause.UNCONFIRMED_CLAIM': 'Onbevestigd',
+  'cause.FORKED': 'Gesplitst',
+  'cause.DIVERGED': 'Wijkt af',
 
   'activity.title': 'Activiteit',
   'activity.none': 'In de laatste blokken staan geen transacties.',
