@@ -78,7 +78,7 @@ public record Diagnosis(Optional<String> leader, List<ValidatorState> validators
      */
     public record Finding(Optional<String> validator, Cause cause, String evidence, String remedy)
             implements Health.Warning {
-        /** Returns the validator, the cause and the remedy. It omits the evidence, since health probes are public. */
+        /** Returns the validator, the cause and the remedy. It omits the evidence, which may contain addresses. */
         @Override
         public String suggestion() {
             return validator.map(name -> "Validator " + name).orElse("Node") + ": " + cause.title + ". " + remedy;

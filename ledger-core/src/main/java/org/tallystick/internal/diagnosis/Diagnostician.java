@@ -42,8 +42,8 @@ public final class Diagnostician {
         if (observed.isOnNetwork()) {
             observed.validators().stream()
                     .filter(validator -> validator.connection() != Connection.SELF)
-                    .forEach(validator ->
-                            peerFindings.addAll(new PeerClassifier(observed, clocks, ownDuplicateKey.isPresent(), validator).findings()));
+                    .forEach(validator -> peerFindings.addAll(
+                            new PeerClassifier(observed, clocks, ownDuplicateKey.isPresent(), validator).findings()));
             observed.problems().forEach(problem -> ofOtherNode(problem).ifPresent(peerFindings::add));
         }
         if (isDisplaced()) { // its peers reject it, so it cannot tell which of them run
@@ -150,7 +150,8 @@ public final class Diagnostician {
         }
         // Other causes matter only if a validator does not vote. A one-way link or a relay, for example, may be
         // intended.
-        Set<Cause> alwaysRelevant = Set.of(Cause.DUPLICATE_KEY, Cause.UNCONFIRMED_CLAIM, Cause.CLOCK_SKEW, Cause.SATURATED_LINK);
+        Set<Cause> alwaysRelevant =
+                Set.of(Cause.DUPLICATE_KEY, Cause.UNCONFIRMED_CLAIM, Cause.CLOCK_SKEW, Cause.SATURATED_LINK);
         int offline = running.warningsOf(Health.ValidatorsOffline.class).size();
         Set<Optional<String>> notVoting = names(validator -> offline > 0 && !validator.isVoting());
         warnings.addAll(
@@ -183,8 +184,7 @@ public final class Diagnostician {
     private boolean isExplainedByDuplicate(StallReport report) {
         boolean lacksPeers = report instanceof StallReport.NoPeers || report instanceof StallReport.NoQuorum;
         boolean isRejected = observed.validators().stream().anyMatch(observed::isRejectedBy);
-        return report instanceof StallReport.VotingSuspended
-                || (lacksPeers && (isDisplaced() || isRejected));
+        return report instanceof StallReport.VotingSuspended || (lacksPeers && (isDisplaced() || isRejected));
     }
 
     /** This node's other findings are derived from its health, which therefore need not repeat them. */

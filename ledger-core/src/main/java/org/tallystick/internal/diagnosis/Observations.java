@@ -39,7 +39,11 @@ public record Observations(
         List<ConnectionProblem> problems) {
     /** Whether the validators that make a claim include an honest one. Only then may it change the advice about this node. */
     boolean isConfirmedBy(Predicate<ObservedValidator> claims) {
-        return validators.stream().filter(claims).mapToLong(ObservedValidator::power).sum() > maxFaulty;
+        return validators.stream()
+                        .filter(claims)
+                        .mapToLong(ObservedValidator::power)
+                        .sum()
+                > maxFaulty;
     }
 
     /** Whether a validator rejects this process, with the claim that another one with its key is connected. */
@@ -84,7 +88,8 @@ public record Observations(
         }
 
         boolean reportsDuplicateKey() {
-            return isConnected() && peer.report().filter(NodeReport::isKeyDuplicated).isPresent();
+            return isConnected()
+                    && peer.report().filter(NodeReport::isKeyDuplicated).isPresent();
         }
     }
 }

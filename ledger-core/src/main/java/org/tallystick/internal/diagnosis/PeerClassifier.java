@@ -16,7 +16,8 @@ import org.tallystick.spi.transport.ConnectionProblem;
 import org.tallystick.spi.transport.ConnectionProblem.Kind;
 
 /** Classifies the problems of one other validator. Only this node's observations and that validator's own report count. */
-record PeerClassifier(Observations observed, ClockComparison clocks, boolean isOwnKeyDuplicated, ObservedValidator validator) {
+record PeerClassifier(
+        Observations observed, ClockComparison clocks, boolean isOwnKeyDuplicated, ObservedValidator validator) {
     private static final int MAX_ATTEMPTS = 4;
     private static final int MAX_DETAIL_LENGTH = 200;
 
@@ -38,7 +39,8 @@ record PeerClassifier(Observations observed, ClockComparison clocks, boolean isO
         if (observed.health() instanceof Health.Stalled stalled
                 && stalled.report() instanceof StallReport.DivergedResults diverged
                 && diverged.validator().equals(name())) {
-            findings.add(finding(Cause.DIVERGED, SafeText.line(diverged.suggestion()), Remedies.compareResults(name())));
+            findings.add(
+                    finding(Cause.DIVERGED, SafeText.line(diverged.suggestion()), Remedies.compareResults(name())));
         }
         if (!validator.isConnected()) {
             absence().ifPresent(findings::add);
@@ -110,7 +112,10 @@ record PeerClassifier(Observations observed, ClockComparison clocks, boolean isO
         return switch (condition) {
             case NORMAL -> Optional.empty();
             case CONFIRMING ->
-                reported(condition, "it waits for other validators to confirm its votes", Remedies.awaitConfirmation(name));
+                reported(
+                        condition,
+                        "it waits for other validators to confirm its votes",
+                        Remedies.awaitConfirmation(name));
             case LOST_JOURNAL -> reported(condition, "it has lost votes of this epoch", Remedies.resumeVoting(name));
             case BELOW_WATERMARK ->
                 reported(condition, "its store is older than its last vote", Remedies.resumeVoting(name));

@@ -56,8 +56,8 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
                 .ifPresent(problem -> evidence.add(
                         "Another process at " + PeerClassifier.hostOf(problem) + " has proven this node's key."));
         if (!witnesses.isEmpty()) {
-            evidence.add("This process is rejected by " + witnesses
-                    + ", because another one with its key connected first.");
+            evidence.add(
+                    "This process is rejected by " + witnesses + ", because another one with its key connected first.");
         }
         if (!reporters.isEmpty()) {
             evidence.add("This process connected first; a second one with its key is rejected by " + reporters + ".");

@@ -150,7 +150,8 @@ record HealthMonitor(
             case VALIDATOR, OBSERVER -> Optional.empty();
             case CONFIRMING ->
                 Optional.of(suspension(status))
-                        .filter(suspended -> !blocks.isStarting() || !suspended.remedy().isEmpty());
+                        .filter(suspended ->
+                                !blocks.isStarting() || !suspended.remedy().isEmpty());
             case LOST_JOURNAL, BELOW_WATERMARK -> Optional.of(suspension(status));
         };
     }

@@ -73,7 +73,8 @@ class DiagnosticianTest {
                     false,
                     7);
             OptionalLong height = isConnected ? OptionalLong.of(5) : OptionalLong.empty();
-            return new ObservedValidator("v" + index, NODES.get(index), power, connection, isConnected, votes, height, peer);
+            return new ObservedValidator(
+                    "v" + index, NODES.get(index), power, connection, isConnected, votes, height, peer);
         }
     }
 
@@ -87,7 +88,17 @@ class DiagnosticianTest {
         List<ObservedValidator> validators = peers.stream().map(Peer::observe).toList();
         long maxFaulty = (peers.stream().mapToLong(peer -> peer.power).sum() - 1) / 3;
         return new Diagnostician(new Observations(
-                NODES.get(0), health, suspension, 0, 9, 9, Optional.of(NODES.get(2)), true, validators, maxFaulty, problems));
+                NODES.get(0),
+                health,
+                suspension,
+                0,
+                9,
+                9,
+                Optional.of(NODES.get(2)),
+                true,
+                validators,
+                maxFaulty,
+                problems));
     }
 
     private Diagnosis diagnosis() {

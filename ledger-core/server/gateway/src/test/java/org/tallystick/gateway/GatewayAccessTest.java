@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.ContractRefs;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerService;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
@@ -118,6 +120,26 @@ class GatewayAccessTest extends GatewayFixture {
 
         token = null;
         assertThat(get("/v1/diagnosis").statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void aProbeGivesNoWarningAway() {
+        open(Town.node(directory).service(new LedgerService() {
+            @Override
+            public void start(Ledger started) {}
+
+            @Override
+            public List<String> warnings() {
+                return List.of("a weak spot");
+            }
+
+            @Override
+            public void close() {}
+        }));
+        assertThat(get("/v1/status").body()).contains("a weak spot");
+
+        token = null;
+        assertThat(get("/health/ready").body()).contains("Running").doesNotContain("a weak spot");
     }
 
     @Test

@@ -103,7 +103,9 @@ class DiagnosisTest {
             cluster.runUntil(() -> operator.healthOfAll().toString().contains("clock"), 5 * SECOND);
 
             assertThat(operator.healthOfAll()).noneMatch(health -> health.contains("clock"));
-            assertThat(cluster.running().stream().map(machine -> machine.ledger().now()).distinct())
+            assertThat(cluster.running().stream()
+                            .map(machine -> machine.ledger().now())
+                            .distinct())
                     .hasSize(1);
             operator.start(first + 1);
         }

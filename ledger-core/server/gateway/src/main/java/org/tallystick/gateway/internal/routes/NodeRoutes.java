@@ -29,6 +29,10 @@ import org.tallystick.model.Validator;
 
 /** Health, metrics, status and genesis of the node. */
 public final class NodeRoutes {
+    private static final String READY = "The node is finalizing transactions.";
+    private static final String NOT_READY =
+            "The node is not ready. `tallystick status` and /v1/status give the cause and the remedy.";
+
     private final Ledger ledger;
     private final boolean hasApplication;
     private volatile Optional<GatewayResponse> genesisResponse = Optional.empty();
@@ -77,7 +81,10 @@ public final class NodeRoutes {
                         .respond(ResponseFormat.json(GenesisDocument.class), request -> genesis()));
     }
 
-    /** A probe bypasses the workers. It reports the health, with status 503 unless the predicate accepts it. */
+    /**
+     * A probe bypasses the workers. It reports the state, with status 503 unless the predicate accepts the health. It is public,
+     * so it omits causes and remedies, which would tell an attacker which validator to stop next.
+     */
     Route probe(Route.RouteBuilder route, Predicate<Health> isHealthy) {
         return route.access(RouteAccess.PUBLIC)
                 .on(RouteWorker.INLINE)
@@ -85,12 +92,12 @@ public final class NodeRoutes {
                 .respond(ResponseFormat.json(HealthReport.class), request -> {
                     Health health = ledger.health();
                     HttpStatus status = isHealthy.test(health) ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE;
-                    return GatewayResponse.json(status, report(health));
+                    return GatewayResponse.json(status, report(health, health.isRunning() ? READY : NOT_READY));
                 });
     }
 
-    private HealthReport report(Health health) {
-        return new HealthReport(health.isRunning(), health.code(), health.describe(), ledger.chainId(), ledger.now());
+    private HealthReport report(Health health, String detail) {
+        return new HealthReport(health.isRunning(), health.code(), detail, ledger.chainId(), ledger.now());
     }
 
     private GatewayResponse metrics() {
@@ -119,7 +126,7 @@ public final class NodeRoutes {
         Metrics metrics = ledger.operations().metrics();
         List<String> warnings = metrics.health() instanceof Health.Running running ? running.suggestions() : List.of();
         return new NodeStatus(
-                report(metrics.health()),
+                report(metrics.health(), metrics.health().describe()),
                 warnings,
                 ledger.nodeId(),
                 metrics.head(),
