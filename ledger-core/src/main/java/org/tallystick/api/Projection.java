@@ -27,8 +27,11 @@ public interface Projection extends LedgerService {
     record Lag(long blocks, Duration time, Optional<String> problem, long skippedBlocks) implements Health.Warning {
         @Override
         public String suggestion() {
+            if (problem.isPresent()) { // the database may even be ahead, and its speed is not the cause
+                return "The database is out of date, for " + time.toSeconds() + " s so far. Last error: "
+                        + problem.get() + ". The ledger is unaffected, and the projection retries automatically.";
+            }
             return "The database is " + blocks + " blocks and " + time.toSeconds() + " s behind. "
-                    + problem.map(text -> "Last error: " + text + ". ").orElse("")
                     + "The ledger is unaffected, and the projection catches up once the database is fast enough.";
         }
     }

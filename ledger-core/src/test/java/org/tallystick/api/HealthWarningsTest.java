@@ -2,7 +2,9 @@ package org.tallystick.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HealthWarningsTest {
@@ -29,6 +31,13 @@ class HealthWarningsTest {
                 .isEqualTo(
                         "The node is finalizing transactions. Validators are not voting: delft, gouda. The store has 3"
                                 + " corrupt records. Check the disk, and repair the store.");
+    }
+
+    @Test
+    void aFailingProjectionIsNotCalledSlow() {
+        assertThat(new Projection.Lag(7, Duration.ofSeconds(12), Optional.of("no connection"), 0).suggestion())
+                .contains("12 s", "no connection")
+                .doesNotContain("behind", "fast enough");
     }
 
     @Test
