@@ -243,8 +243,10 @@ final class ControlSocket {
                 return awaitGreeting(address(settings), GREETING_TIMEOUT);
             } catch (IOException e) {
                 if (System.nanoTime() - startNanos >= startupTimeout.toNanos()) {
-                    throw Exit.NOT_READY.because("no node of this user runs in " + settings.path(Setting.DIRECTORY)
-                            + "; start it with tallystick run, or name its directory with -d");
+                    Path directory = settings.path(Setting.DIRECTORY);
+                    throw Exit.NOT_READY.because(DevnetDirectory.startAdvice(directory)
+                            .orElse("no node of this user runs in " + directory
+                                    + "; start it with tallystick run, or name its directory with -d"));
                 }
                 TimeUnit.MILLISECONDS.sleep(RETRY_MS);
             }

@@ -21,15 +21,16 @@ import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
 
 /** Runs a development network of standalone nodes until a signal stops it. The subcommands control it from another terminal. */
 @Command(
         name = "devnet",
         description = "Run a development network on this machine until Ctrl-C.",
-        footer =
-                "%nWith -d DIR the network is kept in DIR, and resumed from there. Otherwise it is deleted when it stops.",
         subcommands = {
             DevnetCommand.ListNodes.class,
             DevnetCommand.StopNode.class,
@@ -37,6 +38,9 @@ import picocli.CommandLine.Parameters;
             DevnetCommand.AddNode.class
         })
 final class DevnetCommand implements Local {
+    /** The option with which {@code run} passes on a loss code. */
+    static final String DECLARE_LOSS = "--declare-loss";
+
     private static final int DEFAULT_NODES = 4;
 
     /** One each for the control socket, the start, the jar and the load. */
@@ -88,6 +92,19 @@ final class DevnetCommand implements Local {
                     ? new Reply(reply.exit(), reply.text() + " Its files are deleted; -d DIR keeps them.", reply.json())
                     : reply;
         }
+    }
+
+    /** Adapts the help of this command or a subcommand, since the global options are described for a node. Call it after parsing. */
+    static void describeGlobalOptions(CommandSpec command) {
+        String description = command.userObject() instanceof DevnetCommand
+                ? "Keep the network in DIR, and resume it from there. Default: a temporary directory."
+                : "The devnet's directory. Default: that of ./tallystick, or else the current one.";
+        OptionSpec directory = command.findOption("--directory");
+        command.remove(directory).remove(command.findOption("--tenant"));
+        command.addOption(directory.toBuilder()
+                .scopeType(ScopeType.LOCAL)
+                .description(description)
+                .build());
     }
 
     private void requireValidOptions(TallystickCli program) throws IOException {
@@ -186,25 +203,28 @@ final class DevnetCommand implements Local {
         }
     }
 
-    @Command(name = "stop", description = "Stop a node of the running devnet.")
+    @Command(name = "stop", description = "Stop nodes of the running devnet.")
     static final class StopNode implements OnDevnet {
-        @Parameters(paramLabel = "NODE", description = "Such as node4.")
-        private String name;
+        @Parameters(paramLabel = "NODE", arity = "1..*", description = "Such as node4.")
+        private List<String> names;
 
         @Override
         public Reply run(RunningDevnet devnet) throws IOException {
-            return devnet.stop(name);
+            return devnet.stop(names);
         }
     }
 
-    @Command(name = "start", description = "Start a stopped node of the running devnet.")
+    @Command(name = "start", description = "Start stopped nodes, and wait until they vote.")
     static final class StartNode implements OnDevnet {
-        @Parameters(paramLabel = "NODE", description = "Such as node4.")
-        private String name;
+        @Parameters(paramLabel = "NODE", arity = "1..*", description = "Such as node4.")
+        private List<String> names;
+
+        @Option(names = DECLARE_LOSS, hidden = true)
+        private String lossCodes;
 
         @Override
         public Reply run(RunningDevnet devnet) throws IOException, InterruptedException {
-            return devnet.start(name);
+            return devnet.start(names, Optional.ofNullable(lossCodes));
         }
     }
 

@@ -113,15 +113,55 @@ final class DevnetDirectory implements AutoCloseable {
         if (!isDevnet(path)) {
             throw Exit.USAGE.because(path + " is not a devnet's directory; name the one that devnet printed with -d");
         }
-        NodeSettings settings = settingsIn(path);
-        try {
-            ControlSocket.awaitGreeting(ControlSocket.address(settings), ControlSocket.GREETING_TIMEOUT)
-                    .close();
-            return settings;
-        } catch (IOException e) {
-            throw Exit.NOT_READY.because("the devnet is not running; resume it with tallystick devnet -d "
-                    + DevnetJvm.quote(path.toString()));
+        if (!isRunning(path)) {
+            throw Exit.NOT_READY.because(resumeAdvice(path));
         }
+        return settingsIn(path);
+    }
+
+    static boolean isRunning(Path devnet) throws InterruptedException {
+        try {
+            ControlSocket.awaitGreeting(ControlSocket.address(settingsIn(devnet)), ControlSocket.GREETING_TIMEOUT)
+                    .close();
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static String resumeAdvice(Path devnet) {
+        return "the devnet is not running; resume it with tallystick devnet -d " + DevnetJvm.quote(devnet.toString());
+    }
+
+    /** Returns the devnet that a node's directory belongs to. Throws if that devnet has no such directory. */
+    static Optional<Path> devnetOf(Path node) {
+        Path path = node.toAbsolutePath().normalize();
+        if (path.getParent() == null || !isDevnet(path.getParent())) {
+            return Optional.empty();
+        } else if (!Files.exists(path)) {
+            throw Exit.USAGE.because(
+                    "the devnet has no node " + nameOf(path) + "; name one of its nodes, as in -d " + NODE_PREFIX + 1);
+        }
+        return Optional.of(path.getParent())
+                .filter(devnet -> NODE_NAME.matcher(nameOf(path)).matches());
+    }
+
+    static String nameOf(Path node) {
+        return String.valueOf(node.toAbsolutePath().normalize().getFileName());
+    }
+
+    /** Returns how to start a node that does not run; empty unless it belongs to a devnet. */
+    static Optional<String> startAdvice(Path node) throws InterruptedException {
+        Optional<Path> devnet = devnetOf(node);
+        if (devnet.isEmpty() || !isRunning(devnet.get())) {
+            return devnet.map(DevnetDirectory::resumeAdvice);
+        }
+        return Optional.of(nameOf(node) + " is not running; start it with " + command("start", List.of(nameOf(node))));
+    }
+
+    /** Returns a subcommand of {@code devnet} as it is typed in the devnet's directory. */
+    static String command(String subcommand, List<String> nodes) {
+        return "./" + LAUNCHER + " devnet " + subcommand + " " + String.join(" ", nodes);
     }
 
     /** Returns default settings that locate a directory's control socket. They hold no resources. */

@@ -5,14 +5,17 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.ChildJvm;
 
 /**
  * The JVMs of a devnet's nodes and commands. They get this JVM's class path and options, which the launcher has chosen for a fast
- * start, and none of the caller's {@code TALLYSTICK_} variables, which may belong to a real node.
+ * start, and none of the caller's {@code TALLYSTICK_} variables, which may belong to a real node. The exception is a loss
+ * code, which has no effect on another node.
  */
 final class DevnetJvm {
     private static final String VARIABLE_PREFIX = "TALLYSTICK_";
@@ -26,12 +29,14 @@ final class DevnetJvm {
     private DevnetJvm() {}
 
     /** Returns the command that runs the node in a directory. The node prints one line of JSON when it listens. */
-    static ChildJvm.Command node(Path directory) {
-        return ChildJvm.command(TallystickCli.class)
+    static ChildJvm.Command node(Path directory, Optional<String> lossCodes) {
+        ChildJvm.Command command = ChildJvm.command(TallystickCli.class)
                 .jvmOptions("-Xms64m", "-Xmx512m", "-Xmn32m")
                 .jvmOptions(inheritedOptions())
                 .withoutEnvironment(VARIABLE_PREFIX)
-                .arguments("run", "--json", "-d", directory);
+                .arguments("run", RunCommand.SUPERVISED, "--json", "-d", directory);
+        lossCodes.ifPresent(codes -> command.environment(Setting.DECLARE_LOSS.variable(), codes));
+        return command;
     }
 
     /** Returns a shell script that runs the CLI, whatever the path and the environment of its caller. */
@@ -43,7 +48,9 @@ final class DevnetJvm {
                 "#!/bin/sh",
                 "# The CLI that runs this devnet. Written at each start.",
                 "for name in $(env | sed -n 's/^\\(" + VARIABLE_PREFIX
-                        + "[A-Z0-9_]*\\)=.*/\\1/p'); do unset \"$name\"; done",
+                        + "[A-Z0-9_]*\\)=.*/\\1/p'); do",
+                "  [ \"$name\" = " + Setting.DECLARE_LOSS.variable() + " ] || unset \"$name\"",
+                "done",
                 "unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS",
                 "export LC_ALL=C.UTF-8 " + DevnetDirectory.VARIABLE + "=" + quote(devnet.toString()),
                 "umask 077",

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,15 +47,19 @@ final class DevnetNodes implements AutoCloseable {
         this.events = events;
     }
 
-    /** Starts a node's process, unless it has one, and returns at once. */
-    synchronized void launch(String name) {
+    /**
+     * Starts a node's process, unless it has one, and returns at once.
+     *
+     * @param lossCodes a value of the setting {@code declare-loss} for this process
+     */
+    synchronized void launch(String name, Optional<String> lossCodes) {
         if (isClosed) {
             throw Exit.NOT_READY.because("the devnet is stopping");
         } else if (processes.containsKey(name) && processes.get(name).jvm().isAlive()) {
             return;
         }
         CompletableFuture<Map<?, ?>> listening = new CompletableFuture<>();
-        ChildJvm jvm = DevnetJvm.node(directory.resolve(name))
+        ChildJvm jvm = DevnetJvm.node(directory.resolve(name), lossCodes)
                 .errorsTo(logOf(name))
                 .onLine(line ->
                         parse(line).filter(json -> json.containsKey("listen")).ifPresent(listening::complete))
@@ -71,12 +76,12 @@ final class DevnetNodes implements AutoCloseable {
         boolean wasStarting = process.listening()
                 .completeExceptionally(exit.because(name + " has not started (exit code " + code + "): " + reason));
         if (!wasStarting && process.equals(processes.get(name))) {
-            events.accept(name + " has exited with code " + code + "; see " + logOf(name) + "\nTo start it: ./"
-                    + DevnetDirectory.LAUNCHER + " devnet start " + name);
+            events.accept(name + " has exited with code " + code + "; see " + logOf(name) + "\nTo start it: "
+                    + DevnetDirectory.command("start", List.of(name)));
         }
     }
 
-    private Path logOf(String name) {
+    Path logOf(String name) {
         return directory.resolve(name).resolve(LOG_FILE);
     }
 
@@ -116,11 +121,24 @@ final class DevnetNodes implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns the JSON result of {@code status} for each of {@link #running()} that responds. */
+    Map<String, Map<?, ?>> statuses() throws InterruptedException {
+        Map<String, Map<?, ?>> statuses = new LinkedHashMap<>();
+        for (String node : running()) {
+            try {
+                statuses.put(node, execute(node, List.of("status")));
+            } catch (Exit.CommandFailure expected) {
+                // It is stopping.
+            }
+        }
+        return statuses;
+    }
+
     /** Returns the first of {@link #running()}, or throws. */
     String firstRunning() {
         return running().stream()
                 .findFirst()
-                .orElseThrow(() -> Exit.NOT_READY.because("no node runs; start one with tallystick devnet start NODE"));
+                .orElseThrow(() -> Exit.NOT_READY.because("no node runs; start one with " + DevnetDirectory.command("start", List.of("NODE"))));
     }
 
     /** Returns the address of a running node's block explorer, without a trailing slash; empty if it has none. */

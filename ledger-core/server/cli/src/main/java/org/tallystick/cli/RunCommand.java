@@ -3,7 +3,9 @@ package org.tallystick.cli;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,12 +36,23 @@ import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.Scheduler;
 import org.tallystick.support.ThrottledLogger;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Opens the node and serves CLI commands until a signal or a fatal error stops it. */
 @Command(name = "run", description = "Run the node until it gets SIGTERM or Ctrl-C.")
 final class RunCommand implements Local {
+    /** The option with which a devnet starts its own nodes. */
+    static final String SUPERVISED = "--supervised";
+
+    @Option(names = SUPERVISED, hidden = true)
+    private boolean isSupervised;
+
     @Override
     public Reply run(TallystickCli program) throws Exception {
+        Optional<Path> devnet = isSupervised ? Optional.empty() : DevnetDirectory.devnetOf(program.home());
+        if (devnet.isPresent() && DevnetDirectory.isRunning(devnet.get())) {
+            return startInDevnet(program, devnet.get());
+        }
         Logger log = LoggerFactory.getLogger(RunCommand.class);
         CompletableFuture<Reply> end = new CompletableFuture<>();
         program.serveUntil(() -> end.complete(Reply.ok("The node has stopped.")));
@@ -58,6 +71,17 @@ final class RunCommand implements Local {
             logScope.detach(scheduler);
             timer.shutdownNow();
         }
+    }
+
+    /** A running devnet owns the processes of its nodes. This makes each remedy with {@code tallystick run} work there too. */
+    private static Reply startInDevnet(TallystickCli program, Path devnet) throws InterruptedException {
+        String node = DevnetDirectory.nameOf(program.home());
+        List<String> args = new ArrayList<>(List.of("devnet", "start", node));
+        Optional.ofNullable(program.environment().get(Setting.DECLARE_LOSS.variable()))
+                .ifPresent(codes -> args.add(DevnetCommand.DECLARE_LOSS + "=" + codes));
+        return Reply.ok(program.executeOn(DevnetDirectory.settingsIn(devnet), args) + "The devnet runs it. To stop it: "
+                        + DevnetDirectory.command("stop", List.of(node)))
+                .with("name", node);
     }
 
     private static Reply runNode(

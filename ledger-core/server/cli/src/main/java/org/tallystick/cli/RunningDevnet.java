@@ -33,6 +33,9 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
 
     private static final long POLL_MS = 100;
 
+    /** Short, since a node that needs its operator never becomes ready. */
+    private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(30);
+
     private final DevnetDirectory directory;
     private final Consumer<String> events;
     private final DevnetNodes nodes;
@@ -93,7 +96,7 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
      */
     String startAll(boolean toleratesProblems) throws IOException, InterruptedException {
         List<String> names = directory.nodeNames();
-        names.forEach(nodes::launch);
+        names.forEach(name -> nodes.launch(name, Optional.empty()));
         Files.deleteIfExists(directory.path().resolve(DevnetInstructions.PROOF_FILE));
         Consumer<Exit.CommandFailure> onProblem = problem -> {
             if (!toleratesProblems || isClosed) {
@@ -110,7 +113,7 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         }
         String node = nodes.firstRunning();
         try {
-            awaitStatus(node, "finalise transactions", RunningDevnet::isRunning);
+            awaitStatus(node, "finalise transactions", DevnetReadiness::isRunning);
             Map<?, ?> result = nodes.execute(node, firstTransaction(node));
             return String.format(
                     Locale.ROOT,
@@ -154,13 +157,9 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         return MemberCard.read(directory.cardFile(node)).governor().account();
     }
 
-    private static boolean isRunning(Map<?, ?> status) {
-        return "Running".equals(status.get("state"));
-    }
-
     /** Whether the first running node can finalise transactions. */
     boolean canFinalise() throws InterruptedException {
-        return isRunning(nodes.execute(nodes.firstRunning(), List.of("status")));
+        return DevnetReadiness.isRunning(nodes.execute(nodes.firstRunning(), List.of("status")));
     }
 
     /** Blocks until a node's {@code status} meets a condition; throws with its health after the timeout. */
@@ -226,23 +225,61 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         return ((Map<?, ?>) status.get("validators")).containsKey(name);
     }
 
-    Reply stop(String node) throws IOException {
-        requireNode(node);
-        return nodes.stop(node) ? announce(node, node + " has stopped.") : Reply.ok(node + " is not running.");
+    Reply stop(List<String> names) throws IOException {
+        requireNodes(names);
+        List<String> lines = new ArrayList<>();
+        names.forEach(node -> lines.add(node + (nodes.stop(node) ? " has stopped." : " is not running.")));
+        return announce(names, lines);
     }
 
-    Reply start(String node) throws IOException, InterruptedException {
-        requireNode(node);
-        nodes.launch(node);
-        nodes.awaitListening(node);
-        return announce(
-                node,
-                node + " is running"
-                        + nodes.explorerOf(node).map(" at "::concat).orElse("") + ".");
+    /**
+     * Starts nodes, and blocks until they vote or it is clear that they cannot.
+     *
+     * @param lossCodes a value of the setting {@code declare-loss} for this start only
+     */
+    Reply start(List<String> names, Optional<String> lossCodes) throws IOException, InterruptedException {
+        requireNodes(names);
+        if (lossCodes.isPresent() && names.stream().map(nodes::processIdOf).anyMatch(Optional::isPresent)) {
+            throw Exit.IN_USE.because(
+                    "a loss is declared at a start; first run " + DevnetDirectory.command("stop", names));
+        }
+        names.forEach(node -> nodes.launch(node, lossCodes));
+        for (String node : names) {
+            nodes.awaitListening(node);
+        }
+        Optional<String> obstacle = awaitReadiness();
+        List<String> lines = new ArrayList<>();
+        for (String node : names) {
+            if (!nodes.running().contains(node)) {
+                throw Exit.FAILED.because(node + " has exited after its start; see " + nodes.logOf(node));
+            }
+            lines.add(node + " is running"
+                    + nodes.explorerOf(node).map(" at "::concat).orElse("") + ".");
+        }
+        obstacle.ifPresent(lines::add);
+        return announce(names, lines).with("ready", obstacle.isEmpty());
     }
 
-    private void requireNode(String node) throws IOException {
-        if (!directory.nodeNames().contains(node)) {
+    /** Blocks until all running nodes are ready. Otherwise returns the reason: at once without a quorum, else after a timeout. */
+    private Optional<String> awaitReadiness() throws InterruptedException {
+        long start = System.nanoTime();
+        while (true) {
+            Map<String, Map<?, ?>> statuses = nodes.statuses();
+            if (statuses.isEmpty()) {
+                return Optional.of("No node responds.");
+            }
+            DevnetReadiness readiness = new DevnetReadiness(statuses);
+            if (readiness.missingQuorum().isPresent()) {
+                return readiness.missingQuorum();
+            } else if (readiness.pendingNode().isEmpty() || System.nanoTime() - start > READINESS_TIMEOUT.toNanos()) {
+                return readiness.pendingNode();
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MS * statuses.size());
+        }
+    }
+
+    private void requireNodes(List<String> names) throws IOException {
+        if (!directory.nodeNames().containsAll(names)) {
             throw Exit.USAGE.because("name one of the nodes " + String.join(", ", directory.nodeNames()));
         }
     }
@@ -252,13 +289,18 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         repeatsReplies = false;
     }
 
-    private Reply announce(String node, String text) {
+    private Reply announce(List<String> names, List<String> lines) {
+        String text = String.join("\n", lines);
         if (repeatsReplies) {
             report(text);
         }
-        return Reply.ok(text)
-                .with("name", node)
-                .with("page", nodes.explorerOf(node).orElse(null));
+        List<Object> json = new ArrayList<>();
+        for (String node : names) {
+            Map<String, Object> row = new LinkedHashMap<>(object("name", node));
+            nodes.explorerOf(node).ifPresent(address -> row.put("page", address));
+            json.add(row);
+        }
+        return Reply.ok(text).with("nodes", json);
     }
 
     Reply add(boolean isValidator) throws IOException, InterruptedException {
@@ -266,17 +308,19 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
             throw Exit.USAGE.because(
                     "the engine " + genesis().engine() + " cannot change its validators; leave out --validator");
         } else if (isValidator && !canFinalise()) {
-            throw Exit.NOT_READY.because("no node was added, since the governors cannot decide without a quorum;"
-                    + " start the stopped validators with tallystick devnet start NODE");
+            Optional<String> obstacle = awaitReadiness();
+            if (obstacle.isPresent()) {
+                throw Exit.NOT_READY.because("no node was added, since the governors cannot decide. " + obstacle.get());
+            }
         }
         String node = directory.addNode();
-        Reply started = start(node);
+        Reply started = start(List.of(node), Optional.empty());
         if (!isValidator) {
             return started;
         }
         decide(List.of("add", directory.cardFile(node).toString()), List.of());
-        awaitStatus(node, "validate", status -> hasValidator(status, node) && isRunning(status));
-        return announce(node, node + " is a validator.");
+        awaitStatus(node, "validate", status -> hasValidator(status, node) && DevnetReadiness.isRunning(status));
+        return announce(List.of(node), List.of(node + " is a validator."));
     }
 
     /**

@@ -118,6 +118,7 @@ final class StatusCommand implements Remote {
                 .with("epoch", Long.toString(now.epoch()))
                 .with("peers", now.peers())
                 .with("validators", validators)
+                .with("quorum", now.quorum())
                 .with("diagnosis", diagnosis.asJson())
                 .with("contracts", versions)
                 .with("inForce", report.activeAsJson())

@@ -112,7 +112,7 @@ public final class TallystickCli {
             description = "The tenant to act on, on a multi-tenant host.")
     private String tenant;
 
-    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print one JSON object.")
+    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print each result as a line of JSON.")
     private boolean json;
 
     @Option(
@@ -361,6 +361,10 @@ public final class TallystickCli {
         if (acceptsUntrustedFileNames(command) && isHelpRequested(parsed)) {
             CheckProofCommand.requireHelpAlone(parsed.subcommand().commandSpec().name(), List.of(args));
         }
+        if ((command instanceof DevnetCommand || command instanceof OnDevnet)
+                && path.stream().anyMatch(CommandLine::isUsageHelpRequested)) {
+            path.stream().skip(1).forEach(line -> DevnetCommand.describeGlobalOptions(line.getCommandSpec()));
+        }
         if (CommandLine.printHelpIfRequested(parsed)) {
             return Exit.OK.ordinal();
         }
@@ -449,11 +453,16 @@ public final class TallystickCli {
 
     /** Executes a command on the running node and returns its output. Failures are rethrown here. */
     String executeOnNode(List<String> args) throws IOException, InterruptedException {
+        return executeOn(hostSettings(), args);
+    }
+
+    /** As {@link #executeOnNode}, for the process that runs in the directory of the given settings. */
+    String executeOn(NodeSettings target, List<String> args) throws InterruptedException {
         StringWriter response = new StringWriter();
         StringWriter problem = new StringWriter();
         List<String> forTenant = Stream.concat(tenant().map("--tenant="::concat).stream(), args.stream())
                 .toList();
-        int code = ControlSocket.send(hostSettings(), Duration.ZERO, files, forTenant, response, problem);
+        int code = ControlSocket.send(target, Duration.ZERO, files, forTenant, response, problem);
         if (code != Exit.OK.ordinal()) {
             throw Exit.values()[code].because(problem.toString().strip().replaceFirst("^tallystick: ", ""));
         }
@@ -559,7 +568,8 @@ public final class TallystickCli {
         return settings;
     }
 
-    private Path home() {
+    /** Returns the node's directory. */
+    Path home() {
         return directory != null
                 ? files.resolve(directory.toString())
                 : files.resolve(environment.getOrDefault("TALLYSTICK_DIRECTORY", Setting.DIRECTORY.preset()));

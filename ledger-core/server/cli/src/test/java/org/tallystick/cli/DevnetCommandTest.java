@@ -53,6 +53,49 @@ class DevnetCommandTest extends Terminal {
     }
 
     @Test
+    void theHelpDescribesTheDirectoryOfADevnetAndNoTenant() {
+        assertThat(typeWords("devnet", "--help").out())
+                .contains("Keep the network in DIR", "--json")
+                .doesNotContain("node's directory", "tenant");
+        assertThat(typeWords("devnet", "start", "--help").out())
+                .contains("The devnet's directory", "NODE...")
+                .doesNotContain("node's directory", "tenant");
+    }
+
+    @Test
+    void aCommandWithoutARunningNodeNamesTheDevnetsRemedy() throws IOException {
+        createNetwork();
+
+        assertUsageError("net/ledger", "status", "name one of its nodes, as in -d node1");
+        assertUsageError("net/ledger", "run", "name one of its nodes, as in -d node1");
+        assertThat(type("net/node1", "status").err()).contains("resume it with tallystick devnet -d");
+    }
+
+    @Test
+    void waitingForReadinessEndsWithoutAQuorumOrWhenAllRunningValidatorsVote() {
+        Map<?, ?> two = status("NoQuorum", "online", "online", "offline", "offline");
+        Map<?, ?> three = status("Running", "online", "online", "offline", "online");
+        DevnetReadiness early = new DevnetReadiness(Map.of("node1", two, "node2", three, "node4", three));
+
+        assertThat(new DevnetReadiness(Map.of("node1", two, "node2", two, "node5", two)).missingQuorum())
+                .hasValueSatisfying(text -> assertThat(text).endsWith("./tallystick devnet start node3 node4"));
+        assertThat(early.missingQuorum()).isEmpty();
+        assertThat(early.pendingNode()).contains("node1 is not ready yet. NoQuorum");
+        assertThat(new DevnetReadiness(Map.of("node1", three, "node2", three, "node4", three)).pendingNode())
+                .isEmpty();
+        assertThat(new DevnetReadiness(Map.of("node1", three, "node2", three, "node3", three)).pendingNode())
+                .isPresent();
+    }
+
+    private static Map<?, ?> status(String state, String... presence) {
+        Map<String, String> validators = new LinkedHashMap<>();
+        for (String value : presence) {
+            validators.put("node" + (validators.size() + 1), value);
+        }
+        return Map.of("state", state, "detail", state, "height", "1", "quorum", 3, "validators", validators);
+    }
+
+    @Test
     void aPortThatIsBusyByNowIsReplacedForAllNodes() throws IOException {
         createNetwork();
         String before = setting("node1", "listen");

@@ -84,6 +84,32 @@ class DevnetIT extends Terminal {
         resumesOnOtherPortsIfItsOwnAreBusy(port);
     }
 
+    @Test
+    void thePrintedRemediesStartNodesAndReturnWhenTheyVote() throws Exception {
+        launch("-d", "n et", "--nodes", "3");
+        awaitOutput(READY);
+        assertThat(shell("./tallystick devnet stop node2 node3")).contains("node2 has stopped", "node3 has stopped");
+        assertThat(typeIn("n et", "devnet", "add", "--validator")).contains("no node was added");
+        shell(remedyIn(shell("./tallystick -d node2 status 2>&1; true")));
+
+        assertThat(shell("TALLYSTICK_DECLARE_LOSS=00 ./tallystick -d node2 run 2>&1; true"))
+                .contains("first run ./tallystick devnet stop node2");
+        assertThat(shell("TALLYSTICK_DECLARE_LOSS=00 ./tallystick -d node3 run"))
+                .contains("node3 is running", "The devnet runs it");
+        assertThat(shell("./tallystick devnet status")).containsPattern("node3 +Running");
+
+        shell("./tallystick devnet stop node1 node2 node3");
+        assertThat(shell(remedyIn(shell("./tallystick devnet start node1"))))
+                .contains("node2 is running", "node3 is running");
+        assertThat(typeIn("n et/node1", "status")).contains("node1 online", "node2 online", "node3 online");
+        end(devnet::destroy);
+    }
+
+    private static String remedyIn(String message) {
+        assertThat(message).contains("./tallystick devnet start");
+        return message.substring(message.lastIndexOf("./tallystick"));
+    }
+
     private void governorsDecideByHand() throws Exception {
         String proposal =
                 shell("./tallystick -d node1 propose call kv SetOwner store=team owner=" + printed("alice +(\\w{64})"));
