@@ -11,6 +11,7 @@ import { RECORDS_SCHEMA, builtInSchema } from './vectors.mjs';
 
 Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' } });
 Object.defineProperty(globalThis, 'localStorage', { value: {} });
+const { actionButton, output } = await import('#gateway/js/page/actions.js');
 const { cellOf, columnsOf, typeIn } = await import('#gateway/js/page/columns.js');
 const { control } = await import('#gateway/js/page/controls.js');
 const { el } = await import('#gateway/js/page/elements.js');
@@ -20,7 +21,7 @@ const { checkAsSeen } = await import('#gateway/js/page/screens/governance.js');
 const { commissionOf, sharesFor } = await import('#gateway/js/page/screens/stake.js');
 const { read, session } = await import('#gateway/js/page/session.js');
 const { findText, phrase } = await import('#gateway/js/page/texts.js');
-const { ABSENT, revertSentence, sentence, show } = await import('#gateway/js/page/values.js');
+const { ABSENT, revertSentence, sentence, show, story } = await import('#gateway/js/page/values.js');
 
 const FILES = new URL('../../main/resources/org/tallystick/gateway/', import.meta.url);
 const MODULES = readdirSync(FILES, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.js'));
@@ -142,6 +143,81 @@ test('a revert with a code is shown with its message', (context) => {
   const shown = /** @type {any[]} */ (revertSentence({ contract: 'assets', name: 'ASSET_NOT_FOUND', encoded }));
 
   assert.equal(shown.map((part) => part.text ?? part).join(''), 'ASSET_NOT_FOUND: Asset x does not exist');
+});
+
+/** @param {import('node:test').TestContext} context during which elements have only their text */
+function useTextElements(context) {
+  class Node {
+    classList = new Set();
+    dataset = {};
+    textContent = '';
+    setAttribute() {}
+    toggleAttribute() {}
+    scrollIntoView() {}
+    /** @param {any[]} children */
+    replaceChildren(...children) {
+      Object.defineProperty(this, 'textContent', {
+        get: () => children.map((child) => child.textContent ?? child).join(''),
+      });
+    }
+  }
+  Object.assign(globalThis, { document: { createElement: () => new Node() }, Node });
+  context.after(() => ['document', 'Node'].forEach((name) => Reflect.deleteProperty(globalThis, name)));
+}
+
+/**
+ * @param {import('node:test').TestContext} context
+ * @param {object} members of the session during that test
+ */
+function useSession(context, members) {
+  const before = Object.fromEntries(Object.keys(members).map((name) => [name, Reflect.get(session, name)]));
+  Object.assign(session, members);
+  context.after(() => Object.assign(session, before));
+}
+
+test('a running action says that it is pending while the node has no quorum or is unreachable', async (context) => {
+  useTextElements(context);
+  const health = { ready: true };
+  useSession(context, { status: { health }, isOffline: false });
+  const timer = context.mock.method(globalThis, 'setInterval', () => 1);
+  const clear = context.mock.method(globalThis, 'clearInterval', () => {});
+  let finish = (/** @type {string} */ text) => assert.fail(text);
+  const result = output();
+  const outcome = new Promise((resolve) => {
+    finish = /** @type {any} */ (resolve);
+  });
+  const button = actionButton('Send', result, () => outcome);
+  const shown = () => {
+    /** @type {any} */ (timer.mock.calls[0].arguments)[0]();
+    return String(result.textContent);
+  };
+
+  const click = button.onclick?.(/** @type {any} */ ({ preventDefault() {} }));
+  assert.equal(shown(), 'One moment…');
+  health.ready = false;
+  assert.match(shown(), /stays pending/);
+  health.ready = true;
+  assert.equal(shown(), 'One moment…');
+  session.isOffline = true;
+  assert.match(shown(), /stays pending/);
+  finish('Final');
+  await click;
+  assert.deepEqual([result.textContent, clear.mock.callCount()], ['Final', 1]);
+});
+
+test('the summary of a write to the key-value store shows the start of its text', (context) => {
+  useTextElements(context);
+  const schema = { labels: { en: { KeyChanged: 'Changed.' } }, types: {} };
+  useSession(context, { client: { contracts: new Map([['kv', schema]]) } });
+  /** @param {string} [text] */
+  const summary = (text) => {
+    const event = { contract: 'kv', name: 'KeyChanged', value: { text }, encoded: '' };
+    return el('p', story('SUCCEEDED', { sender: '', call: event, events: [event] })).textContent?.trim();
+  };
+
+  assert.equal(summary('Hello'), 'Changed. Value: Hello');
+  assert.equal(summary('😀'.repeat(81)), `Changed. Value: ${'😀'.repeat(80)}…`);
+  assert.equal(summary(), 'Changed.');
 });
 
 test('durations and decimals are shown with nothing rounded away', () => {

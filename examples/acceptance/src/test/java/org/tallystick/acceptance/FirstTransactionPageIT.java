@@ -73,6 +73,7 @@ class FirstTransactionPageIT extends InBrowser {
                     .hasValueSatisfying(
                             entry -> assertThat(entry.content().text()).contains("Hello, ledger"));
             see(page, "(you) changed the key greeting");
+            see(page, "written. Value: Hello, ledger");
             inspect(page, "first-transaction");
             page.click("a:text-is('Check the proof')");
             press(page, "Check this yourself");

@@ -60,7 +60,7 @@ final class StoreLabels {
 
     static final String KEY_VALUE_ENGLISH = """
             ChangeKind.DELETE = deleted
-            ChangeKind.PUT = new value
+            ChangeKind.PUT = written
             ChangeKind.TRANSFER = new owner
             get = look up a key
             listKeys = list keys
@@ -68,7 +68,7 @@ final class StoreLabels {
 
     static final String KEY_VALUE_DUTCH = """
             ChangeKind.DELETE = verwijderd
-            ChangeKind.PUT = nieuwe waarde
+            ChangeKind.PUT = geschreven
             ChangeKind.TRANSFER = nieuwe eigenaar
             after = na sleutel
             delete = verwijderen

@@ -1,7 +1,7 @@
 // Dynamic components: action buttons with their result or error, and live regions.
 import { el, fill, note, quotedNames } from './elements.js';
 import { number } from './formats.js';
-import { acceptRecovery } from './session.js';
+import { acceptRecovery, session } from './session.js';
 import { findText, phrase, t } from './texts.js';
 import { detailsLink, revertSentence } from './values.js';
 
@@ -29,12 +29,31 @@ const ORDINARY_REASONS = [
 /** The time allowed for the browser to start a download. */
 const DOWNLOAD_LIFETIME_MILLIS = 60_000;
 
+const PROGRESS_MILLIS = 2_000;
+
 /** @type {WeakMap<Element, () => Promise<Child>>} how each live region is drawn */
 const renderers = new WeakMap();
 
 /** A result area whose changes screen readers announce. */
 export function output() {
   return el('div', { role: 'status', tabindex: -1 });
+}
+
+/**
+ * Shows that an action is running, and the reason while the ledger cannot complete a call.
+ * @param {HTMLElement} result
+ * @returns {ReturnType<typeof setInterval>} the timer to clear when the action ends
+ */
+function showProgress(result) {
+  const progress = el('p.soft', t('common.working'));
+  fill(result, progress);
+  return setInterval(() => {
+    const isStalled = session.isOffline || session.status?.health?.ready === false;
+    const text = t(isStalled ? 'common.pending' : 'common.working');
+    if (progress.textContent !== text) {
+      fill(progress, text); // a screen reader announces each change
+    }
+  }, PROGRESS_MILLIS);
 }
 
 /**
@@ -54,8 +73,9 @@ export function actionButton(text, result, work, primary = true, explain = probl
       return;
     }
     button.ariaDisabled = 'true'; // unlike `disabled`, this keeps keyboard focus
-    fill(result, el('p.soft', t('common.working')));
-    fill(result, await work().catch(explain));
+    const timer = showProgress(result);
+    const outcome = work().finally(() => clearInterval(timer));
+    fill(result, await outcome.catch(explain));
     result.scrollIntoView({ block: 'nearest' });
     button.ariaDisabled = null;
   };

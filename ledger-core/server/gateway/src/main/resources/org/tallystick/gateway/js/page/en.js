@@ -27,6 +27,7 @@ export const EN = {
   'common.nothingYet': 'Nothing yet.',
   'common.nextPage': 'Next page',
   'common.working': 'One moment…',
+  'common.pending': 'A call that was sent stays pending until this node is reachable and can confirm calls again.',
 
   // Shared page layout
   'frame.application': 'To the application',
@@ -62,6 +63,7 @@ export const EN = {
   'value.keeper': 'The keeper',
   'value.inCall': 'Call {number}:',
   'value.sender': 'The sender',
+  'value.stored': 'Value: {text}',
   'value.asked': '{sender} asked: {call}',
 
   'accountName.node': 'Node of {organisation}',
@@ -220,7 +222,7 @@ export const EN = {
   'form.add': 'Add an item',
   'form.remove': 'Remove the last',
   'form.mapKey': 'Key',
-  'form.published': 'All members can read this, for good. Write nothing personal.',
+  'form.published': 'All members can read this, and it is stored permanently. Write nothing personal.',
   'form.count': 'Number',
   'form.unit': 'Unit',
   'form.unit.day': 'days',
@@ -302,7 +304,8 @@ export const EN = {
 
   'activity.title': 'Activity',
   'activity.none': 'The latest blocks have no transactions.',
-  'activity.summary': 'Transactions: {count}, counted from block {first}. Each bar is {period}.',
+  'activity.summary':
+    'Transactions: {count}, counted from block {first}. Each bar is {period}. The chart ends at the last block.',
 
   'finality.title': 'Time to finality',
   'finality.none': 'No transaction was sent through this node since it started.',
@@ -530,7 +533,7 @@ export const EN = {
   'key.hint': 'Your key signs for your account. It stays in this browser and is never sent anywhere.',
   'key.publicKey': 'Public key',
   'key.forget': 'Remove the key from this browser',
-  'key.confirmForget': 'Without its file the key is gone for good. Remove it?',
+  'key.confirmForget': 'Without its file the key is lost permanently. Remove it?',
   'key.newKey': 'I have no key yet',
   'key.copyHint': 'You get a copy as a file. Keep it safe: it signs for you too.',
   'key.make': 'Generate a key',

@@ -28,6 +28,7 @@ export function ledgerName() {
 
 /** @param {boolean} isConnected */
 export function showConnection(isConnected) {
+  session.isOffline = !isConnected;
   if (isConnected) {
     fill(connectionNotice);
   } else if (!connectionNotice.hasChildNodes()) {

@@ -28,6 +28,7 @@ export const NL = {
   'common.nothingYet': 'Nog niets.',
   'common.nextPage': 'Volgende pagina',
   'common.working': 'Een ogenblik…',
+  'common.pending': 'Een verstuurde opdracht wacht tot deze node bereikbaar is en weer kan bevestigen.',
 
   // Shared page layout
   'frame.application': 'Naar de toepassing',
@@ -63,6 +64,7 @@ export const NL = {
   'value.keeper': 'De termijnbewaker',
   'value.inCall': 'Opdracht {number}:',
   'value.sender': 'De afzender',
+  'value.stored': 'Waarde: {text}',
   'value.asked': '{sender} vroeg: {call}',
 
   'accountName.node': 'Node van {organisation}',
@@ -310,7 +312,8 @@ export const NL = {
 
   'activity.title': 'Activiteit',
   'activity.none': 'In de laatste blokken staan geen transacties.',
-  'activity.summary': 'Transacties: {count}, geteld vanaf blok {first}. Elke staaf is {period}.',
+  'activity.summary':
+    'Transacties: {count}, geteld vanaf blok {first}. Elke staaf is {period}. De grafiek eindigt bij het laatste blok.',
 
   'finality.title': 'Tijd tot definitief',
   'finality.none': 'Sinds de start is via deze node geen transactie verstuurd.',

@@ -21,6 +21,7 @@ export const ABSENT = '–';
 const MAX_FIELDS_IN_A_SENTENCE = 4;
 const MAX_EVENTS_IN_SUMMARY = 4;
 const MAX_CALLS_IN_SUMMARY = 4;
+const MAX_TEXT_IN_SUMMARY = 80;
 
 /** Limits expansion, because a label can reference a nested record many times at each depth. */
 const MAX_NESTED_SENTENCES = 32;
@@ -312,6 +313,21 @@ function senderOf(event, { call, events }, signer) {
 }
 
 /**
+ * The start of the text that an event of the key-value store contains. Its label cannot name it, since it is optional.
+ * @param {ContractRecord} event
+ * @returns {Child}
+ */
+function storedText({ contract, name, value }) {
+  if (contract !== 'kv' || name !== 'KeyChanged' || !value?.text) {
+    return null;
+  }
+  const characters = [...String(value.text)];
+  const start = safeText(characters.slice(0, MAX_TEXT_IN_SUMMARY).join(''));
+  const text = [el('code', el('bdi', start)), characters.length > MAX_TEXT_IN_SUMMARY && '…'];
+  return [' ', phrase('value.stored', { text })];
+}
+
+/**
  * Summarises a transaction by its labelled events, falling back to its call.
  * @param {string} status
  * @param {Pick<Receipt, 'sender' | 'call' | 'events' | 'revert' | 'parts' | 'revertedPart'>} receipt
@@ -327,7 +343,7 @@ export function story(status, { sender, call, events, revert, parts, revertedPar
   }
   const sentences = labelled
     .slice(0, MAX_EVENTS_IN_SUMMARY)
-    .map((event) => [sentence(event, { sender: senderOf(event, { call, events }, sender) }), ' ']);
+    .map((event) => [sentence(event, { sender: senderOf(event, { call, events }, sender) }), storedText(event), ' ']);
   return [sentences, labelled.length > MAX_EVENTS_IN_SUMMARY && '…'];
 }
 
