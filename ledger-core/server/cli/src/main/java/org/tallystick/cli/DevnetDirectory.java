@@ -79,13 +79,12 @@ final class DevnetDirectory implements AutoCloseable {
         if (given.isEmpty()) { // fails if another user has taken the name
             Files.createDirectory(
                     path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        } else if (!Files.exists(path)) {
-            AtomicFiles.createOwnerOnlyDirectory(path);
-        } else if (!isDevnet(path)
+        } else if (Files.exists(path)
+                && !isDevnet(path)
                 && !(Files.isDirectory(path) && AtomicFiles.namesIn(path).isEmpty())) {
             throw Exit.USAGE.because(path + " is in use for something else; name a new or empty directory");
         }
-        DirectoryOwner.require(settingsIn(path));
+        DirectoryOwner.makePrivate(path);
         FileChannel lock =
                 FileChannel.open(path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (!AtomicFileWriter.tryLock(lock)) {

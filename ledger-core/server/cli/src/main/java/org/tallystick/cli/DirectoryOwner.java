@@ -3,12 +3,16 @@ package org.tallystick.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.support.AtomicFiles;
 
-/** Prevents root from writing to the directory of another user's node. */
+/** Prevents a command from writing to a directory that belongs to another user. */
 final class DirectoryOwner {
     private DirectoryOwner() {}
 
@@ -24,6 +28,37 @@ final class DirectoryOwner {
             }
         }
         return settings;
+    }
+
+    /**
+     * Creates a directory for scripts that the user will run, or restricts an existing one to its owner. Throws if another user
+     * owns it, or may have put files in it.
+     */
+    static void makePrivate(Path directory) throws IOException {
+        AtomicFiles.createDirectories(directory);
+        if (!Files.getOwner(directory).equals(currentUser())) {
+            throw Exit.USAGE.because(directory + " belongs to "
+                    + Files.getOwner(directory).getName() + ", who could replace its files; name a new directory");
+        }
+        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(directory);
+        boolean wasShared = permissions.contains(PosixFilePermission.GROUP_WRITE)
+                || permissions.contains(PosixFilePermission.OTHERS_WRITE);
+        AtomicFiles.restrictToOwner(directory);
+        if (wasShared && !AtomicFiles.namesIn(directory).isEmpty()) {
+            Files.setPosixFilePermissions(directory, permissions); // so that a second attempt fails too
+            throw Exit.USAGE.because("other users can write to " + directory
+                    + ", and may have changed its files; name a new directory, or check them and run chmod 700 on it");
+        }
+    }
+
+    /** The user of this process may have no name, as in a container. */
+    private static UserPrincipal currentUser() throws IOException {
+        Path probe = Files.createTempFile("tallystick-owner", null);
+        try {
+            return Files.getOwner(probe);
+        } finally {
+            Files.deleteIfExists(probe);
+        }
     }
 
     /** Returns the paths whose owner identifies the node's user: the keys and store, or else the directory. */

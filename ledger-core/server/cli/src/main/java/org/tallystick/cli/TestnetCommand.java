@@ -88,7 +88,7 @@ final class TestnetCommand implements Local {
         TestnetFiles files = new TestnetFiles(directory, layout, image == null ? "tallystick" : image);
         TestNetworkWriter writer = newWriter();
         boolean existed = Files.exists(directory);
-        AtomicFiles.createOwnerOnlyDirectory(directory);
+        DirectoryOwner.makePrivate(directory);
         try {
             Genesis genesis = writer.write(layout.nodes().stream()
                     .map(node -> new TestNetworkWriter.Node(node.name(), node.isValidator(), layout.settingsOf(node)))

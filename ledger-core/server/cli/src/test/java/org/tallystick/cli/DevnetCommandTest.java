@@ -2,12 +2,14 @@ package org.tallystick.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,31 @@ class DevnetCommandTest extends Terminal {
 
         assertUsageError("work", "devnet", "name a new or empty directory");
         assertThat(directory.resolve("work").toFile().list()).containsExactly("node1");
+    }
+
+    @Test
+    void aDirectoryThatOthersCanWriteIsRestrictedIfEmptyAndOtherwiseRejected() throws IOException {
+        Path net = Files.createDirectory(directory.resolve("net"));
+        Files.setPosixFilePermissions(net, PosixFilePermissions.fromString("rwxrwxrwx"));
+        lock().close();
+        assertThat(Files.getPosixFilePermissions(net)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+
+        Files.setPosixFilePermissions(net, PosixFilePermissions.fromString("rwxrwxrwx"));
+        assertThatThrownBy(this::lock).hasMessageContaining("run chmod 700");
+        assertThatThrownBy(this::lock).hasMessageContaining("run chmod 700");
+        Files.setPosixFilePermissions(net, PosixFilePermissions.fromString("rwx------"));
+        lock().close();
+    }
+
+    @Test
+    void theDirectoryOfAnotherUserIsRejected() throws IOException {
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root can give a directory away");
+        Path net = Files.createDirectory(directory.resolve("net"));
+        Files.setAttribute(net, "unix:uid", 65_534);
+
+        assertThatThrownBy(this::lock).hasMessageContaining("who could replace its files");
+        assertThat(typeWords("testnet", "net").err()).contains("who could replace its files");
+        assertThat(net).isEmptyDirectory();
     }
 
     @Test
