@@ -47,8 +47,7 @@ final class DevnetJvm {
                 "\n",
                 "#!/bin/sh",
                 "# The CLI that runs this devnet. Written at each start.",
-                "for name in $(env | sed -n 's/^\\(" + VARIABLE_PREFIX
-                        + "[A-Z0-9_]*\\)=.*/\\1/p'); do",
+                "for name in $(env | sed -n 's/^\\(" + VARIABLE_PREFIX + "[A-Z0-9_]*\\)=.*/\\1/p'); do",
                 "  [ \"$name\" = " + Setting.DECLARE_LOSS.variable() + " ] || unset \"$name\"",
                 "done",
                 "unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS",

@@ -138,7 +138,8 @@ final class DevnetNodes implements AutoCloseable {
     String firstRunning() {
         return running().stream()
                 .findFirst()
-                .orElseThrow(() -> Exit.NOT_READY.because("no node runs; start one with " + DevnetDirectory.command("start", List.of("NODE"))));
+                .orElseThrow(() -> Exit.NOT_READY.because(
+                        "no node runs; start one with " + DevnetDirectory.command("start", List.of("NODE"))));
     }
 
     /** Returns the address of a running node's block explorer, without a trailing slash; empty if it has none. */

@@ -3,6 +3,7 @@ package org.tallystick.cli;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -41,7 +42,10 @@ record DevnetReadiness(Map<String, Map<?, ?>> statuses) {
 
     private boolean isReady(Map<?, ?> status) {
         return isRunning(status)
-                && statuses.keySet().stream().map(validatorsOf(status)::get).noneMatch("offline"::equals);
+                && statuses.keySet().stream()
+                        .map(validatorsOf(status)::get)
+                        .filter(Objects::nonNull)
+                        .allMatch("online"::equals);
     }
 
     private static Map<?, ?> validatorsOf(Map<?, ?> status) {
