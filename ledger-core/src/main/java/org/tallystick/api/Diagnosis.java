@@ -91,6 +91,8 @@ public record Diagnosis(Optional<String> leader, List<ValidatorState> validators
         UNREACHABLE("unreachable"),
         /** Connections or messages pass in one direction only. */
         ONE_WAY("reachable one way only"),
+        /** This node has no peers, and the blocks that it has do not admit it. */
+        NOT_ADMITTED("not admitted"),
         /** The node runs, but not this ledger. */
         OTHER_GENESIS("other genesis"),
         /** The node's Tallystick version does not have the protocol or the contract version that is needed. */

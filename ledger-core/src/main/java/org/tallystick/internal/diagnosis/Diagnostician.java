@@ -36,9 +36,7 @@ public final class Diagnostician {
         this.observed = observed;
         this.clocks = ClockComparison.of(observed);
         this.ownFindings = new SelfClassifier(observed, clocks).findings();
-        this.ownDuplicateKey = ownFindings.stream()
-                .filter(finding -> finding.cause() == Cause.DUPLICATE_KEY)
-                .findFirst();
+        this.ownDuplicateKey = ownFinding(Cause.DUPLICATE_KEY);
         if (observed.isOnNetwork()) {
             observed.validators().stream()
                     .filter(validator -> validator.connection() != Connection.SELF)
@@ -46,9 +44,14 @@ public final class Diagnostician {
                             new PeerClassifier(observed, clocks, ownDuplicateKey.isPresent(), validator).findings()));
             observed.problems().forEach(problem -> ofOtherNode(problem).ifPresent(peerFindings::add));
         }
-        if (isDisplaced()) { // its peers reject it, so it cannot tell which of them run
+        if (isDisplaced() || ownFinding(Cause.NOT_ADMITTED).isPresent()) {
+            // Its peers reject it, so it cannot tell which of them run.
             peerFindings.removeIf(finding -> finding.cause() == Cause.UNREACHABLE);
         }
+    }
+
+    private Optional<Finding> ownFinding(Cause cause) {
+        return ownFindings.stream().filter(finding -> finding.cause() == cause).findFirst();
     }
 
     private boolean isDisplaced() {
@@ -189,7 +192,9 @@ public final class Diagnostician {
 
     /** This node's other findings are derived from its health, which therefore need not repeat them. */
     private List<Finding> select(Predicate<Finding> isRelevant) {
-        return Stream.concat(ownDuplicateKey.stream(), peerFindings.stream().filter(isRelevant))
+        return Stream.concat(
+                        ownDuplicateKey.or(() -> ownFinding(Cause.NOT_ADMITTED)).stream(),
+                        peerFindings.stream().filter(isRelevant))
                 .limit(MAX_FINDINGS_IN_HEALTH)
                 .toList();
     }

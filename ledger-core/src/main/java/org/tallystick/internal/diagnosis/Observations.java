@@ -21,6 +21,7 @@ import org.tallystick.spi.transport.ConnectionProblem.Kind;
  * @param target the last final block that its peers have
  * @param leader the node of the current leader, if the engine has one
  * @param isOnNetwork whether it is connecting to peers; false once it has failed, and while it is reopened
+ * @param isAdmitted whether the ledger lets it connect, as of its last final block
  * @param validators the validators of the epoch, in their order
  * @param maxFaulty the voting power that may be dishonest
  * @param problems the transport's problems
@@ -34,6 +35,7 @@ public record Observations(
         long target,
         Optional<NodeId> leader,
         boolean isOnNetwork,
+        boolean isAdmitted,
         List<ObservedValidator> validators,
         long maxFaulty,
         List<ConnectionProblem> problems) {

@@ -18,7 +18,7 @@ import org.tallystick.spi.transport.ConnectionProblem.Kind;
 /** Classifies the problems of one other validator. Only this node's observations and that validator's own report count. */
 record PeerClassifier(
         Observations observed, ClockComparison clocks, boolean isOwnKeyDuplicated, ObservedValidator validator) {
-    private static final int MAX_ATTEMPTS = 4;
+    static final int MAX_ATTEMPTS = 4;
     private static final int MAX_DETAIL_LENGTH = 200;
 
     List<Finding> findings() {

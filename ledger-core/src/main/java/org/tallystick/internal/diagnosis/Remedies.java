@@ -36,6 +36,12 @@ final class Remedies {
                 + " then `tallystick run`.";
     }
 
+    static String requestAdmission() {
+        return "Send this node's `card.json` to the governors, who run `tallystick propose add CARD` for a validator, or"
+                + " else approve `tallystick propose admit CARD`. It then connects automatically. If they have done so,"
+                + " check the setting `peers`, the firewall, and that the other nodes run.";
+    }
+
     static String alignVersions(String name) {
         return "The operators of " + name + " and of this node compare `tallystick --version`. The one whose version"
                 + " differs from that of the other validators installs theirs, and restarts the node.";

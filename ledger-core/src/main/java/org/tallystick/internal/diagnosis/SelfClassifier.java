@@ -26,6 +26,7 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
             findings.add(duplicateKey());
         }
         Health health = observed.health();
+        notAdmitted().ifPresent(findings::add);
         Optional<NodeCondition> condition = NodeCondition.of(health);
         condition.map(this::ofHealth).ifPresent(findings::add);
         health.warningsOf(Health.MissingVersion.class).forEach(missing -> findings.add(version(missing)));
@@ -42,6 +43,22 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
                         suspended.remedy().isEmpty() ? Remedies.awaitQuorum() : suspended.remedy())));
         clockSkew().ifPresent(findings::add);
         return findings;
+    }
+
+    /** A later block may have admitted the node, so the evidence includes its connection attempts. */
+    private Optional<Finding> notAdmitted() {
+        if (observed.isAdmitted() || !hasNoPeers()) {
+            return Optional.empty();
+        }
+        String attempts = observed.problems().stream()
+                .limit(PeerClassifier.MAX_ATTEMPTS)
+                .map(problem -> " Last attempt: " + PeerClassifier.describe(problem) + ".")
+                .collect(Collectors.joining());
+        return Optional.of(finding(
+                Cause.NOT_ADMITTED,
+                "As of block " + observed.height() + ", the last that this node has, the ledger does not admit it."
+                        + attempts,
+                Remedies.requestAdmission()));
     }
 
     private boolean hasNoPeers() {

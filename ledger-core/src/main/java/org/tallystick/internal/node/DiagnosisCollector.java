@@ -12,13 +12,14 @@ import org.tallystick.internal.diagnosis.Diagnostician;
 import org.tallystick.internal.diagnosis.Observations;
 import org.tallystick.internal.diagnosis.Observations.ObservedValidator;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.sync.ValidatorLiveness;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /** Collects the {@link Observations} of a node, which may have failed or be closed. Thread-safe; never blocks. */
-record DiagnosisCollector(HealthMonitor monitor) {
+record DiagnosisCollector(HealthMonitor monitor, NodePermissioning permissioning) {
     /** Diagnoses the node, given its health without findings. */
     Diagnostician diagnose(Health health) {
         BlockState head = monitor.chain().head();
@@ -33,6 +34,7 @@ record DiagnosisCollector(HealthMonitor monitor) {
                 monitor.synchronizer().target(),
                 isOnNetwork ? monitor.driver().leader() : Optional.empty(),
                 isOnNetwork,
+                permissioning.admits(monitor.self()),
                 observe(validators, isOnNetwork ? monitor.present(validators) : new BitSet()),
                 validators.maxFaulty(),
                 isOnNetwork ? monitor.peerNetwork().problems() : List.of()));

@@ -518,7 +518,8 @@ public final class NodeSupervisor {
     }
 
     Diagnostician diagnose() {
-        return new DiagnosisCollector(node.health()).diagnose(healthOfNode());
+        NodeParts parts = node;
+        return new DiagnosisCollector(parts.health(), parts.permissioning()).diagnose(healthOfNode());
     }
 
     /** Returns the health without the findings and the services' warnings, which are the most expensive part. */

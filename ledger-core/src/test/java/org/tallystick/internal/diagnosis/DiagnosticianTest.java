@@ -40,6 +40,7 @@ class DiagnosticianTest {
     private final List<ConnectionProblem> problems = new ArrayList<>();
     private Health health = new Health.Running(Health.Role.VALIDATOR, List.of());
     private Optional<StallReport.VotingSuspended> suspension = Optional.empty();
+    private boolean isAdmitted = true;
 
     private static final class Peer {
         final int index;
@@ -96,6 +97,7 @@ class DiagnosticianTest {
                 9,
                 Optional.of(NODES.get(2)),
                 true,
+                isAdmitted,
                 validators,
                 maxFaulty,
                 problems));
@@ -107,6 +109,24 @@ class DiagnosticianTest {
 
     private void problem(Kind kind, int node, String detail) {
         problems.add(new ConnectionProblem(kind, Optional.of(NODES.get(node)), ADDRESS, detail));
+    }
+
+    @Test
+    void aNodeThatIsNotAdmittedBlamesNoValidator() {
+        isAdmitted = false;
+        assertThat(diagnosis().findings())
+                .as("while it catches up with its admission")
+                .isEmpty();
+
+        peers.subList(1, 4).forEach(Peer::disconnect);
+        problem(Kind.DIAL_FAILED, 1, "no response");
+        health = new Health.Stalled(new StallReport.NoPeers(List.of(ADDRESS + ": no response"), List.of()));
+
+        assertThat(diagnosis().findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.cause()).isEqualTo(Cause.NOT_ADMITTED);
+            assertThat(finding.evidence()).contains(ADDRESS, "no response");
+        });
+        assertThat(diagnostician().health().describe()).contains("not admitted", "tallystick propose add CARD");
     }
 
     @Test

@@ -154,6 +154,9 @@ class AddValidatorIT extends Terminal {
         found("", "a");
         init("spare", "a", "");
         Ledger replacement = run("spare");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(replacement.health().describe())
+                        .contains("not admitted", "tallystick propose add CARD"));
 
         on("a", "propose admit spare/card.json + replace a spare/card.json");
 

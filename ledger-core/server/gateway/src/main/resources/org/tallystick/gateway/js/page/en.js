@@ -288,6 +288,7 @@ export const EN = {
 
   'cause.UNREACHABLE': 'Unreachable',
   'cause.ONE_WAY': 'One-way link',
+  'cause.NOT_ADMITTED': 'Not admitted',
   'cause.OTHER_GENESIS': 'Other genesis',
   'cause.OTHER_VERSION': 'Other version',
   'cause.CLOCK_SKEW': 'Clock skew',

@@ -296,6 +296,7 @@ export const NL = {
 
   'cause.UNREACHABLE': 'Onbereikbaar',
   'cause.ONE_WAY': 'Eén richting',
+  'cause.NOT_ADMITTED': 'Niet toegelaten',
   'cause.OTHER_GENESIS': 'Andere genesis',
   'cause.OTHER_VERSION': 'Andere versie',
   'cause.CLOCK_SKEW': 'Klok wijkt af',
