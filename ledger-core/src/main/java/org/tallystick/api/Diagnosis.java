@@ -10,7 +10,8 @@ import org.tallystick.model.NodeId;
  * <p>What a peer reports about itself is authenticated by its node key, but not verified. Use a diagnosis to inform operators,
  * never to trigger an action that cannot be undone.
  *
- * @param leader the name of the validator that proposes the next block; empty if the engine has no leader
+ * @param leader the name of the validator that proposes the next block; empty if the engine has no leader, or the
+ *     leader does not vote
  * @param validators the validators of the current epoch, in their order
  * @param findings the current problems; empty if there are none
  * @see LedgerOperations#diagnosis()

@@ -423,7 +423,7 @@ public sealed interface Health {
         record DuplicateKey(Diagnosis.Finding finding) implements StallReport {
             @Override
             public String suggestion() {
-                return "Another process runs with this node's key. " + finding.suggestion();
+                return "Another process runs with this node's key. " + finding.remedy();
             }
         }
 

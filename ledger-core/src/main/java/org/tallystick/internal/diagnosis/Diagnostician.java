@@ -87,7 +87,10 @@ public final class Diagnostician {
     /** Returns the complete diagnosis, with this node's findings first. */
     public Diagnosis diagnosis() {
         return new Diagnosis(
-                observed.leader().flatMap(this::validatorOf).map(ObservedValidator::name),
+                observed.leader()
+                        .flatMap(this::validatorOf)
+                        .filter(ObservedValidator::isVoting)
+                        .map(ObservedValidator::name),
                 observed.validators().stream().map(this::stateOf).toList(),
                 findings());
     }

@@ -68,8 +68,8 @@ final class Remedies {
     }
 
     static String resumeVoting(String name) {
-        return operatorOf(name) + " runs `tallystick status`, which names the step that lets it vote again."
-                + " A restart does not help.";
+        return operatorOf(name) + " runs `tallystick status`, which names the step that lets it vote again,"
+                + " and passes it on if the governors must act. A restart alone does not help.";
     }
 
     static String awaitQuorum() {

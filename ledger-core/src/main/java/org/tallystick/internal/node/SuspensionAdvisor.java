@@ -62,7 +62,7 @@ record SuspensionAdvisor(
     private String forOldStore() {
         String first = isQuorum.test(this::canVote)
                 ? "The others have a quorum, so it resumes by itself when they pass that point. Otherwise connect"
-                : startOffline() + "Connect";
+                : startOffline() + allConnected() + "Connect";
         return first + " a node that has the later blocks, or put back the store that this node last used. Only if"
                 + " those blocks are permanently lost on all nodes, " + declareLoss()
                 + "; new blocks then replace them."
@@ -81,7 +81,8 @@ record SuspensionAdvisor(
     private String forLostQuorum(Governance governance) {
         String recovery = requireHighestBlock() + " Then " + governance.recoveryThreshold()
                 + " of the governors each run"
-                + " `tallystick recover FILE " + validatorArguments() + " --key recovery.p12`, passing FILE on, and the"
+                + " `tallystick recover FILE " + validatorArguments()
+                + " --key KEY` with the path of their recovery.p12, passing FILE on, and the"
                 + " operator of every other node runs `tallystick accept --recovery ID` with the id that it prints"
                 + " (in Java: LedgerGovernance.recover). Only if the recovery keys are lost, " + declareLoss() + ".";
         boolean canRegainQuorum = isQuorum.test(i -> i != self && !isSuspended.test(i));
@@ -110,6 +111,12 @@ record SuspensionAdvisor(
     private String startOffline() {
         List<String> offline = names(isOnline.negate());
         return offline.isEmpty() ? "" : "First start or reconnect: " + String.join(", ", offline) + ". ";
+    }
+
+    private String allConnected() {
+        return config.validators().size() > 1 && names(isOnline.negate()).isEmpty()
+                ? "All validators are connected, and none has sent the missing blocks. "
+                : "";
     }
 
     /** Names the connected validators that do not vote for another reason, such as a full disk. */

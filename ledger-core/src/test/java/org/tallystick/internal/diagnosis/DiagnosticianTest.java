@@ -281,6 +281,13 @@ class DiagnosticianTest {
         assertThat(diagnostician().health().describe()).doesNotContain("firewall");
     }
 
+    @Test
+    void aValidatorThatDoesNotVoteDoesNotLead() {
+        peers.get(2).disconnect();
+
+        assertThat(diagnosis().leader()).isEmpty();
+    }
+
     private void loseVotes() {
         suspension = Optional.of(new StallReport.VotingSuspended("it lost votes", "Recover.", Optional.of("code")));
         health = new Health.Stalled(suspension.get());

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.tallystick.api.Diagnosis;
 import org.tallystick.api.Diagnosis.Finding;
 import org.tallystick.api.Diagnosis.ValidatorState;
@@ -27,9 +28,12 @@ record DiagnosisReport(Diagnosis diagnosis) {
         return text;
     }
 
-    /** Returns one line for each validator, and three for each finding. */
+    /** Returns a summary, one line for each validator, and three for each finding. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
+        lines.add(diagnosis.validators().stream()
+                .map(validator -> validator.name() + " " + presenceOf(validator))
+                .collect(Collectors.joining(", ", "Validators: ", "")));
         diagnosis.validators().forEach(validator -> lines.add(INDENT + describe(validator)));
         for (Finding finding : diagnosis.findings()) {
             lines.add("Problem:    " + finding.cause()
@@ -38,6 +42,13 @@ record DiagnosisReport(Diagnosis diagnosis) {
             lines.add("Remedy:     " + finding.remedy());
         }
         return lines.stream().map(SafeText::line).toList();
+    }
+
+    private static String presenceOf(ValidatorState validator) {
+        if (validator.voting()) {
+            return "online";
+        }
+        return validator.connection() == Diagnosis.Connection.NONE ? "offline" : "not voting";
     }
 
     private String describe(ValidatorState validator) {

@@ -102,8 +102,7 @@ final class StatusCommand implements Remote {
         List<String> lines = new ArrayList<>(List.of(
                 diagnosis.headline(health),
                 "Ledger:     " + ledger.chainId(),
-                "Last block: " + now.head().height() + " of " + now.head().timestamp() + ", epoch " + now.epoch(),
-                "Validators: " + line(validators)));
+                "Last block: " + now.head().height() + " of " + now.head().timestamp() + ", epoch " + now.epoch()));
         lines.addAll(diagnosis.lines());
         lines.add("Contracts:  " + line(versions));
         lines.addAll(report.lines());

@@ -7,9 +7,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Diagnosis;
 import org.tallystick.api.Diagnosis.Cause;
+import org.tallystick.api.Diagnosis.Connection;
 import org.tallystick.api.Diagnosis.Finding;
+import org.tallystick.api.Diagnosis.ValidatorState;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.StallReport;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.NodeId;
 
 class DiagnosisReportTest {
     private static Finding finding(String validator, Cause cause, String remedy) {
@@ -28,6 +32,20 @@ class DiagnosisReportTest {
 
         assertThat(headline(new StallReport.NoQuorum(2, 3, List.of("c", "d"), findings), findings))
                 .isEqualTo("No quorum of validators: 3 must vote. Missing: c, d.");
+    }
+
+    private static ValidatorState notVoting(String name, Connection connection) {
+        NodeId node =
+                new NodeId(PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]).publicKey());
+        return new ValidatorState(name, node, connection, false, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    @Test
+    void aConnectedValidatorIsNotCalledOffline() {
+        List<ValidatorState> validators = List.of(notVoting("a", Connection.INBOUND), notVoting("b", Connection.NONE));
+
+        assertThat(new DiagnosisReport(new Diagnosis(Optional.empty(), validators, List.of())).lines())
+                .startsWith("Validators: a not voting, b offline");
     }
 
     @Test

@@ -77,8 +77,8 @@ class RestoreRunbookIT extends Terminal {
         String status = awaitStatus("a", "Too few validators can vote");
         assertThat(status).contains(LOST_VOTES, "2 of the governors").doesNotContain("propose epoch", "reconnect");
         String recover = printed(status, "recover").replace("FILE", "recovery.signed");
-        ok("b", recover.replace("recovery.p12", "b/recovery.p12"));
-        String id = member("id", "a", recover.replace("recovery.p12", "a/recovery.p12"));
+        ok("b", recover.replace("KEY", "b/recovery.p12"));
+        String id = member("id", "a", recover.replace("KEY", "a/recovery.p12"));
         for (String node : List.of("b", "c")) {
             ok(node, printed(status, "accept").replace("ID", id));
         }
