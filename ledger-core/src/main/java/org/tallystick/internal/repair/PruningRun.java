@@ -26,6 +26,7 @@ final class PruningRun {
     private final long removedAtStart;
     private PruningBacklog backlog; // created by the first deletion
     private boolean hasBacklog = true;
+    private long deletedBlocks;
     private long removedAtLastPass;
     private boolean isPassDue;
     private Optional<StoreCompactor.Pass> pass = Optional.empty();
@@ -49,7 +50,9 @@ final class PruningRun {
         if (backlog == null) {
             backlog = chain.backlog(retention, effort == Effort.FULL);
         }
+        long firstRetained = chain.retainedFrom();
         hasBacklog = backlog.deleteNext(neededFrom);
+        deletedBlocks += chain.retainedFrom() - firstRetained;
         long removed = chain.removedBytes() - removedAtStart;
         if (!hasBacklog || removed - removedAtLastPass > removed / GROWTH_DIVISOR) {
             isPassDue = true;
@@ -69,6 +72,11 @@ final class PruningRun {
             progress = Progress.MORE;
         }
         return progress;
+    }
+
+    /** Returns the number of blocks that this run has deleted, without those that new blocks have pruned meanwhile. */
+    long deletedBlocks() {
+        return deletedBlocks;
     }
 
     Effort effort() {

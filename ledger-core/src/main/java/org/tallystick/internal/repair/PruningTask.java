@@ -20,6 +20,7 @@ import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * Prunes and compacts the store of a running node in the background: after the start, some seconds after new blocks, and on
@@ -27,6 +28,7 @@ import org.tallystick.support.TaskWarnings;
  * has no timer. Thread-safe.
  */
 public final class PruningTask {
+    private static final ThrottledLogger LOG = ThrottledLogger.of(PruningTask.class);
     private static final Duration START_DELAY = Duration.ofSeconds(1);
     private static final Duration RUN_INTERVAL = Duration.ofSeconds(5);
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
@@ -218,6 +220,12 @@ public final class PruningTask {
     }
 
     private Duration finish(Duration delayIfIdle) {
+        if (run.deletedBlocks() > 0) {
+            LOG.info(
+                    "pruned {} blocks; blocks are retained from block {} on",
+                    run.deletedBlocks(),
+                    chain.retainedFrom());
+        }
         respond();
         boolean awaitsIdleRun = run.effort() != Effort.IDLE && !retention.keepsAllBlocks();
         boolean isLagging = cursorStore.isLagging(chain.head().height());

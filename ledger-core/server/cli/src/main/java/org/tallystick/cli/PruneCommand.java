@@ -101,6 +101,6 @@ final class PruneCommand implements Remote {
     }
 
     private static String size(long bytes) {
-        return String.format(Locale.ROOT, "%d bytes (%.1f MB)", bytes, bytes / 1e6);
+        return String.format(Locale.ROOT, "%.1f MB", bytes / 1e6);
     }
 }

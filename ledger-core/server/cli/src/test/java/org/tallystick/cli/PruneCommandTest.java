@@ -67,7 +67,7 @@ class PruneCommandTest extends Terminal {
                     .contains("permanently deletes", "tallystick backup FILE", "--confirm");
             assertThat(ledger.chain().firstRetained()).isZero();
             assertThat(ok("a", "prune --keep-blocks 290 --confirm"))
-                    .containsPattern("The store took \\d+ bytes .*, and now takes \\d+ bytes")
+                    .containsPattern("The store took [\\d.]+ MB, and now takes [\\d.]+ MB")
                     .contains("from block " + (head - 289) + " on", "set keep-blocks=290");
             assertThat(ledger.health().isRunning()).isTrue();
         }
