@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,7 @@ class JointProposalTest {
             governors.add(
                     new Governor(name, AccountCodec.idOf(settings.account().publicKey()), freshKey()));
         }
+        governors.sort(Comparator.comparing(Governor::account));
         NodeSettings first = GOVERNORS.get("a");
         GenesisFile.save(
                 first.path(Setting.GENESIS),
