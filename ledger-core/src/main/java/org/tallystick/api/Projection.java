@@ -28,8 +28,9 @@ public interface Projection extends LedgerService {
         @Override
         public String suggestion() {
             if (problem.isPresent()) { // the database may even be ahead, and its speed is not the cause
-                return "The database is out of date, for " + time.toSeconds() + " s so far. Last error: "
-                        + problem.get() + ". The ledger is unaffected, and the projection retries automatically.";
+                return "The database has been out of date for " + time.toSeconds() + " s, with " + blocks
+                        + " blocks to check or write. Last error: " + problem.get()
+                        + ". The ledger is unaffected, and the projection retries automatically.";
             }
             return "The database is " + blocks + " blocks and " + time.toSeconds() + " s behind. "
                     + "The ledger is unaffected, and the projection catches up once the database is fast enough.";

@@ -36,7 +36,7 @@ class HealthWarningsTest {
     @Test
     void aFailingProjectionIsNotCalledSlow() {
         assertThat(new Projection.Lag(7, Duration.ofSeconds(12), Optional.of("no connection"), 0).suggestion())
-                .contains("12 s", "no connection")
+                .contains("12 s", "7 blocks", "no connection")
                 .doesNotContain("behind", "fast enough");
     }
 
