@@ -103,7 +103,7 @@ class ProcessEnvironmentIT extends Terminal {
 
     @Test
     void aReducedRuntimeIsToldWhichModuleItLacks() throws Exception {
-        assertThat(run("JAVA_OPTS='--limit-modules java.logging' tallystick status", Exit.FAILED))
+        assertThat(run("JAVA_OPTS='--limit-modules java.logging' tallystick run", Exit.FAILED))
                 .startsWith("tallystick: the Java runtime lacks the module java.sql");
     }
 
