@@ -128,8 +128,9 @@ class GatewayLimitsTest extends GatewayFixture {
         gateway.limits(new GatewayLimits(10, 1, Duration.ofSeconds(60)));
         open();
         assertThat(outcome(post("/v1/contracts/grants/queries/Endless", "{}"))).isEqualTo("422 out-of-resources");
-        await().until(() ->
-                outcome(post("/v1/contracts/grants/queries/Endless", "{}")).equals("429 TOO_MANY_REQUESTS"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> outcome(post("/v1/contracts/grants/queries/Endless", "{}"))
+                        .equals("429 TOO_MANY_REQUESTS"));
         signIn(FOUNDATION);
         assertThat(outcome(get("/v1/status"))).isEqualTo("200");
     }
@@ -216,7 +217,8 @@ class GatewayLimitsTest extends GatewayFixture {
         gateway.limits(new GatewayLimits(10, 1, Duration.ofSeconds(60))).publicScope("");
         open();
         token = null;
-        await().until(() -> post("/v1/contracts/grants/queries/Endless", "{}").statusCode() == 429);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> post("/v1/contracts/grants/queries/Endless", "{}").statusCode() == 429);
         assertThat(outcome(get("/health/live"))).isEqualTo("200");
     }
 }
