@@ -198,7 +198,7 @@ class DeployFilesIT {
                         metric.family()
                                 + metric.suffix()
                                 + metric.labels().entrySet().stream()
-                                        .map(label -> "," + label.getKey() + "='" + label.getValue() + "'")
+                                        .map(label -> "," + label.getKey() + "=\"" + label.getValue() + "\"")
                                         .collect(Collectors.joining("", "{instance='$node'", "}"))))
                 .toList();
         List<?> queries = new ObjectMapper()
