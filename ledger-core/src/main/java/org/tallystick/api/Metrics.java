@@ -17,6 +17,8 @@ import org.tallystick.contract.members.QuotaRecords.QuotaUse;
  * @param epoch the current epoch
  * @param round the engine's view, round or attempt
  * @param transactions the number of finalised transactions
+ * @param signaturesMade the number of signatures with this node's validator keys
+ * @param signaturesVerified the number of signatures checked, valid or not, except in connection handshakes
  * @param pending the number of transactions in the mempool
  * @param peers the number of connected peers
  * @param quorum the number of validators that must be online; with voting powers, the worst case
@@ -39,6 +41,8 @@ public record Metrics(
         long epoch,
         long round,
         long transactions,
+        long signaturesMade,
+        long signaturesVerified,
         int pending,
         int peers,
         int quorum,
@@ -104,6 +108,8 @@ public record Metrics(
         all.add(seriesOf("epoch", "Current epoch", epoch));
         all.add(seriesOf("round", "View or round of the consensus engine", round));
         all.add(seriesOf("transactions_total", "Finalized transactions", transactions));
+        all.add(seriesOf("signatures_made_total", "Signatures with the validator keys", signaturesMade));
+        all.add(seriesOf("signatures_verified_total", "Signatures checked", signaturesVerified));
         all.add(seriesOf("mempool_transactions", "Pending transactions in the mempool", pending));
         all.add(seriesOf("peers", "Connected peers", peers));
         all.add(seriesOf("quorum", "Validators that must be online", quorum));

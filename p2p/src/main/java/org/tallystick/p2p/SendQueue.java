@@ -54,6 +54,7 @@ final class SendQueue {
     private boolean draining; // guarded by lock: whether it is scheduled for writing
     private int credit = ReceiveWindow.SIZE; // guarded by lock
     private long bytesSent; // guarded by lock
+    private long framesSent; // guarded by lock
     private boolean closed; // guarded by lock
     private OutFrame deferred; // guarded by lock: the deferred frame, or null
     private boolean mayDefer = true; // guarded by lock
@@ -272,6 +273,7 @@ final class SendQueue {
         }
         queue.written += length;
         if (queue.written == frame.size()) {
+            framesSent++;
             removeFirst(queue);
         }
     }
@@ -301,6 +303,12 @@ final class SendQueue {
         synchronized (lock) {
             Queue queue = firstWaiting();
             return queue != null && !hasCreditFor(queue);
+        }
+    }
+
+    long framesSent() {
+        synchronized (lock) {
+            return framesSent;
         }
     }
 

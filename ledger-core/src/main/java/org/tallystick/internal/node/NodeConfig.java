@@ -119,6 +119,24 @@ public record NodeConfig(
                 watermarks);
     }
 
+    /** Returns a copy whose signers and verifier report to a meter. */
+    NodeConfig countedBy(SignatureMeter meter) {
+        return new NodeConfig(
+                genesis,
+                nodeKey,
+                validatorKeys.stream().map(meter::counting).toList(),
+                storage,
+                transport,
+                engine,
+                contracts,
+                meter.counting(verifier),
+                limits,
+                syncLimits,
+                runtime,
+                code,
+                watermarks);
+    }
+
     /** Checks that the components match the genesis. */
     void check(NodeId self) {
         if (!engine.name().equals(genesis.engine())) {

@@ -39,6 +39,7 @@ final class NodeMeters {
     final DurationMeter finality;
     final RejectionMeter rejections;
     final RejoinTracker rejoins;
+    final SignatureMeter signatures = new SignatureMeter();
     private final DurationMeter verification;
     final AtomicLong transactions = new AtomicLong();
     final AtomicLong quarantined = new AtomicLong();
@@ -105,6 +106,8 @@ final class NodeMeters {
                 validators.epoch(),
                 node.health().driver().status().view(),
                 transactions.get(),
+                signatures.made(),
+                signatures.verified(),
                 node.mempool().size(),
                 node.peerNetwork().peers().size(),
                 node.health().engine().requiredOnline(validators),

@@ -122,7 +122,6 @@ public final class NodeSupervisor {
             boolean autoRestart,
             boolean inStandby) {
         this.standby = new Standby(inStandby);
-        this.config = config;
         this.retention = retention;
         this.code = new NodeCode(config);
         String name = NodeFactory.threadPrefix(new NodeId(config.nodeKey().publicKey())) + "-supervisor";
@@ -133,6 +132,7 @@ public final class NodeSupervisor {
         this.hasProjection = hasProjection;
         this.autoRestart = autoRestart;
         this.meters = new NodeMeters(runtime::nanoTime);
+        this.config = config.countedBy(meters.signatures);
         this.recent = new RecentChanges(keepsChanges);
         this.callbacks = runtime.callbacks("callbacks");
         this.delayDispatcher = new CallbackDispatcher(callbacks);

@@ -212,7 +212,7 @@ final class SimEndpoint implements Network {
         runtime.enter(SimTrace.Kind.CONNECT, peer, () -> {
             if (network.isUp(slot, peer)) {
                 connected[peer] = id;
-                infos[peer] = new PeerInfo(id, "sim:" + peer, peer < slot, 0, 0, 0);
+                infos[peer] = new PeerInfo(id, "sim:" + peer, peer < slot, 0, 0, 0, 0);
                 listener.onConnected(id);
             }
         });

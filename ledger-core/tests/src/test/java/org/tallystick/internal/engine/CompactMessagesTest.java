@@ -86,7 +86,7 @@ class CompactMessagesTest {
 
             @Override
             public Collection<PeerInfo> peers() {
-                return List.of(new PeerInfo(OTHER, "", false, 0, 0, 0));
+                return List.of(new PeerInfo(OTHER, "", false, 0, 0, 0, 0));
             }
 
             @Override

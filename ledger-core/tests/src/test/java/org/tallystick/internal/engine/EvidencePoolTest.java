@@ -354,7 +354,7 @@ class EvidencePoolTest {
 
         @Override
         public Collection<PeerInfo> peers() {
-            return List.of(new PeerInfo(PEER, "peer", true, 0, 0, 0));
+            return List.of(new PeerInfo(PEER, "peer", true, 0, 0, 0, 0));
         }
 
         @Override

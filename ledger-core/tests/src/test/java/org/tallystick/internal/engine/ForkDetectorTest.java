@@ -97,7 +97,7 @@ class ForkDetectorTest {
         @Override
         public Collection<PeerInfo> peers() {
             return connected.keySet().stream()
-                    .map(peer -> new PeerInfo(peer, "", false, 0, 0, 0))
+                    .map(peer -> new PeerInfo(peer, "", false, 0, 0, 0, 0))
                     .toList();
         }
 

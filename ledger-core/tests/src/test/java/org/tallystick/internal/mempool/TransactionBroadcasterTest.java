@@ -77,7 +77,7 @@ class TransactionBroadcasterTest {
         @Override
         public Collection<PeerInfo> peers() {
             return connected.stream()
-                    .map(peer -> new PeerInfo(peer, "", false, 0, 0, 0))
+                    .map(peer -> new PeerInfo(peer, "", false, 0, 0, 0, 0))
                     .toList();
         }
     }
