@@ -171,7 +171,13 @@ final class PeerChannel implements FrameAssembler.Sink {
 
     PeerInfo info() {
         return new PeerInfo(
-                peer, link.address(), link.isInbound(), outbox.framesSent(), outbox.bytesSent(), bytesReceived.get(), outbox.bytes());
+                peer,
+                link.address(),
+                link.isInbound(),
+                outbox.framesSent(),
+                outbox.bytesSent(),
+                bytesReceived.get(),
+                outbox.bytes());
     }
 
     // --- load; see LinkStatus ---

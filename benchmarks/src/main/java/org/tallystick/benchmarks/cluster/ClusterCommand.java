@@ -131,6 +131,13 @@ public final class ClusterCommand implements Callable<Integer> {
     private SignatureProvider crypto = SignatureProvider.AUTO;
 
     @Option(
+            names = "--jvm-flag",
+            paramLabel = "[NODE:]FLAG",
+            description = "A JVM flag for all nodes, or for one, as in node2:-Xlog:gc. Repeatable. A node's standard"
+                    + " output goes to node.out in its directory.")
+    private List<String> jvmFlags = List.of();
+
+    @Option(
             names = "--chaos",
             description = "During the measurement, kill a random node with SIGKILL every few seconds and restart it;"
                     + " occasionally kill enough nodes to lose quorum.")
@@ -236,6 +243,7 @@ public final class ClusterCommand implements Callable<Integer> {
                     duration,
                     idle,
                     crypto,
+                    jvmFlags,
                     chaos,
                     seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed,
                     Optional.ofNullable(data),

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.benchmarks.cluster.node.ClusterEngine;
+import org.tallystick.benchmarks.cluster.node.NodeOptions;
 import org.tallystick.benchmarks.cluster.node.OpenNetwork;
 import org.tallystick.benchmarks.cluster.node.Placement;
 import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
@@ -25,6 +26,7 @@ import org.tallystick.crypto.SignatureProvider;
  * @param duration the measurement period
  * @param idle the period for measuring idle CPU time; zero to skip
  * @param crypto the signature provider
+ * @param jvmFlags additional flags for the nodes, see {@link NodeOptions}
  * @param chaos whether nodes are killed during the measurement
  * @param seed the random seed
  * @param data the data directory; empty for a temporary one that is removed at the end
@@ -46,6 +48,7 @@ record ClusterOptions(
         Duration duration,
         Duration idle,
         SignatureProvider crypto,
+        List<String> jvmFlags,
         boolean chaos,
         long seed,
         Optional<Path> data,
@@ -56,6 +59,8 @@ record ClusterOptions(
     /** Validates the options, with user-facing error messages. */
     ClusterOptions {
         require(nodes >= 1 && nodes <= 31, "--nodes must be from 1 to 31");
+        jvmFlags = List.copyOf(jvmFlags);
+        new NodeOptions(crypto, jvmFlags).requireFor(nodes);
         require(clients >= 0 && clients <= 10_000, "--clients must be from 1 to 10000");
         require(rate >= 0 && rate <= 100_000, "--rate must be above 0 and at most 100000");
         require((clients == 0) != (rate == 0), "give either --clients or --rate");

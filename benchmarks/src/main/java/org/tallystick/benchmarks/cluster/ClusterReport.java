@@ -97,6 +97,7 @@ record ClusterReport(
         fields.put("seed", options.seed());
         fields.put("java", System.getProperty("java.version"));
         fields.put("node_flags", System.getProperty("tallystick.node.flags", ""));
+        fields.put("jvm_flags", options.jvmFlags());
         fields.put("limits", limits.fields());
         fields.put("notes", notes);
         fields.put("problems", verdict.problems());
@@ -124,7 +125,7 @@ record ClusterReport(
         return steps;
     }
 
-    /** Returns a summary of at most 20 lines of 80 columns, ending with the verdict. */
+    /** Returns a summary of about 20 lines of at most 80 columns, ending with the verdict. */
     List<String> lines() {
         Measurement first = measured.get(0);
         String noun = options.workload().noun();
@@ -149,7 +150,16 @@ record ClusterReport(
                 first.coreMillis(),
                 diskBytesPerTransaction,
                 options.workload().isPlain() ? "" : " per write");
-        row(lines, "memory", "at most %,d MB per node", first.residentMax());
+        lines.addAll(first.costs().lines());
+        row(
+                lines,
+                "memory",
+                "%,.0f MB per node at the end, at most %,d MB",
+                first.residentMegabytes().stream()
+                        .mapToLong(Long::longValue)
+                        .average()
+                        .orElse(0),
+                first.residentMax());
         row(
                 lines,
                 "machine",

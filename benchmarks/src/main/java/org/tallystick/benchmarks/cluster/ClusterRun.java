@@ -19,6 +19,8 @@ import org.tallystick.benchmarks.cluster.chaos.Replay;
 import org.tallystick.benchmarks.cluster.chaos.Verdict;
 import org.tallystick.benchmarks.cluster.control.ControlCodec;
 import org.tallystick.benchmarks.cluster.control.LoadAccount;
+import org.tallystick.benchmarks.cluster.counters.BlockCosts;
+import org.tallystick.benchmarks.cluster.counters.NodeCounters;
 import org.tallystick.benchmarks.cluster.load.ClosedLoop;
 import org.tallystick.benchmarks.cluster.load.Load;
 import org.tallystick.benchmarks.cluster.load.Meter;
@@ -33,6 +35,7 @@ import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.ClusterSetup;
 import org.tallystick.benchmarks.cluster.node.ControlRequests;
 import org.tallystick.benchmarks.cluster.node.NodeHandle;
+import org.tallystick.benchmarks.cluster.node.NodeOptions;
 import org.tallystick.benchmarks.cluster.node.NodeView;
 import org.tallystick.benchmarks.cluster.node.OpenNetwork;
 import org.tallystick.benchmarks.cluster.workload.Workload;
@@ -76,7 +79,8 @@ final class ClusterRun implements AutoCloseable {
         this.options = options;
         this.setup = setup;
         this.random = new Random(options.seed());
-        cluster = new Cluster(setup, options.crypto(), options.placement(), dispatcher);
+        cluster = new Cluster(
+                setup, new NodeOptions(options.crypto(), options.jvmFlags()), options.placement(), dispatcher);
         progress = new Progress(cluster, meter, options.workload().noun(), err, options.terminal());
         stake = setup.openNetwork().map(network -> new StakingScenario(network, setup.cluster(), cluster));
     }
@@ -173,6 +177,7 @@ final class ClusterRun implements AutoCloseable {
     private ClusterReport measure() throws ClusterException, InterruptedException, IOException {
         List<Measurement> measured = new ArrayList<>();
         List<String> problems = new ArrayList<>();
+        counters(); // the first reading loads classes, which must not count for a block
         progress.phase("warming up", options.warmup().toSeconds());
         Load first = options.clients() > 0 ? closedLoop() : openLoop(options.rate());
         Timeline timeline = new Timeline(meter::allCompleted);
@@ -264,6 +269,7 @@ final class ClusterRun implements AutoCloseable {
                 options.chaos() ? "measuring and killing nodes" : "measuring",
                 options.duration().toSeconds());
         residentMax = 0;
+        List<NodeCounters> countersBefore = counters();
         Duration cpuBefore = cluster.cpu();
         long windowStart = System.nanoTime();
         meter.openWindow();
@@ -275,6 +281,7 @@ final class ClusterRun implements AutoCloseable {
         List<Long> resident =
                 cluster.nodes().stream().map(node -> node.residentMegabytes()).toList();
         resident.forEach(each -> residentMax = Math.max(residentMax, each));
+        BlockCosts costs = BlockCosts.between(countersBefore, counters());
 
         load.stop();
         drain();
@@ -285,7 +292,12 @@ final class ClusterRun implements AutoCloseable {
         }
         int clients = rate == 0 ? options.clients() : 0;
         return new Measurement(
-                clients, rate, seconds, meter.writes(), meter.reads(), overdue, cpu, resident, residentMax);
+                clients, rate, seconds, meter.writes(), meter.reads(), overdue, cpu, resident, residentMax, costs);
+    }
+
+    /** A restart resets a node's counters, so a run with kills has none. */
+    private List<NodeCounters> counters() throws ClusterException, InterruptedException {
+        return options.chaos() ? List.of() : cluster.counters();
     }
 
     private void injectFaults() throws InterruptedException, IOException, ClusterException {

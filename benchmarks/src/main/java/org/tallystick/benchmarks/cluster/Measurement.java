@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.tallystick.benchmarks.cluster.counters.BlockCosts;
 import org.tallystick.benchmarks.cluster.load.Meter;
 
 /**
@@ -19,6 +20,7 @@ import org.tallystick.benchmarks.cluster.load.Meter;
  * @param cpu the CPU time of all processes in the window
  * @param residentMegabytes each node's resident memory at the end of the window
  * @param residentMax the peak resident memory of any node, sampled every second
+ * @param costs what the nodes did for each block
  */
 record Measurement(
         int clients,
@@ -29,7 +31,8 @@ record Measurement(
         long overdue,
         Duration cpu,
         List<Long> residentMegabytes,
-        long residentMax) {
+        long residentMax,
+        BlockCosts costs) {
 
     /** Successful writes per second. */
     double throughput() {
@@ -85,6 +88,7 @@ record Measurement(
         fields.put("core_ms_per_tx", coreMillis());
         fields.put("rss_mb_per_node", residentMegabytes);
         fields.put("rss_mb_max", residentMax);
+        fields.putAll(costs.fields());
         return fields;
     }
 

@@ -3,6 +3,7 @@ package org.tallystick.benchmarks.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +74,46 @@ class ClusterCommandIT {
         assertThat(completed.get(completed.size() - 1).asLong())
                 .isGreaterThanOrEqualTo(second.get("acknowledged").asLong());
         assertGood(second);
+    }
+
+    @Test
+    @Timeout(300)
+    void theCostOfABlockIsCountedWhileANodeLogsToItsStandardOutput() throws Exception {
+        JsonNode result = run(
+                "--nodes=2",
+                "--clients=1",
+                "--accounts=2",
+                "--warmup=0s",
+                "--duration=2s",
+                "--jvm-flag=node2:-Xlog:class+load");
+
+        assertThat(outputFiles())
+                .singleElement(InstanceOfAssertFactories.PATH)
+                .content()
+                .contains("java.lang.Object");
+        assertThat(result.get("blocks").asLong()).isPositive();
+        assertThat(result.get("per_block_by_node").size()).isEqualTo(2);
+        JsonNode perBlock = result.get("per_block");
+        for (String counter : List.of(
+                "transactions",
+                "journal_syncs",
+                "messages_sent",
+                "bytes_sent",
+                "signatures_made",
+                "signatures_verified",
+                "allocated_bytes",
+                "cpu_ms")) {
+            assertThat(perBlock.get(counter).asDouble()).as(counter).isPositive();
+        }
+        assertThat(perBlock.has("voluntary_switches")).isEqualTo(Files.exists(Path.of("/proc/self/schedstat")));
+        assertThat(result.get("per_block_by_thread").has("control-read")).isTrue();
+        assertGood(result);
+    }
+
+    private List<Path> outputFiles() throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> file.endsWith("node.out")).toList();
+        }
     }
 
     @Test

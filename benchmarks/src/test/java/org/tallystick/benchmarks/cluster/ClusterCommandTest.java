@@ -29,6 +29,8 @@ class ClusterCommandTest {
     void anUnknownFlagOrABadValueIsAUsageErrorThatSaysWhatIsRight() {
         assertThat(execute("--clients", "5", "--rate", "5")).isEqualTo(2);
         assertThat(err.toString()).contains("give either --clients or --rate");
+        assertThat(execute("--jvm-flag", "node5:-Xlog:gc")).isEqualTo(2);
+        assertThat(err.toString()).contains("node1:-Xlog:gc");
         assertThat(execute("--rate", "5", "--loads", "1,2")).isEqualTo(2);
         assertThat(err.toString()).contains("--loads requires --clients");
         assertThat(execute("--duration", "soon")).isEqualTo(2);

@@ -14,4 +14,10 @@ import org.tallystick.model.NodeId;
  * @param queuedBytes waiting to be written now
  */
 public record PeerInfo(
-        NodeId id, String address, boolean inbound, long messagesSent, long bytesSent, long bytesReceived, long queuedBytes) {}
+        NodeId id,
+        String address,
+        boolean inbound,
+        long messagesSent,
+        long bytesSent,
+        long bytesReceived,
+        long queuedBytes) {}

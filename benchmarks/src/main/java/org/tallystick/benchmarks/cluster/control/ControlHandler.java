@@ -1,8 +1,8 @@
 package org.tallystick.benchmarks.cluster.control;
 
+import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,8 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.StoreCorruption;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
+import org.tallystick.benchmarks.cluster.counters.MeteredStorage;
+import org.tallystick.benchmarks.cluster.counters.NodeCounters;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
@@ -43,52 +46,78 @@ public final class ControlHandler {
     /** The maximum number of buffered response bytes. */
     private static final int MAX_BUFFERED_BYTES = 64 << 20;
 
+    private static final int INPUT_BUFFER_BYTES = 64 << 10;
+
     private final Ledger ledger;
     private final Path directory;
+    private final MeteredStorage storage;
+    private final ControlChannel channel;
 
     private final FrameBuffer responses = new FrameBuffer(MAX_BUFFERED_BYTES);
+    private final AtomicInteger inFlight = new AtomicInteger();
 
     /** Takes the node's directory, which {@link SyncProbe} and {@link NodeUsage} need. */
-    public ControlHandler(Ledger ledger, Path directory) {
+    public ControlHandler(Ledger ledger, Path directory, MeteredStorage storage, ControlChannel channel) {
         this.ledger = ledger;
         this.directory = directory;
+        this.storage = storage;
+        this.channel = channel;
     }
 
-    /** Serves requests concurrently until the input closes. */
-    public void serve(DataInputStream requests, OutputStream out) throws IOException {
-        Thread writer = new Thread(() -> write(out), "control-write");
+    /** Serves requests concurrently until the channel closes. */
+    public void serve() throws IOException {
+        Thread writer = new Thread(this::writeUntilClosed, "control-write");
         writer.setDaemon(true);
         writer.start();
+        DataInputStream requests = new DataInputStream(new BufferedInputStream(channel.in(), INPUT_BUFFER_BYTES));
         for (ControlFrame frame = ControlFrame.read(requests); frame != null; frame = ControlFrame.read(requests)) {
             handle(frame);
         }
     }
 
-    private void write(OutputStream out) {
+    private void writeUntilClosed() {
         try {
             while (responses.awaitContent()) {
-                responses.writeTo(out);
+                flush();
             }
-        } catch (IOException e) {
-            LOG.debug("the load generator has closed its end: {}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void handle(ControlFrame frame) {
-        CompletableFuture<byte[]> queryResponse;
+    private void flush() {
         try {
-            queryResponse = respond(frame);
-        } catch (MalformedException | RuntimeException e) {
-            queryResponse = CompletableFuture.failedFuture(e);
+            responses.writeTo(channel.out());
+        } catch (IOException e) {
+            LOG.debug("the load generator has closed its end: {}", e.toString());
+            responses.close();
         }
-        queryResponse.whenComplete((payload, error) -> {
+    }
+
+    /**
+     * The response to the only request in flight is written by the thread that completes it. Others go to the writer thread, which
+     * combines them. The reading thread never writes, since both ends could then wait for each other to read.
+     */
+    private void handle(ControlFrame frame) {
+        Thread reader = Thread.currentThread();
+        inFlight.incrementAndGet();
+        CompletableFuture<byte[]> response;
+        try {
+            response = respond(frame);
+        } catch (MalformedException | RuntimeException e) {
+            response = CompletableFuture.failedFuture(e);
+        }
+        response.whenComplete((payload, error) -> {
             if (error == null) {
                 responses.add(frame.kind(), frame.number(), payload);
             } else {
                 LOG.debug("a control request of kind {} failed", frame.kind(), error);
                 responses.add(ControlKind.ERROR, frame.number(), ControlCodec.encodeText(error.toString()));
+            }
+            if (inFlight.decrementAndGet() == 0 && !Thread.currentThread().equals(reader)) {
+                flush();
+            } else {
+                responses.signal();
             }
         });
     }
@@ -112,6 +141,9 @@ public final class ControlHandler {
             case USAGE ->
                 CompletableFuture.supplyAsync(
                         () -> NodeUsage.measure(directory.resolve("store")).encode());
+            case COUNTERS ->
+                CompletableFuture.completedFuture(
+                        NodeCounters.read(ledger, storage).encode());
             case ERROR -> throw new MalformedException("ERROR is not a request kind");
         };
     }

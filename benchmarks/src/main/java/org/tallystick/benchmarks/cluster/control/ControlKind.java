@@ -23,7 +23,9 @@ public enum ControlKind {
     /** Like {@link #BLOCKS}, but includes each transaction's sender and call. */
     BLOCKS_WITH_CONTENT(8),
     /** The request is empty; the response is a {@link NodeUsage}. */
-    USAGE(9);
+    USAGE(9),
+    /** The request is empty; the response has the node's counters. */
+    COUNTERS(10);
 
     private final int tag;
 

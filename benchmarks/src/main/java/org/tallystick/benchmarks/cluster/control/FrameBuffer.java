@@ -19,7 +19,7 @@ final class FrameBuffer {
     }
 
     /**
-     * Adds a frame and wakes {@link #awaitContent}.
+     * Adds a frame.
      *
      * @return false when the buffer is closed or the frame does not fit
      */
@@ -37,8 +37,12 @@ final class FrameBuffer {
         putInt((int) number);
         System.arraycopy(payload, 0, pending, size, payload.length);
         size += payload.length;
-        notifyAll();
         return true;
+    }
+
+    /** Wakes {@link #awaitContent}. */
+    synchronized void signal() {
+        notifyAll();
     }
 
     /** Blocks until there is data to write; returns false if the buffer is closed. */

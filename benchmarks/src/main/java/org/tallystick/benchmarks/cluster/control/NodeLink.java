@@ -4,7 +4,6 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.MalformedException;
 
-/**
- * The control connection to one node. It uses the process's standard input and output, so no other process can connect, and
- * closes when the process exits. Thread-safe.
- */
+/** The control connection to one node process. It closes when the process exits. Thread-safe. */
 public final class NodeLink implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLink.class);
     private static final int MAX_BUFFERED_BYTES = 64 << 20;
@@ -52,19 +48,20 @@ public final class NodeLink implements AutoCloseable {
     }
 
     private final int node;
-    private final InputStream responses;
-    private final OutputStream out;
+    private final ControlChannel.Connector connector;
     private final Listener listener;
     private final FrameBuffer requests = new FrameBuffer(MAX_BUFFERED_BYTES);
     private final Map<Long, CompletableFuture<byte[]>> pendingRequests = new ConcurrentHashMap<>();
     private final AtomicLong nextControlId = new AtomicLong(FIRST_CONTROL_ID);
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** Starts reading the standard output of the process. */
-    public NodeLink(int node, Process process, Listener listener) {
+    /** Null until the node has connected. */
+    private volatile ControlChannel channel;
+
+    /** Starts a thread that waits for the node and then reads its responses. Earlier requests are buffered. */
+    public NodeLink(int node, ControlChannel.Connector connector, Listener listener) {
         this.node = node;
-        this.responses = process.getInputStream();
-        this.out = process.getOutputStream();
+        this.connector = connector;
         this.listener = listener;
         Thread reader = new Thread(this::read, "link-" + node);
         reader.setDaemon(true);
@@ -84,7 +81,9 @@ public final class NodeLink implements AutoCloseable {
     /** Flushes the buffered requests. */
     public void flush() {
         try {
-            requests.writeTo(out);
+            if (channel != null) {
+                requests.writeTo(channel.out());
+            }
         } catch (IOException e) {
             close();
         }
@@ -113,8 +112,10 @@ public final class NodeLink implements AutoCloseable {
     }
 
     private void read() {
-        try {
-            Incoming incoming = new Incoming(responses);
+        try (ControlChannel connected = connector.connect()) {
+            channel = connected;
+            flush();
+            Incoming incoming = new Incoming(connected.in());
             DataInputStream in = new DataInputStream(incoming);
             for (ControlFrame frame = ControlFrame.read(in); frame != null && isOpen(); frame = ControlFrame.read(in)) {
                 dispatch(frame);

@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
 import org.tallystick.benchmarks.cluster.control.NodeReport;
+import org.tallystick.benchmarks.cluster.counters.NodeCounters;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
-import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.node.cluster.LocalCluster;
 
 /** The load generator's view of a {@link LocalCluster} whose nodes are processes: their links, reports and CPU time. */
@@ -26,26 +26,26 @@ public final class Cluster implements AutoCloseable {
     private final Optional<HostedCluster> hosted;
 
     /** Prepares any remote hosts without starting nodes. The listener receives all nodes' responses. */
-    public Cluster(ClusterSetup setup, SignatureProvider crypto, Placement placement, NodeLink.Listener listener)
+    public Cluster(ClusterSetup setup, NodeOptions options, Placement placement, NodeLink.Listener listener)
             throws IOException {
         this.local = setup.cluster();
         try {
             this.hosted = placement instanceof Placement.Loopback
                     ? Optional.empty()
-                    : Optional.of(HostedCluster.open(placement, setup, crypto));
+                    : Optional.of(HostedCluster.open(placement, setup, options));
         } catch (IOException | RuntimeException e) {
             local.close();
             throw e;
         }
         this.nodes = IntStream.range(0, local.size())
-                .mapToObj(index -> new NodeHandle(index, local.name(index), site(index, setup, crypto), listener))
+                .mapToObj(index -> new NodeHandle(index, local.name(index), site(index, setup, options), listener))
                 .toList();
     }
 
-    private NodeSite site(int index, ClusterSetup setup, SignatureProvider crypto) {
+    private NodeSite site(int index, ClusterSetup setup, NodeOptions options) {
         return hosted.isPresent()
                 ? hosted.get().site(index)
-                : new LocalSite(local, index, setup.command(index, crypto, setup.directory()));
+                : new LocalSite(local, index, () -> setup.command(index, options, setup.directory()));
     }
 
     /** Returns report fields for the node placement and the accuracy of emulated latency since the last call. Empty on loopback. */
@@ -165,6 +165,11 @@ public final class Cluster implements AutoCloseable {
                 .mapToLong(report -> report == null ? 0 : report.height())
                 .max()
                 .orElse(0);
+    }
+
+    /** Reads the counters of all nodes at about the same time. */
+    public List<NodeCounters> counters() throws ClusterException, InterruptedException {
+        return ControlRequests.counters(nodes);
     }
 
     public int restarts() {

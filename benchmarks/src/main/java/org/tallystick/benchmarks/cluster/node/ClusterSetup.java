@@ -17,7 +17,6 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
-import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.model.Parameters;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.node.cluster.LocalCluster;
@@ -234,9 +233,10 @@ public final class ClusterSetup {
     }
 
     /** The command that starts a node process; {@code home} is the cluster directory as seen by the node. */
-    ChildJvm.Command command(int node, SignatureProvider crypto, Path home) {
+    ChildJvm.Command command(int node, NodeOptions options, Path home) {
         return NodeCommand.of(libraries(home))
-                .arguments(crypto.name(), node == 0 ? explorerPort : ClusterNode.NO_EXPLORER)
+                .jvmOptions(options.flagsOf(node))
+                .arguments(options.crypto().name(), node == 0 ? explorerPort : ClusterNode.NO_EXPLORER)
                 .errorsTo(log(node));
     }
 

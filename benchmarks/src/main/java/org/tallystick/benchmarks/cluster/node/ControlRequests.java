@@ -13,6 +13,7 @@ import org.tallystick.benchmarks.cluster.control.ControlKind;
 import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
 import org.tallystick.benchmarks.cluster.control.NodeReport;
+import org.tallystick.benchmarks.cluster.counters.NodeCounters;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
@@ -103,6 +104,19 @@ public final class ControlRequests {
             throws ClusterException, InterruptedException {
         byte[] encoded = EncodedTransaction.of(transaction).bytes().toArray();
         return await(node, send(node, ControlKind.SUBMIT, encoded), ControlCodec::response);
+    }
+
+    /** Asks all nodes for their counters before waiting for any. */
+    static List<NodeCounters> counters(List<NodeHandle> nodes) throws ClusterException, InterruptedException {
+        List<CompletableFuture<byte[]>> responses = new ArrayList<>();
+        for (NodeHandle node : nodes) {
+            responses.add(send(node, ControlKind.COUNTERS, new byte[0]));
+        }
+        List<NodeCounters> counters = new ArrayList<>();
+        for (int i = 0; i < nodes.size(); i++) {
+            counters.add(await(nodes.get(i), responses.get(i), NodeCounters::decode));
+        }
+        return counters;
     }
 
     /** Starts an fsync probe on a node; {@link #numbers} returns the latencies. */

@@ -17,7 +17,6 @@ import org.tallystick.benchmarks.cluster.delay.Namespaces;
 import org.tallystick.benchmarks.cluster.host.Host;
 import org.tallystick.benchmarks.cluster.host.HostSession;
 import org.tallystick.benchmarks.cluster.host.ProgramJars;
-import org.tallystick.crypto.SignatureProvider;
 
 /** Deploys a cluster's nodes to remote hosts or network namespaces. */
 final class HostedCluster implements AutoCloseable {
@@ -32,10 +31,10 @@ final class HostedCluster implements AutoCloseable {
     }
 
     /** Uploads the jars and cluster files to each host without starting nodes. Cleans up on failure. */
-    static HostedCluster open(Placement placement, ClusterSetup setup, SignatureProvider crypto) throws IOException {
+    static HostedCluster open(Placement placement, ClusterSetup setup, NodeOptions options) throws IOException {
         HostedCluster hosted = new HostedCluster(placement);
         try {
-            hosted.deploy(setup, crypto);
+            hosted.deploy(setup, options);
             return hosted;
         } catch (IOException | RuntimeException e) {
             hosted.close();
@@ -43,7 +42,7 @@ final class HostedCluster implements AutoCloseable {
         }
     }
 
-    private void deploy(ClusterSetup setup, SignatureProvider crypto) throws IOException {
+    private void deploy(ClusterSetup setup, NodeOptions options) throws IOException {
         List<Path> files = filesOf(setup); // before log and namespace files are added
         if (placement instanceof Placement.Delayed delayed) {
             Path scratch = setup.directory().resolve("namespaces");
@@ -65,7 +64,7 @@ final class HostedCluster implements AutoCloseable {
                 }
             }
             List<String> arguments = setup
-                    .command(node, crypto, Path.of(session.directory()))
+                    .command(node, options, Path.of(session.directory()))
                     .jvmOptions("-D" + HostedNode.ADDRESSES + "=" + addresses)
                     .javaArguments(session.classPath(), List.of(session.directory(), Integer.toString(node)))
                     .stream()

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.benchmarks.cluster.control.ControlChannel;
 import org.tallystick.benchmarks.cluster.control.ControlKind;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
 import org.tallystick.benchmarks.cluster.control.NodeUsage;
@@ -31,10 +32,11 @@ final class HostedSite implements NodeSite {
     }
 
     @Override
-    public Process start() throws IOException {
+    public Started start() throws IOException {
         HostSession.Program started = session.startJava(javaArguments);
         program = Optional.of(started);
-        return started.process();
+        Process process = started.process();
+        return new Started(process, () -> new ControlChannel(process.getInputStream(), process.getOutputStream()));
     }
 
     @Override

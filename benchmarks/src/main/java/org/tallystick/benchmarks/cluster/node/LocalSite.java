@@ -2,7 +2,14 @@ package org.tallystick.benchmarks.cluster.node;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.benchmarks.cluster.control.ControlSocket;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.node.cluster.ChildJvm;
@@ -10,24 +17,39 @@ import org.tallystick.node.cluster.LocalCluster;
 
 /** Runs a node as a child process. It is measured externally, at no cost to the node. Closing the cluster stops it. */
 final class LocalSite implements NodeSite {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalSite.class);
+
     private final LocalCluster cluster;
     private final int index;
-    private final ChildJvm.Command command;
+    private final Supplier<ChildJvm.Command> command;
     private volatile ChildJvm child;
 
-    LocalSite(LocalCluster cluster, int index, ChildJvm.Command command) {
+    LocalSite(LocalCluster cluster, int index, Supplier<ChildJvm.Command> command) {
         this.cluster = cluster;
         this.index = index;
         this.command = command;
     }
 
     @Override
-    public Process start() throws IOException {
+    public Started start() throws IOException {
+        ControlSocket socket = new ControlSocket();
         try {
-            child = cluster.spawn(index, command);
-            return child.process();
+            child = cluster.spawn(index, command.get().arguments(socket.path()).onLine(this::saveOutput));
+            child.process().onExit().thenRun(socket::close);
+            return new Started(child.process(), socket);
         } catch (UncheckedIOException e) {
+            socket.close();
             throw e.getCause();
+        }
+    }
+
+    /** Appends a line of the node's standard output, such as a profiler's, to its file. */
+    private void saveOutput(String line) {
+        Path file = cluster.directory(index).resolve("node.out");
+        try {
+            Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            LOG.warn("cannot write {}: {}", file, e.toString());
         }
     }
 

@@ -19,7 +19,7 @@ final class NodeCommand {
             // Huge pages reduce TLB misses.
             command.jvmOptions("-XX:+UseTransparentHugePages");
         }
-        // Standard output carries responses, so JVM messages go to standard error.
+        // On a remote host standard output carries responses, so JVM messages go to standard error.
         command.jvmOptions("-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=warning:stderr");
         command.jvmOptions(
                 "-Xshare:auto",

@@ -74,14 +74,15 @@ public final class NodeHandle {
         }
     }
 
-    private synchronized void started(Process started, long startTime) {
+    private synchronized void started(NodeSite.Started launch, long startTime) {
+        Process started = launch.process();
         startedNanos = startTime;
         process = started;
         state = State.STARTING;
         report = null;
         starts++;
         started.onExit().thenRun(() -> onExit(started));
-        link = new NodeLink(index, started, listener);
+        link = new NodeLink(index, launch.connector(), listener);
         link.request(ControlKind.REPORT, new byte[0]).thenRun(() -> opened(started));
     }
 

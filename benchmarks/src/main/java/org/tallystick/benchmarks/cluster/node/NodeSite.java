@@ -2,6 +2,7 @@ package org.tallystick.benchmarks.cluster.node;
 
 import java.io.IOException;
 import java.time.Duration;
+import org.tallystick.benchmarks.cluster.control.ControlChannel;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
 
 /**
@@ -9,8 +10,11 @@ import org.tallystick.benchmarks.cluster.control.NodeLink;
  * it is not open.
  */
 interface NodeSite {
-    /** Starts a process whose standard input and output connect to a {@link ClusterNode}; does not wait for it to be ready. */
-    Process start() throws IOException;
+    /** A process and its control channel. */
+    record Started(Process process, ControlChannel.Connector connector) {}
+
+    /** Starts a {@link ClusterNode}; does not wait for it to be ready. */
+    Started start() throws IOException;
 
     /** Sends SIGKILL and waits for the node to exit. */
     void kill() throws IOException;
