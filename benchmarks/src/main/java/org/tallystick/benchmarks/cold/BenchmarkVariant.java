@@ -43,8 +43,10 @@ interface BenchmarkVariant {
             command.addAll(List.of("--json", result.toString()));
             ProcessBuilder script = new ProcessBuilder(command).directory(tree.toFile());
             script.environment().put("BENCH_JVM", flags);
-            Commits.run(script);
-            return new ClusterResult(Json.read(result));
+            try (NodeFlagsObserver observer = new NodeFlagsObserver()) {
+                Commits.run(script);
+                return new ClusterResult(Json.read(result), observer.flags());
+            }
         }
     }
 }

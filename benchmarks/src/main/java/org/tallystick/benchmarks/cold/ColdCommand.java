@@ -22,10 +22,10 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Compares the first minute of a cluster with that of another commit.",
-            "Builds the commit, then alternates between new clusters of it and of this checkout, with"
-                    + " identical JVM flags and no JIT tuning: 50 clients, one client, 800 clients, five calls"
-                    + " per second, and idle. Each round takes nine minutes. Each side uses its own CDS archive"
-                    + " and the native provider. The exit code is 1 if a target is missed."
+            "Builds the commit, then alternates between new clusters of it and of this checkout, without JIT"
+                    + " tuning: 50 clients, one client and 800 clients. Each round takes nine minutes. Each side uses"
+                    + " its own load generator, CDS archive and heap settings, and the native provider; the result"
+                    + " lists the JVM flags that differ. The exit code is 1 if a target is missed."
         })
 public final class ColdCommand implements Callable<Integer> {
     private static final int MAX_ROUNDS = 25;
@@ -41,7 +41,7 @@ public final class ColdCommand implements Callable<Integer> {
 
     @Option(
             names = "--tuned",
-            description = "Apply the standalone node's JIT settings to this checkout only. The flags then differ.")
+            description = "Apply the standalone node's JIT settings to this checkout only.")
     private boolean tuned;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write the result to FILE as one JSON object.")
@@ -68,7 +68,6 @@ public final class ColdCommand implements Callable<Integer> {
             Map<String, Object> fields = new LinkedHashMap<>();
             Commits.resolve("HEAD").ifPresent(head -> fields.put("head", head));
             fields.put("against", commit);
-            fields.put("same_flags", !tuned);
             fields.putAll(comparison.fields());
             Json.write(json, fields);
         }

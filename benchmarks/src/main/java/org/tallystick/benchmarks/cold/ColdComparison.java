@@ -3,16 +3,19 @@ package org.tallystick.benchmarks.cold;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.tallystick.benchmarks.Median;
 
 /** Runs two variants and evaluates each {@link Goal} on their medians. */
 final class ColdComparison {
     private static final String ROW = "%-27s %9s %9s %6s  %-7s  %s";
+    private static final Set<String> COUNT_FIELDS = Set.of("clients", "throughput_tps", "finality_ms", "core_ms_per_tx", "rss_mb_per_node", "blocks", "per_block", "per_block_by_thread");
 
     private final Map<Scenario, List<ClusterResult>> before = new EnumMap<>(Scenario.class);
     private final Map<Scenario, List<ClusterResult>> after = new EnumMap<>(Scenario.class);
@@ -20,8 +23,7 @@ final class ColdComparison {
     private ColdComparison() {}
 
     /**
-     * Runs each scenario on both variants back to back, in alternating order, so that changes in machine speed affect both. The
-     * baseline runs only the scenarios that are compared.
+     * Runs each scenario on both variants back to back, in alternating order, so that changes in machine speed affect both.
      */
     static ColdComparison measure(BenchmarkVariant earlier, BenchmarkVariant later, int rounds)
             throws IOException, InterruptedException {
@@ -29,20 +31,16 @@ final class ColdComparison {
         for (int turn = 0; turn < rounds; turn++) {
             boolean earlierFirst = turn % 2 == 0;
             for (Scenario scenario : Scenario.values()) {
-                if (isCompared(scenario) && earlierFirst) {
+                if (earlierFirst) {
                     run(earlier, scenario, comparison.before);
                 }
                 run(later, scenario, comparison.after);
-                if (isCompared(scenario) && !earlierFirst) {
+                if (!earlierFirst) {
                     run(earlier, scenario, comparison.before);
                 }
             }
         }
         return comparison;
-    }
-
-    private static boolean isCompared(Scenario scenario) {
-        return Arrays.stream(Goal.values()).anyMatch(goal -> goal.scenario() == scenario && goal.isRelative());
     }
 
     private static void run(BenchmarkVariant variant, Scenario scenario, Map<Scenario, List<ClusterResult>> results)
@@ -72,7 +70,7 @@ final class ColdComparison {
         Map<String, Object> fields = new LinkedHashMap<>();
         Map<String, Object> rounds = new LinkedHashMap<>();
         for (Goal goal : Goal.values()) {
-            fields.put(goal.field(), Math.round(value(goal) * 1000) / 1000.0);
+            fields.put(goal.field(), Double.isNaN(value(goal)) ? null : Math.round(value(goal) * 1000) / 1000.0);
             Map<String, Object> runs = new LinkedHashMap<>();
             runs.put("figure", goal.label());
             runs.put("options", goal.scenario().options());
@@ -84,8 +82,47 @@ final class ColdComparison {
         }
         fields.put("missed", missed().stream().map(Goal::field).toList());
         fields.put("turns", rounds);
-        fields.put("limits", after.get(Scenario.CROWD).get(0).fields().get("limits"));
+        fields.put("same_flags", !flags(before).isEmpty() && flags(before).equals(flags(after)));
+        fields.put("node_flags", Map.of("before", flags(before), "after", flags(after)));
+        fields.put("differences", differences());
+        fields.put("counts", counts());
+        fields.put("limits", after.get(Scenario.SATURATED).get(0).fields().get("limits"));
         return fields;
+    }
+
+    private static List<String> flags(Map<Scenario, List<ClusterResult>> results) {
+        return results.get(Scenario.DEFAULT).get(0).nodeFlags();
+    }
+
+    /** Lists what differs between the sides, apart from the code of the node. */
+    private List<String> differences() {
+        List<String> differences = new ArrayList<>();
+        differences.add("each side runs its own load generator and has its own CDS archive");
+        if (!before.get(Scenario.DEFAULT).get(0).has("per_block")) {
+            differences.add("before: the nodes count nothing, and get requests on standard input");
+        }
+        if (flags(before).isEmpty() || flags(after).isEmpty()) {
+            differences.add("the JVM flags of the nodes could not be observed");
+            return differences;
+        }
+        flags(before).stream().filter(flag -> !flags(after).contains(flag)).forEach(flag -> differences.add("only before: " + flag));
+        flags(after).stream().filter(flag -> !flags(before).contains(flag)).forEach(flag -> differences.add("only after: " + flag));
+        return differences;
+    }
+
+    /** Returns this checkout's figures for each scenario, all from its run with the median throughput. */
+    private Map<String, Object> counts() {
+        Map<String, Object> counts = new LinkedHashMap<>();
+        after.forEach((scenario, runs) -> {
+            ClusterResult median = runs.stream()
+                    .sorted(Comparator.comparingDouble(run -> run.number("throughput_tps")))
+                    .toList()
+                    .get((runs.size() - 1) / 2);
+            Map<String, Object> figures = new LinkedHashMap<>(median.fields());
+            figures.keySet().retainAll(COUNT_FIELDS);
+            counts.put(scenario.field(), figures);
+        });
+        return counts;
     }
 
     /** Returns a summary of at most 80 columns. */
@@ -104,6 +141,8 @@ final class ColdComparison {
                     goal.target(),
                     goal.isMetBy(value(goal)) ? "met" : "MISSED"));
         }
+        lines.add("Apart from the code of the node, the sides differ in this:");
+        differences().forEach(difference -> lines.add("  " + difference));
         return lines;
     }
 

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.tallystick.benchmarks.fixture.ProcessUsage;
 
 class ColdComparisonTest {
     private final List<String> order = new ArrayList<>();
@@ -22,16 +23,16 @@ class ColdComparisonTest {
                 .containsEntry("throughput_ratio", 3.0)
                 .containsEntry("first_final_ratio", 0.333)
                 .containsEntry("lone_p50_ratio", 0.333)
-                .containsEntry("trickle_cpu_ratio", 0.333)
-                .containsEntry("bound_ratio_60s", 0.3)
-                .containsEntry("idle_core_percent", 0.4)
-                .containsEntry("missed", List.of("bound_ratio_60s"));
+                .containsEntry("saturated_ratio", 3.0)
+                .containsEntry("rss_ratio", 0.333)
+                .containsEntry("lone_voluntary_switches", 14.0)
+                .containsEntry("missed", List.of("lone_voluntary_switches"));
         assertThat(comparison.lines()).allMatch(line -> line.length() <= 80);
         assertThat(comparison.lines())
                 .filteredOn(line -> line.endsWith("MISSED"))
                 .singleElement()
                 .asString()
-                .startsWith("800 clients");
+                .startsWith("one client, switches");
     }
 
     @Test
@@ -39,15 +40,34 @@ class ColdComparisonTest {
         assertThat(ColdComparison.measure(contender("old", 5), contender("new", 5), 1)
                         .missed())
                 .containsExactly(
-                        Goal.THROUGHPUT_RATIO, Goal.FIRST_FINAL_RATIO, Goal.LONE_P50_RATIO, Goal.TRICKLE_CPU_RATIO);
+                        Goal.THROUGHPUT_RATIO, Goal.LONE_P50_RATIO, Goal.FIRST_FINAL_RATIO, Goal.SATURATED_RATIO, Goal.RSS_RATIO);
     }
 
     @Test
-    void variantsAlternateAndTheBaselineRunsOnlyComparedScenarios() throws Exception {
+    void variantsAlternate() throws Exception {
         ColdComparison.measure(contender("old", 1, 1), contender("new", 1, 1), 2);
 
         assertThat(String.join(" ", order))
-                .isEqualTo("old new old new new old new new" + " new old new old new new old new");
+                .isEqualTo("old new old new old new" + " new old new old new old");
+    }
+
+    @Test
+    void theResultNamesWhatDiffersAndHasTheCountsOfTheMedianRun() throws Exception {
+        ColdComparison comparison = ColdComparison.measure(contender("old", 1, 1, 1), contender("new", 7, 1, 3), 3);
+
+        assertThat(comparison.lines())
+                .contains("  only before: -Dside=old", "  only after: -Dside=new")
+                .anyMatch(line -> line.contains("standard input"))
+                .noneMatch(line -> line.contains("-Xmx"));
+        assertThat(comparison.fields()).containsEntry("same_flags", false);
+        assertThat(new ClusterResult(comparison.fields(), List.of()).number("counts.lone.per_block.voluntary_switches"))
+                .isEqualTo(7);
+    }
+
+    @Test
+    void flagsAreComparedWithoutTheirPaths() {
+        assertThat(ProcessUsage.jvmFlags("/jdk/bin/java -Xmx1g -XX:SharedArchiveFile=/tmp/a.jsa -cp a.jar Main -x"))
+                .containsExactly("-Xmx1g", "-XX:SharedArchiveFile=PATH");
     }
 
     @Test
@@ -65,19 +85,15 @@ class ColdComparisonTest {
         return options -> {
             order.add(name);
             double speed = speeds[rounds.merge(options, 1, Integer::sum) - 1];
-            return new ClusterResult(Map.of(
-                    "throughput_tps",
-                    1_000 * speed,
-                    "first_final_ms",
-                    9_000 / speed,
-                    "finality_ms",
-                    Map.of("p50", 12 / speed),
-                    "bound",
-                    Map.of("bare_provider_ratio", 0.1 * speed),
-                    "core_ms_per_tx",
-                    60 / speed,
-                    "idle_core_percent",
-                    1.2 / speed));
+            Map<String, Object> fields = new HashMap<>();
+            fields.put("throughput_tps", 1_000 * speed);
+            fields.put("first_final_ms", 9_000 / speed);
+            fields.put("finality_ms", Map.of("p50", 12 / speed));
+            fields.put("rss_mb_per_node", List.of(200 / speed, 400 / speed));
+            if (name.equals("new")) {
+                fields.put("per_block", Map.of("voluntary_switches", 21 / speed, "transactions", 0.5));
+            }
+            return new ClusterResult(fields, List.of("-Xmx320m", "-Dside=" + name));
         };
     }
 }

@@ -2,6 +2,7 @@ package org.tallystick.benchmarks.cold;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -29,7 +30,7 @@ class WarmingCurvesTest {
                     "throughput_tps",
                     factor * 210,
                     "bound",
-                    Map.of("bare_provider_tps", bound)));
+                    Map.of("bare_provider_tps", bound)), List.of());
         };
     }
 }

@@ -48,9 +48,9 @@ public final class ThreadCounters {
         return List.of(Arrays.copyOf(threads, root.enumerate(threads)));
     }
 
-    /** Reads the threads of another process, under the names that the kernel has. Allocation is not visible from outside. */
+    /** Reads the threads of another process, without allocation. All threads of the library have one name there. */
     public static List<CounterReading> of(ProcessHandle process) {
-        return ofProcess(process, (kernelName, cpuNanos) -> kernelName);
+        return ofProcess(process, (kernelName, cpuNanos) -> kernelName.startsWith("tallystick") ? "tallystick" : kernelName);
     }
 
     private static List<CounterReading> ofProcess(ProcessHandle process, BiFunction<String, Long, String> fullName) {

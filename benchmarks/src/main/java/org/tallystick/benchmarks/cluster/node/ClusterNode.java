@@ -12,7 +12,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.benchmarks.cluster.control.ControlChannel;
 import org.tallystick.benchmarks.cluster.control.ControlHandler;
-import org.tallystick.benchmarks.cluster.control.ControlSocket;
+import org.tallystick.benchmarks.cluster.control.NodeSocket;
 import org.tallystick.benchmarks.cluster.counters.MeteredStorage;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
@@ -21,7 +21,7 @@ import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.projection.SqlProjection;
 
 /**
- * The entry point of a node process. Serves the load generator's requests on a {@link ControlSocket}. Exits when that or its
+ * The entry point of a node process. Serves the load generator's requests on a {@link NodeSocket}. Exits when that or its
  * standard input closes, so that it never outlives the load generator.
  */
 public final class ClusterNode {
@@ -44,7 +44,7 @@ public final class ClusterNode {
     public static void main(String[] args) {
         int code = 0;
         try {
-            ControlChannel channel = isHosted() ? standardStreams() : ControlSocket.dial(Path.of(args[4]));
+            ControlChannel channel = isHosted() ? standardStreams() : NodeSocket.dial(Path.of(args[4]));
             if (isHosted()) {
                 HostedNode.prepare(Path.of(args[0]));
             }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.benchmarks.cluster.control.ControlSocket;
+import org.tallystick.benchmarks.cluster.control.NodeSocket;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.node.cluster.ChildJvm;
@@ -32,7 +32,7 @@ final class LocalSite implements NodeSite {
 
     @Override
     public Started start() throws IOException {
-        ControlSocket socket = new ControlSocket();
+        NodeSocket socket = new NodeSocket();
         try {
             child = cluster.spawn(index, command.get().arguments(socket.path()).onLine(this::saveOutput));
             child.process().onExit().thenRun(socket::close);

@@ -23,14 +23,14 @@ import org.slf4j.LoggerFactory;
  * <p>The connection is non-blocking, with selectors. A blocking channel would be closed by an interrupt of any thread that writes,
  * and Linux would wake its reader whenever the other end reads.
  */
-public final class ControlSocket implements ControlChannel.Connector, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ControlSocket.class);
+public final class NodeSocket implements ControlChannel.Connector, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeSocket.class);
 
     private final Path path;
     private final ServerSocketChannel server;
 
     /** Starts listening. */
-    public ControlSocket() throws IOException {
+    public NodeSocket() throws IOException {
         path = Files.createTempDirectory("tallystick-").resolve("control");
         server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
