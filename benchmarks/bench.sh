@@ -67,6 +67,7 @@ case "${1:-} ${2:-}" in
     flags="-Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=error:stderr $compiler"
     log_level=warn
     ;;
+'testnet '*) flags="-Xmx512m -XX:+UseSerialGC $compiler" log_level=warn ;; # for the clients; the CLI's launcher starts the nodes
 # One run is one thread, which is faster when its young objects stay in the processor's caches.
 'lab simulate') flags="-Xmx2g -Xmn24m -XX:+UseSerialGC $huge_pages" ;;
 'lab simplex') flags="-Xms2g -Xmx3g -XX:+UseParallelGC $huge_pages" ;; # 300 nodes wait mostly for memory

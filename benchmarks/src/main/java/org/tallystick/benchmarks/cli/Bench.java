@@ -17,6 +17,7 @@ import org.tallystick.benchmarks.lab.MutantsCommand;
 import org.tallystick.benchmarks.poll.PollBenchCommand;
 import org.tallystick.benchmarks.start.StartCommand;
 import org.tallystick.benchmarks.state.StateCommitCommand;
+import org.tallystick.benchmarks.testnet.TestnetBenchCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,6 +35,7 @@ import picocli.CommandLine.ScopeType;
         description = "Benchmarks Tallystick, and tests it under load, faults and attacks.",
         subcommands = {
             ClusterCommand.class,
+            TestnetBenchCommand.class,
             ColdCommand.class,
             WarmCommand.class,
             JmhCommand.class,

@@ -1,0 +1,138 @@
+package org.tallystick.benchmarks.testnet;
+
+import java.net.URI;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.Recorder;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.benchmarks.fixture.Transfers;
+import org.tallystick.client.RemoteLedger;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.contract.token.TokenContract.BalanceOf;
+import org.tallystick.contract.token.TokenContract.Issue;
+import org.tallystick.contract.token.TokenContract.Transfer;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * A closed loop through the remote client. There is one {@link RemoteLedger} for each gateway, and the clients are spread over them.
+ * Each client has an account, and pays one unit to the next when its previous transfer is final.
+ */
+final class RemoteClients implements AutoCloseable {
+    private static final String SYMBOL = "LOAD";
+    private static final Amount ONE = Amount.of(1);
+    private static final long FUNDS = 1_000_000_000;
+
+    private final SecureRandom random = new SecureRandom();
+    private final List<RemoteLedger> ledgers = new ArrayList<>();
+    private final List<AccountClient> accounts = new ArrayList<>();
+    private final List<CompletableFuture<Void>> loops = new ArrayList<>();
+    private final Recorder latency = new Recorder(3);
+    private final Set<String> problems = ConcurrentHashMap.newKeySet();
+    private final AtomicLongArray sent;
+    private final AccountClient issuer;
+    private final Hash asset;
+    private final Bytes memo;
+    private volatile boolean isStopped;
+
+    /** Connects, and returns when a first call is final. */
+    RemoteClients(Hash chainId, List<URI> gateways, int clients) {
+        sent = new AtomicLongArray(clients);
+        try {
+            gateways.forEach(gateway -> ledgers.add(
+                    RemoteLedger.builder(chainId).gateways(List.of(gateway)).connect()));
+            issuer = ledgers.get(0).account(newKey());
+            asset = issuer.call(new Issue(SYMBOL, issuer.id(), ONE)).join().resultOrThrow();
+        } catch (RuntimeException e) {
+            ledgers.forEach(RemoteLedger::close);
+            throw e;
+        }
+        int withoutMemo = new TokenContract().codec().encode(new Transfer(asset, issuer.id(), ONE)).size();
+        memo = Bytes.wrap(new byte[Transfers.CALL_BYTES - withoutMemo]);
+    }
+
+    private Signer newKey() {
+        return SignatureProvider.AUTO.signer(PrivateKey.generate(random));
+    }
+
+    /** Funds the accounts, and starts the load. */
+    void start() {
+        List<CompletableFuture<CallResult<Hash>>> issues = new ArrayList<>();
+        for (int client = 0; client < sent.length(); client++) {
+            accounts.add(ledgers.get(client % ledgers.size()).account(newKey()));
+            issues.add(issuer.call(new Issue(SYMBOL, accounts.get(client).id(), Amount.of(FUNDS))));
+            loops.add(new CompletableFuture<>());
+        }
+        issues.forEach(issue -> issue.join().resultOrThrow());
+        for (int client = 0; client < accounts.size(); client++) {
+            transfer(client);
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback handles every outcome
+    private void transfer(int client) {
+        long start = System.nanoTime();
+        accounts.get(client)
+                .call(new Transfer(asset, accounts.get((client + 1) % accounts.size()).id(), ONE, memo))
+                .whenComplete((result, error) -> {
+                    boolean succeeded = error == null
+                            && result.submitted() instanceof SubmitResult.Final done
+                            && done.receipt().succeeded();
+                    if (succeeded) {
+                        sent.incrementAndGet(client);
+                        latency.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start));
+                    } else {
+                        problems.add("a transfer ended with " + (error == null ? result : error));
+                    }
+                    if (succeeded && !isStopped) {
+                        transfer(client);
+                    } else {
+                        loops.get(client).complete(null);
+                    }
+                });
+    }
+
+    /** Returns the latencies of the transfers that became final since the last call, in microseconds. */
+    Histogram takeLatencies() {
+        return latency.getIntervalHistogram();
+    }
+
+    /** Ends the load, and compares every balance on every node with the receipts. Returns all problems of the run. */
+    List<String> stopAndCheck() {
+        isStopped = true;
+        loops.forEach(CompletableFuture::join);
+        for (RemoteLedger ledger : ledgers) {
+            // A client reads its own writes, so after this call its node has all transfers.
+            ledger.account(newKey()).call(new Issue(SYMBOL, issuer.id(), ONE)).join().resultOrThrow();
+            List<CompletableFuture<Amount>> balances = accounts.stream()
+                    .map(account -> ledger.query(new BalanceOf(asset, account.id())))
+                    .toList();
+            for (int client = 0; client < accounts.size(); client++) {
+                long expected = FUNDS - sent.get(client) + sent.get(Math.floorMod(client - 1, accounts.size()));
+                if (balances.get(client).join().units() != expected) {
+                    problems.add("the balances on node" + (ledgers.indexOf(ledger) + 1) + " differ from the receipts");
+                }
+            }
+        }
+        return problems.stream().sorted().toList();
+    }
+
+    @Override
+    public void close() {
+        isStopped = true;
+        ledgers.forEach(RemoteLedger::close);
+    }
+}

@@ -1,0 +1,170 @@
+package org.tallystick.benchmarks.testnet;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.benchmarks.cluster.counters.Counter;
+import org.tallystick.benchmarks.cluster.counters.CounterReading;
+import org.tallystick.benchmarks.cluster.counters.NodeCounters;
+import org.tallystick.benchmarks.cluster.counters.ThreadCounters;
+import org.tallystick.benchmarks.fixture.ProcessUsage;
+import org.tallystick.model.Genesis;
+
+/** A network that {@code tallystick testnet} has written, and its {@code tallystick run} processes. Observed from outside only. */
+final class StandaloneNodes implements AutoCloseable {
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+    private static final int REQUEST_TIMEOUT_MILLIS = 30_000;
+    private static final int STOP_TIMEOUT_SECONDS = 30;
+    private static final int POLL_MILLIS = 50;
+
+    /** Replaces the shell with a program, which gets SIGTERM when the input closes. So a node never outlives this JVM. */
+    private static final String STOP_ON_END_OF_INPUT =
+            "exec 3<&0; (read -r line <&3; kill $$) >/dev/null 2>&1 & exec \"$@\" </dev/null 3<&-";
+
+    private static final Map<String, Counter> METRICS = Map.of(
+            "tallystick_block_height", Counter.BLOCKS,
+            "tallystick_transactions_total", Counter.TRANSACTIONS,
+            "tallystick_signatures_made_total", Counter.SIGNATURES_MADE,
+            "tallystick_signatures_verified_total", Counter.SIGNATURES_VERIFIED);
+
+    private final Path cli;
+    private final Path directory;
+    private final int size;
+    private final int basePort;
+    private final List<Process> processes = new ArrayList<>();
+
+    /** Writes the network into a directory that does not exist, and starts nothing. */
+    StandaloneNodes(Path cli, Path directory, int size, int basePort) throws IOException, InterruptedException {
+        this.cli = cli;
+        this.directory = directory;
+        this.size = size;
+        this.basePort = basePort;
+        Process writer = new ProcessBuilder(
+                        cli.toString(), "testnet", directory.toString(), "--validators=" + size, "--base-port=" + basePort)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        if (writer.waitFor() != 0) {
+            throw new IOException(cli + " testnet exited with status " + writer.exitValue() + "; see above");
+        }
+    }
+
+    Genesis genesis() {
+        return GenesisFile.load(directory.resolve("genesis.json"));
+    }
+
+    List<URI> gateways() {
+        return IntStream.rangeClosed(1, size)
+                .mapToObj(number -> URI.create("http://127.0.0.1:" + (basePort + number)))
+                .toList();
+    }
+
+    /** Starts all nodes, and waits until each reports that it is ready. */
+    void start() throws IOException, InterruptedException {
+        for (int node = 0; node < size; node++) {
+            processes.add(new ProcessBuilder(
+                            "sh", "-c", STOP_ON_END_OF_INPUT, "sh", cli.toString(), "-d", home(node).toString(), "run")
+                    .redirectErrorStream(true)
+                    .redirectOutput(log(node).toFile())
+                    .start());
+        }
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        for (int node = 0; node < size; node++) {
+            while (!isReady(node)) {
+                requireAlive();
+                if (System.nanoTime() > deadline) {
+                    throw new IOException(home(node).getFileName() + " is not ready:\n" + Files.readString(log(node)));
+                }
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+            }
+        }
+    }
+
+    private void requireAlive() throws IOException {
+        for (int node = 0; node < size; node++) {
+            if (!processes.get(node).isAlive()) {
+                throw new IOException(home(node).getFileName() + " has exited; if a port is in use, give another"
+                        + " --base-port. Its log:\n" + Files.readString(log(node)));
+            }
+        }
+    }
+
+    private Path home(int node) {
+        return directory.resolve("node" + (node + 1));
+    }
+
+    private Path log(int node) {
+        return home(node).resolve("node.log");
+    }
+
+    private boolean isReady(int node) {
+        try {
+            get(node, "/health/ready");
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private String get(int node, String path) throws IOException {
+        URLConnection connection = gateways().get(node).resolve(path).toURL().openConnection();
+        connection.setReadTimeout(REQUEST_TIMEOUT_MILLIS);
+        try (InputStream body = connection.getInputStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** Reads what the kernel and each node's metrics count. */
+    List<NodeCounters> counters() throws IOException {
+        List<NodeCounters> counters = new ArrayList<>();
+        for (int node = 0; node < size; node++) {
+            List<CounterReading> readings = new ArrayList<>();
+            for (String line : get(node, "/metrics").lines().toList()) {
+                Counter counter = METRICS.get(line.split("[ {]", 2)[0]);
+                if (counter != null) {
+                    double value = Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1));
+                    readings.add(CounterReading.of(counter, (long) value));
+                }
+            }
+            readings.addAll(ThreadCounters.of(processes.get(node).toHandle()));
+            counters.add(new NodeCounters(readings));
+        }
+        return counters;
+    }
+
+    List<Long> residentMegabytes() {
+        return processes.stream()
+                .map(process -> ProcessUsage.kibibytes(process.pid(), "VmRSS") >> 10)
+                .toList();
+    }
+
+    /** The JVM flags that the launcher has chosen. */
+    List<String> flags() {
+        return ProcessUsage.jvmFlags(processes.get(0).info().commandLine().orElse(""));
+    }
+
+    /** Stops the nodes, and waits for them to exit. */
+    @Override
+    public void close() {
+        processes.forEach(Process::destroy);
+        for (Process process : processes) {
+            process.onExit()
+                    .completeOnTimeout(process, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .join()
+                    .destroyForcibly()
+                    .onExit()
+                    .join();
+        }
+    }
+}
