@@ -77,6 +77,7 @@ case "${1:-} ${2:-}" in
 'soak '*) flags="-Xmx2g -XX:+UseParallelGC $huge_pages" ;;
 'gateway '* | 'flood '*) flags='-Xms2g -Xmx2g -XX:+UseParallelGC' log_level=error ;;
 'state '*) flags='-Xms300m -Xmx300m -XX:+UseParallelGC' log_level=warn ;;
+'growth '*) flags='-Xms1100m -Xmx1100m -XX:+UseSerialGC' log_level=warn ;; # the state cache has its full size from 1 GiB
 'poll '*)
     . "$root/.ci/tools.sh"
     belenios_program

@@ -16,6 +16,7 @@ import org.tallystick.benchmarks.lab.Lab;
 import org.tallystick.benchmarks.lab.MutantsCommand;
 import org.tallystick.benchmarks.poll.PollBenchCommand;
 import org.tallystick.benchmarks.start.StartCommand;
+import org.tallystick.benchmarks.state.GrowthCommand;
 import org.tallystick.benchmarks.state.StateCommitCommand;
 import org.tallystick.benchmarks.testnet.TestnetBenchCommand;
 import picocli.CommandLine;
@@ -43,6 +44,7 @@ import picocli.CommandLine.ScopeType;
             Lab.class,
             MutantsCommand.class,
             StateCommitCommand.class,
+            GrowthCommand.class,
             StartCommand.class,
             PollBenchCommand.class
         },

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 public final class Chart {
     private static final int WIDTH = 720;
     private static final int HEIGHT = 420;
+    private static final int PANEL_HEIGHT = 260;
     private static final int LEFT = 80;
     private static final int RIGHT = 200;
     private static final int TOP = 44;
@@ -37,6 +38,7 @@ public final class Chart {
     private final Map<String, List<Point>> lines = new TreeMap<>();
 
     private final Map<String, Double> limits = new LinkedHashMap<>();
+    private int canvasHeight = HEIGHT;
     private boolean logarithmicX;
     private boolean logarithmicY;
     private boolean inOrder;
@@ -63,7 +65,7 @@ public final class Chart {
     }
 
     /** Selects logarithmic axes. */
-    Chart logarithmic(boolean newAcross, boolean newUp) {
+    public Chart logarithmic(boolean newAcross, boolean newUp) {
         logarithmicX = newAcross;
         logarithmicY = newUp;
         return this;
@@ -77,6 +79,22 @@ public final class Chart {
 
     String title() {
         return title;
+    }
+
+    /** Renders charts above one another as one document. They stay at the reduced height. */
+    public static String stacked(String description, List<Chart> panels) {
+        StringBuilder svg = new StringBuilder(String.format(
+                Locale.ROOT,
+                "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">%n",
+                WIDTH,
+                PANEL_HEIGHT * panels.size(),
+                escape(description)));
+        for (int i = 0; i < panels.size(); i++) {
+            panels.get(i).canvasHeight = PANEL_HEIGHT;
+            String place = "<svg y=\"" + i * PANEL_HEIGHT + "\" width=\"" + WIDTH + "\" height=\"" + PANEL_HEIGHT + "\"";
+            svg.append(panels.get(i).svg().replaceFirst("<svg", place));
+        }
+        return svg.append("</svg>\n").toString();
     }
 
     /** Renders the chart as a standalone document of 720 by 420 units. */
@@ -96,17 +114,17 @@ public final class Chart {
                         + " font-family=\"sans-serif\" font-size=\"12\">%n<rect width=\"100%%\" height=\"100%%\""
                         + " fill=\"#fff\"/>%n",
                 WIDTH,
-                HEIGHT,
+                canvasHeight,
                 escape(title)));
         text(svg, LEFT, 24, "start", 15, title);
-        text(svg, (LEFT + WIDTH - RIGHT) / 2.0, HEIGHT - 12, "middle", 12, across);
+        text(svg, (LEFT + WIDTH - RIGHT) / 2.0, canvasHeight - 12, "middle", 12, across);
         text(svg, LEFT, TOP - 6, "start", 11, up);
         for (double value : inOrder ? y.fineTicks() : y.ticks()) {
             horizontalLine(svg, value, "#ddd", "");
             text(svg, LEFT - 8, toPixelY(value) + 4, "end", 11, number(value));
         }
         for (double value : allX.size() <= 8 && !logarithmicX && !inOrder ? new ArrayList<>(allX) : x.ticks()) {
-            text(svg, toPixelX(value), HEIGHT - BOTTOM + 18, "middle", 11, number(value));
+            text(svg, toPixelX(value), canvasHeight - BOTTOM + 18, "middle", 11, number(value));
         }
         int index = 0;
         for (Map.Entry<String, Double> limit : limits.entrySet()) {
@@ -199,7 +217,7 @@ public final class Chart {
     }
 
     private double toPixelY(double value) {
-        return HEIGHT - BOTTOM - y.position(value) * (HEIGHT - TOP - BOTTOM);
+        return canvasHeight - BOTTOM - y.position(value) * (canvasHeight - TOP - BOTTOM);
     }
 
     private static String number(double value) {
