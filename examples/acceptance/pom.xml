@@ -49,6 +49,23 @@
       <artifactId>tallystick-client</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only for the testnet benchmark. JMH and the rest would end up on the class path of the nodes under test. -->
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-benchmarks</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.hdrhistogram</groupId>
+      <artifactId>HdrHistogram</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client-api</artifactId>

@@ -2,12 +2,14 @@ package org.tallystick.benchmarks.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.benchmarks.cli.Bench;
+import org.tallystick.node.cluster.ChildJvm;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -108,6 +111,25 @@ class ClusterCommandIT {
         assertThat(perBlock.has("voluntary_switches")).isEqualTo(Files.exists(Path.of("/proc/self/schedstat")));
         assertThat(result.get("per_block_by_thread").has("control-read")).isTrue();
         assertGood(result);
+    }
+
+    @Test
+    @Timeout(300)
+    void theNodesExitWhenTheLoadGeneratorIsKilled() throws Exception {
+        Path log = directory.resolve("launcher.log");
+        List<ProcessHandle> nodes;
+        try (ChildJvm launcher = ChildJvm.command(Bench.class)
+                .jvmOptions("-XX:TieredStopAtLevel=1", "-Dtallystick.node.flags=-XX:TieredStopAtLevel=1")
+                .arguments("cluster", "--nodes=1", "--rate=1", "--accounts=2", "--warmup=1h", "--data=" + directory.resolve("cluster"))
+                .errorsTo(log)
+                .start()) {
+            await().atMost(Duration.ofMinutes(3)).until(() -> Files.readString(log).contains("warming up"));
+            nodes = launcher.process().children().toList();
+        }
+
+        assertThat(nodes).hasSize(1);
+        // An orphan that nobody reaps still counts as alive, but has no command.
+        await().atMost(Duration.ofMinutes(1)).until(() -> nodes.get(0).info().command().isEmpty());
     }
 
     private List<Path> outputFiles() throws IOException {

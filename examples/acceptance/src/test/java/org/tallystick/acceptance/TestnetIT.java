@@ -42,6 +42,12 @@ class TestnetIT {
     @BeforeEach
     void installCliAndChoosePorts() throws IOException {
         net = directory.resolve("net");
+        installCli(directory);
+        port = freeBasePort();
+    }
+
+    /** Writes {@code bin/tallystick}, which runs the CLI's launcher on this class path. */
+    static Path installCli(Path directory) throws IOException {
         Path cli = Files.writeString(
                 Files.createDirectory(directory.resolve("bin")).resolve("tallystick"),
                 "#!/bin/sh\njava='%s/bin/java' classpath='%s'\n. '%s'\n"
@@ -50,8 +56,11 @@ class TestnetIT {
                                 System.getProperty("java.class.path"),
                                 Path.of("../../ledger-core/server/cli/launch.sh")
                                         .toRealPath()));
-        Files.setPosixFilePermissions(cli, PosixFilePermissions.fromString("rwx------"));
-        port = new Random() // below the ports that the system hands out, so that they stay free
+        return Files.setPosixFilePermissions(cli, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    static int freeBasePort() {
+        return new Random() // below the ports that the system hands out, so that they stay free
                 .ints(100, 20_000, 30_000)
                 .filter(base -> IntStream.rangeClosed(base, base + 104).allMatch(TestnetIT::isFree))
                 .findFirst()

@@ -117,6 +117,7 @@ class BenchTest {
                 "ledger-core/docs/reference/performance.md",
                 "ledger-core/docs/reference/trials.md",
                 "ledger-core/docs/extend/workloads.md",
+                "ledger-core/docs/extend/costs.md",
                 "ledger-core/docs/extend/real-networks.md",
                 "ledger-core/docs/extend/lab.md",
                 "ledger-core/docs/extend/simplex.md",
