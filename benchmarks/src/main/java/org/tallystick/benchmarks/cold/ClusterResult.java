@@ -17,7 +17,10 @@ record ClusterResult(Map<String, Object> fields, List<String> nodeFlags) {
     /** The mean of the list of numbers at a path. */
     double mean(String path) {
         if (at(path) instanceof List<?> numbers) {
-            return numbers.stream().mapToDouble(number -> ((Number) number).doubleValue()).average().orElseThrow();
+            return numbers.stream()
+                    .mapToDouble(number -> ((Number) number).doubleValue())
+                    .average()
+                    .orElseThrow();
         }
         throw new IllegalStateException("the cluster's result has no list " + path);
     }

@@ -39,9 +39,7 @@ public final class ColdCommand implements Callable<Integer> {
     @Option(names = "--turns", paramLabel = "N", description = "Runs of each kind. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 
-    @Option(
-            names = "--tuned",
-            description = "Apply the standalone node's JIT settings to this checkout only.")
+    @Option(names = "--tuned", description = "Apply the standalone node's JIT settings to this checkout only.")
     private boolean tuned;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write the result to FILE as one JSON object.")

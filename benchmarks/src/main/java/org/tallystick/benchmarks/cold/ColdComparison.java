@@ -15,7 +15,15 @@ import org.tallystick.benchmarks.Median;
 /** Runs two variants and evaluates each {@link Goal} on their medians. */
 final class ColdComparison {
     private static final String ROW = "%-27s %9s %9s %6s  %-7s  %s";
-    private static final Set<String> COUNT_FIELDS = Set.of("clients", "throughput_tps", "finality_ms", "core_ms_per_tx", "rss_mb_per_node", "blocks", "per_block", "per_block_by_thread");
+    private static final Set<String> COUNT_FIELDS = Set.of(
+            "clients",
+            "throughput_tps",
+            "finality_ms",
+            "core_ms_per_tx",
+            "rss_mb_per_node",
+            "blocks",
+            "per_block",
+            "per_block_by_thread");
 
     private final Map<Scenario, List<ClusterResult>> before = new EnumMap<>(Scenario.class);
     private final Map<Scenario, List<ClusterResult>> after = new EnumMap<>(Scenario.class);
@@ -105,8 +113,12 @@ final class ColdComparison {
             differences.add("the JVM flags of the nodes could not be observed");
             return differences;
         }
-        flags(before).stream().filter(flag -> !flags(after).contains(flag)).forEach(flag -> differences.add("only before: " + flag));
-        flags(after).stream().filter(flag -> !flags(before).contains(flag)).forEach(flag -> differences.add("only after: " + flag));
+        flags(before).stream()
+                .filter(flag -> !flags(after).contains(flag))
+                .forEach(flag -> differences.add("only before: " + flag));
+        flags(after).stream()
+                .filter(flag -> !flags(before).contains(flag))
+                .forEach(flag -> differences.add("only after: " + flag));
         return differences;
     }
 

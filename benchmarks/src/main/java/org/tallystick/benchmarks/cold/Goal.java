@@ -6,8 +6,10 @@ import java.util.function.ToDoubleFunction;
 /** A metric of a {@link Scenario} and its target. The lower-case name is its JSON field. */
 enum Goal {
     THROUGHPUT_RATIO(Scenario.DEFAULT, Goal::throughput, "50 clients, transfers/s", Direction.AT_LEAST, 2),
-    LONE_P50_RATIO(Scenario.LONE, run -> run.number("finality_ms.p50"), "one client, p50 in ms", Direction.AT_MOST, 0.5),
-    FIRST_FINAL_RATIO(Scenario.DEFAULT, run -> run.number("first_final_ms"), "first final transfer, ms", Direction.AT_MOST, 0.6),
+    LONE_P50_RATIO(
+            Scenario.LONE, run -> run.number("finality_ms.p50"), "one client, p50 in ms", Direction.AT_MOST, 0.5),
+    FIRST_FINAL_RATIO(
+            Scenario.DEFAULT, run -> run.number("first_final_ms"), "first final transfer, ms", Direction.AT_MOST, 0.6),
     SATURATED_RATIO(Scenario.SATURATED, Goal::throughput, "800 clients, transfers/s", Direction.AT_LEAST, 1.4),
     RSS_RATIO(Scenario.DEFAULT, run -> run.mean("rss_mb_per_node"), "50 clients, MB per node", Direction.AT_MOST, 0.7),
     LONE_VOLUNTARY_SWITCHES(Scenario.LONE, Goal::switchesPerCall, "one client, switches/call", Direction.AT_MOST, 12);
@@ -18,8 +20,10 @@ enum Goal {
     }
 
     private final Scenario scenario;
+
     @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
     private final ToDoubleFunction<ClusterResult> metric;
+
     private final String label;
     private final Direction direction;
     private final double target;

@@ -91,7 +91,8 @@ public final class Chart {
                 escape(description)));
         for (int i = 0; i < panels.size(); i++) {
             panels.get(i).canvasHeight = PANEL_HEIGHT;
-            String place = "<svg y=\"" + i * PANEL_HEIGHT + "\" width=\"" + WIDTH + "\" height=\"" + PANEL_HEIGHT + "\"";
+            String place =
+                    "<svg y=\"" + i * PANEL_HEIGHT + "\" width=\"" + WIDTH + "\" height=\"" + PANEL_HEIGHT + "\"";
             svg.append(panels.get(i).svg().replaceFirst("<svg", place));
         }
         return svg.append("</svg>\n").toString();

@@ -77,7 +77,8 @@ final class GrowingLedger implements AutoCloseable {
         AccountId account = account(entry / ENTRIES_PER_ACCOUNT);
         return HashedKey.of(
                 entry % ENTRIES_PER_ACCOUNT == 0
-                        ? StateKey.of(TokenContract.ID, token.balances().stateKey(new TokenContract.Holding(asset, account)))
+                        ? StateKey.of(
+                                TokenContract.ID, token.balances().stateKey(new TokenContract.Holding(asset, account)))
                         : StateKey.lane(account, 0));
     }
 
@@ -109,7 +110,15 @@ final class GrowingLedger implements AutoCloseable {
             int from = random.nextInt(accounts);
             Bytes call = TokenCalls.transfer(asset, account(random.nextInt(accounts)), 1, memo);
             Transaction body = new Transaction(
-                    chainId, account(from), 0, ++transfersSent[from], VALID_UNTIL, TokenContract.ID, call, 100_000, List.of());
+                    chainId,
+                    account(from),
+                    0,
+                    ++transfersSent[from],
+                    VALID_UNTIL,
+                    TokenContract.ID,
+                    call,
+                    100_000,
+                    List.of());
             transfers.add(EncodedTransaction.of(
                     new SignedTransaction(body, List.of(new TransactionSignature(key(from), SIGNATURE)))));
         }

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Plots how the cost of a transfer grows with the number of accounts.",
             "Executes and commits transfers between random accounts on RocksDB with the default caches, without"
-                    + " consensus and signature checks. Writes growth.svg and growth.json."
+                    + " consensus and signature checks. Writes growth.svg and growth.json after each size."
         })
 public final class GrowthCommand implements Callable<Integer> {
     private static final int MAX_ACCOUNTS = 100_000_000;
@@ -64,7 +64,7 @@ public final class GrowthCommand implements Callable<Integer> {
             names = "--blocks",
             paramLabel = "N",
             description = "Measured blocks at each size, after half as many for warm-up. Default: ${DEFAULT-VALUE}.")
-    private int blocks = 600;
+    private int blocks = 300;
 
     @Option(names = "--block", paramLabel = "N", description = "Transfers in a block. Default: ${DEFAULT-VALUE}.")
     private int blockSize = 500;
@@ -78,7 +78,8 @@ public final class GrowthCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         int largest = sizes.get(sizes.size() - 1);
         if (!sizes.equals(sizes.stream().sorted().toList()) || sizes.get(0) < 1 || largest > MAX_ACCOUNTS) {
-            throw new ParameterException(spec.commandLine(), "--accounts must ascend from 1 to at most " + MAX_ACCOUNTS + ".");
+            throw new ParameterException(
+                    spec.commandLine(), "--accounts must ascend from 1 to at most " + MAX_ACCOUNTS + ".");
         } else if (blocks < 1 || blockSize < 1) {
             throw new ParameterException(spec.commandLine(), "--blocks and --block must be at least 1.");
         }
@@ -87,18 +88,19 @@ public final class GrowthCommand implements Callable<Integer> {
         report.println(TransferCost.HEADING);
         List<TransferCost> costs = new ArrayList<>();
         try (TemporaryDirectory temporary = new TemporaryDirectory()) {
-            MeteredStorage storage = new MeteredStorage(RocksDbStorage.at(temporary.path().resolve("store")));
+            MeteredStorage storage =
+                    new MeteredStorage(RocksDbStorage.at(temporary.path().resolve("store")));
             try (GrowingLedger ledger = new GrowingLedger(storage, largest)) {
                 for (int accounts : sizes) {
                     ledger.growTo(accounts);
                     commit(ledger, costs.isEmpty() ? 2 * blocks : blocks / 2); // at first also for the JIT compiler
                     costs.add(measure(ledger, storage, accounts));
                     report.println(costs.get(costs.size() - 1).line());
+                    Files.writeString(directory.resolve("growth.svg"), TransferCost.svg(costs));
+                    Json.write(directory.resolve("growth.json"), fields(costs));
                 }
             }
         }
-        Files.writeString(directory.resolve("growth.svg"), TransferCost.svg(costs));
-        Json.write(directory.resolve("growth.json"), fields(costs));
         report.println("The chart is " + directory.resolve("growth.svg"));
         return ExitStatus.PASSED;
     }
@@ -116,7 +118,8 @@ public final class GrowthCommand implements Callable<Integer> {
         return nanos;
     }
 
-    private TransferCost measure(GrowingLedger ledger, MeteredStorage storage, int accounts) throws InterruptedException {
+    private TransferCost measure(GrowingLedger ledger, MeteredStorage storage, int accounts)
+            throws InterruptedException {
         long pid = ProcessHandle.current().pid();
         long backgroundBefore = backgroundNanosWhenIdle();
         long deviceBefore = ProcessUsage.bytesWritten(pid);

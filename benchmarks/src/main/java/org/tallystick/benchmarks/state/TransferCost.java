@@ -31,7 +31,13 @@ record TransferCost(
         return String.format(
                 Locale.ROOT,
                 "%,10d %10.1f %9.1f %,12.0f %,11.0f %6.2f %,9d",
-                accounts, threadMicros, totalMicros, storeBytes, deviceBytes, reads, storeMegabytes);
+                accounts,
+                threadMicros,
+                totalMicros,
+                storeBytes,
+                deviceBytes,
+                reads,
+                storeMegabytes);
     }
 
     Map<String, Object> fields() {

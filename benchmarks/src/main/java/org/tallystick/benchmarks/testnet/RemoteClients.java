@@ -60,7 +60,10 @@ final class RemoteClients implements AutoCloseable {
             ledgers.forEach(RemoteLedger::close);
             throw e;
         }
-        int withoutMemo = new TokenContract().codec().encode(new Transfer(asset, issuer.id(), ONE)).size();
+        int withoutMemo = new TokenContract()
+                .codec()
+                .encode(new Transfer(asset, issuer.id(), ONE))
+                .size();
         memo = Bytes.wrap(new byte[Transfers.CALL_BYTES - withoutMemo]);
     }
 
@@ -86,7 +89,8 @@ final class RemoteClients implements AutoCloseable {
     private void transfer(int client) {
         long start = System.nanoTime();
         accounts.get(client)
-                .call(new Transfer(asset, accounts.get((client + 1) % accounts.size()).id(), ONE, memo))
+                .call(new Transfer(
+                        asset, accounts.get((client + 1) % accounts.size()).id(), ONE, memo))
                 .whenComplete((result, error) -> {
                     boolean succeeded = error == null
                             && result.submitted() instanceof SubmitResult.Final done
@@ -116,7 +120,10 @@ final class RemoteClients implements AutoCloseable {
         loops.forEach(CompletableFuture::join);
         for (RemoteLedger ledger : ledgers) {
             // A client reads its own writes, so after this call its node has all transfers.
-            ledger.account(newKey()).call(new Issue(SYMBOL, issuer.id(), ONE)).join().resultOrThrow();
+            ledger.account(newKey())
+                    .call(new Issue(SYMBOL, issuer.id(), ONE))
+                    .join()
+                    .resultOrThrow();
             List<CompletableFuture<Amount>> balances = accounts.stream()
                     .map(account -> ledger.query(new BalanceOf(asset, account.id())))
                     .toList();

@@ -51,7 +51,11 @@ final class StandaloneNodes implements AutoCloseable {
         this.size = size;
         this.basePort = basePort;
         Process writer = new ProcessBuilder(
-                        cli.toString(), "testnet", directory.toString(), "--validators=" + size, "--base-port=" + basePort)
+                        cli.toString(),
+                        "testnet",
+                        directory.toString(),
+                        "--validators=" + size,
+                        "--base-port=" + basePort)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
@@ -74,7 +78,14 @@ final class StandaloneNodes implements AutoCloseable {
     void start() throws IOException, InterruptedException {
         for (int node = 0; node < size; node++) {
             processes.add(new ProcessBuilder(
-                            "sh", "-c", STOP_ON_END_OF_INPUT, "sh", cli.toString(), "-d", home(node).toString(), "run")
+                            "sh",
+                            "-c",
+                            STOP_ON_END_OF_INPUT,
+                            "sh",
+                            cli.toString(),
+                            "-d",
+                            home(node).toString(),
+                            "run")
                     .redirectErrorStream(true)
                     .redirectOutput(log(node).toFile())
                     .start());

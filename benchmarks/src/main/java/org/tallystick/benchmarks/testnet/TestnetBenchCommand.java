@@ -47,7 +47,8 @@ public final class TestnetBenchCommand implements Callable<Integer> {
     @Option(
             names = "--clients",
             paramLabel = "C",
-            description = "Accounts, each of which waits for a receipt before its next transfer. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Accounts, each of which waits for a receipt before its next transfer. Default: ${DEFAULT-VALUE}.")
     private int clientCount = 50;
 
     @Option(names = "--warmup", paramLabel = "TIME", description = "Load that is not measured. Default: 20s.")
@@ -78,7 +79,8 @@ public final class TestnetBenchCommand implements Callable<Integer> {
         require(nodeCount >= 1 && nodeCount <= MAX_NODES, "--nodes must be from 1 to " + MAX_NODES + ".");
         require(clientCount >= 1 && clientCount <= MAX_CLIENTS, "--clients must be from 1 to " + MAX_CLIENTS + ".");
         require(duration.toSeconds() >= 1, "--duration must be at least 1s.");
-        Path program = cli == null ? Checkout.root().resolve("ledger-core/server/cli/tallystick") : cli.toAbsolutePath();
+        Path program =
+                cli == null ? Checkout.root().resolve("ledger-core/server/cli/tallystick") : cli.toAbsolutePath();
         try (TemporaryDirectory directory = new TemporaryDirectory();
                 StandaloneNodes nodes =
                         new StandaloneNodes(program, directory.path().resolve("testnet"), nodeCount, basePort)) {

@@ -64,12 +64,17 @@ record TestnetReport(
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(String.format(
-                Locale.ROOT, "%d standalone nodes, %d remote clients, %d s", residentMegabytes.size(), clients, window.toSeconds()));
+                Locale.ROOT,
+                "%d standalone nodes, %d remote clients, %d s",
+                residentMegabytes.size(),
+                clients,
+                window.toSeconds()));
         row(lines, "throughput", "%,.0f transfers/s", throughput());
         row(lines, "finality", "p50 %.1f ms, p99 %.1f ms, max %.1f ms", millis(50), millis(99), millis(100));
         row(lines, "clients", "%.2f ms of CPU time per transfer", clientMillis());
         lines.addAll(costs.lines());
-        double resident = residentMegabytes.stream().mapToLong(Long::longValue).average().orElse(0);
+        double resident =
+                residentMegabytes.stream().mapToLong(Long::longValue).average().orElse(0);
         row(lines, "memory", "%,.0f MB per node at the end", resident);
         row(lines, "start", "first call final after %.1f s", firstFinal.toMillis() / 1000.0);
         problems.stream().limit(MAX_PROBLEMS).forEach(problem -> lines.add("  PROBLEM: " + problem));

@@ -120,16 +120,24 @@ class ClusterCommandIT {
         List<ProcessHandle> nodes;
         try (ChildJvm launcher = ChildJvm.command(Bench.class)
                 .jvmOptions("-XX:TieredStopAtLevel=1", "-Dtallystick.node.flags=-XX:TieredStopAtLevel=1")
-                .arguments("cluster", "--nodes=1", "--rate=1", "--accounts=2", "--warmup=1h", "--data=" + directory.resolve("cluster"))
+                .arguments(
+                        "cluster",
+                        "--nodes=1",
+                        "--rate=1",
+                        "--accounts=2",
+                        "--warmup=1h",
+                        "--data=" + directory.resolve("cluster"))
                 .errorsTo(log)
                 .start()) {
-            await().atMost(Duration.ofMinutes(3)).until(() -> Files.readString(log).contains("warming up"));
+            await().atMost(Duration.ofMinutes(3))
+                    .until(() -> Files.readString(log).contains("warming up"));
             nodes = launcher.process().children().toList();
         }
 
         assertThat(nodes).hasSize(1);
         // An orphan that nobody reaps still counts as alive, but has no command.
-        await().atMost(Duration.ofMinutes(1)).until(() -> nodes.get(0).info().command().isEmpty());
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> nodes.get(0).info().command().isEmpty());
     }
 
     private List<Path> outputFiles() throws IOException {

@@ -40,15 +40,18 @@ class ColdComparisonTest {
         assertThat(ColdComparison.measure(contender("old", 5), contender("new", 5), 1)
                         .missed())
                 .containsExactly(
-                        Goal.THROUGHPUT_RATIO, Goal.LONE_P50_RATIO, Goal.FIRST_FINAL_RATIO, Goal.SATURATED_RATIO, Goal.RSS_RATIO);
+                        Goal.THROUGHPUT_RATIO,
+                        Goal.LONE_P50_RATIO,
+                        Goal.FIRST_FINAL_RATIO,
+                        Goal.SATURATED_RATIO,
+                        Goal.RSS_RATIO);
     }
 
     @Test
     void variantsAlternate() throws Exception {
         ColdComparison.measure(contender("old", 1, 1), contender("new", 1, 1), 2);
 
-        assertThat(String.join(" ", order))
-                .isEqualTo("old new old new old new" + " new old new old new old");
+        assertThat(String.join(" ", order)).isEqualTo("old new old new old new" + " new old new old new old");
     }
 
     @Test

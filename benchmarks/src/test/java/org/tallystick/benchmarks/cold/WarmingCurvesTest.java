@@ -24,13 +24,17 @@ class WarmingCurvesTest {
     private static BenchmarkVariant rising(int factor, int bound) {
         return options -> {
             assertThat(options).isEqualTo("--clients 800 --warmup 90s --duration 30s");
-            return new ClusterResult(Map.of(
-                    "completed_by_second",
-                    IntStream.rangeClosed(0, 120).mapToObj(t -> factor * t * t).toList(),
-                    "throughput_tps",
-                    factor * 210,
-                    "bound",
-                    Map.of("bare_provider_tps", bound)), List.of());
+            return new ClusterResult(
+                    Map.of(
+                            "completed_by_second",
+                            IntStream.rangeClosed(0, 120)
+                                    .mapToObj(t -> factor * t * t)
+                                    .toList(),
+                            "throughput_tps",
+                            factor * 210,
+                            "bound",
+                            Map.of("bare_provider_tps", bound)),
+                    List.of());
         };
     }
 }

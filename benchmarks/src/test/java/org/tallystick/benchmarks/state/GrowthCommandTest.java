@@ -28,12 +28,18 @@ class GrowthCommandTest {
                 .as("%s", output)
                 .isZero();
 
-        JsonNode sizes = JsonMapper.builder().build().readTree(Files.readString(out.resolve("growth.json"))).get("per_transfer");
+        JsonNode sizes = JsonMapper.builder()
+                .build()
+                .readTree(Files.readString(out.resolve("growth.json")))
+                .get("per_transfer");
         assertThat(sizes.size()).isEqualTo(2);
         assertThat(sizes.get(1).get("accounts").asInt()).isEqualTo(100);
         assertThat(sizes.get(1).get("thread_cpu_us").asDouble()).isPositive();
-        Document svg = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(out.resolve("growth.svg").toFile());
-        assertThat(svg.getDocumentElement().getElementsByTagName("svg").getLength()).isEqualTo(3);
+        Document svg = DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(out.resolve("growth.svg").toFile());
+        assertThat(svg.getDocumentElement().getElementsByTagName("svg").getLength())
+                .isEqualTo(3);
     }
 
     @Test
@@ -44,6 +50,9 @@ class GrowthCommandTest {
 
     private int growth(String... options) {
         PrintWriter writer = new PrintWriter(output, true);
-        return Bench.execute(writer, writer, Stream.concat(Stream.of("growth"), Stream.of(options)).toArray(String[]::new));
+        return Bench.execute(
+                writer,
+                writer,
+                Stream.concat(Stream.of("growth"), Stream.of(options)).toArray(String[]::new));
     }
 }

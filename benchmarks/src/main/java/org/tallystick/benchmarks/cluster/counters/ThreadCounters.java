@@ -50,7 +50,8 @@ public final class ThreadCounters {
 
     /** Reads the threads of another process, without allocation. All threads of the library have one name there. */
     public static List<CounterReading> of(ProcessHandle process) {
-        return ofProcess(process, (kernelName, cpuNanos) -> kernelName.startsWith("tallystick") ? "tallystick" : kernelName);
+        return ofProcess(
+                process, (kernelName, cpuNanos) -> kernelName.startsWith("tallystick") ? "tallystick" : kernelName);
     }
 
     private static List<CounterReading> ofProcess(ProcessHandle process, BiFunction<String, Long, String> fullName) {
