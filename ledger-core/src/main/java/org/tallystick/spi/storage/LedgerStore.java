@@ -13,6 +13,9 @@ public interface LedgerStore extends StoreReader, AutoCloseable {
      * Commits a batch atomically; an empty batch is a no-op. On return, it is visible to subsequent reads and survives a
      * process or machine crash, and the caller may reuse its arrays.
      *
+     * <p>A receipt waits for this call. An implementation may therefore only log the batch and apply it later, provided that all
+     * reads include it and {@link Storage#open} replays it.
+     *
      * <p>After a {@link StorageException}, readers see none of the batch, but after reopening it may be either fully present or
      * absent. Until reopened, the store rejects commits with kind IO, so that nothing depends on an indeterminate write. Reads
      * still work.

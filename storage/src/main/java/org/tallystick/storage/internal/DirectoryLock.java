@@ -137,7 +137,8 @@ public final class DirectoryLock implements AutoCloseable {
         }
     }
 
-    private boolean isHeld() {
+    /** Returns whether this lock still owns the directory. */
+    public boolean isHeld() {
         return key != null && key.equals(keyOf(socketFile));
     }
 

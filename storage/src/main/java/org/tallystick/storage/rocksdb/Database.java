@@ -33,6 +33,12 @@ final class Database implements AutoCloseable {
     private static final long MIN_CACHE = 1L << 20;
     private static final int MIN_FILES = 32;
 
+    /** The key of the {@link CommitLog}'s salt, in the default column family. */
+    private static final byte[] LOG_SALT = "commit-log".getBytes(UTF_8);
+
+    /** Small, because an idle store keeps its buffer. */
+    private static final int SHARED_LOG_CAPACITY = 64 << 10;
+
     private final Natives natives = new Natives();
     private final Map<ColumnFamily, ColumnFamilyHandle> columns = new EnumMap<>(ColumnFamily.class);
     private final Map<ColumnFamily, Integer> families = new EnumMap<>(ColumnFamily.class);
@@ -41,6 +47,7 @@ final class Database implements AutoCloseable {
     private final RocksDbMemory memory;
     private final Cache cache;
     private RocksDB rocks;
+    private WriteOptions synced;
     private boolean isForPruning;
     private ColumnFamilyHandle defaultColumn;
     private boolean closed;
@@ -95,7 +102,8 @@ final class Database implements AutoCloseable {
     private void openReadOnly(Format expected) throws RocksDBException {
         Map<String, ColumnFamilyHandle> found =
                 openExisting(new RocksDbTuning(options, false, cache, natives), RocksDB::openReadOnly);
-        byte[] record = rocks.get(found.get(DEFAULT_COLUMN_FAMILY), Format.key());
+        defaultColumn = found.get(DEFAULT_COLUMN_FAMILY);
+        byte[] record = rocks.get(defaultColumn, Format.key());
         if (record == null) {
             throw new StorageException(StorageException.Kind.CORRUPT, directory + " has lost its format record");
         }
@@ -104,6 +112,7 @@ final class Database implements AutoCloseable {
             ColumnFamilyHandle handle = found.get(column.name());
             if (handle != null) {
                 columns.put(column, handle);
+                families.put(column, handle.getID());
             }
         }
     }
@@ -125,10 +134,9 @@ final class Database implements AutoCloseable {
                     StorageException.Kind.CORRUPT,
                     directory + " has columns that this version does not know: " + found.keySet());
         }
+        synced = natives.own(new WriteOptions()).setSync(true);
         if (record == null) {
-            try (WriteOptions synced = new WriteOptions().setSync(true)) {
-                rocks.put(defaultColumn, synced, Format.key(), expected.encode());
-            }
+            rocks.put(defaultColumn, synced, Format.key(), expected.encode());
         }
     }
 
@@ -251,6 +259,36 @@ final class Database implements AutoCloseable {
         return families.get(column);
     }
 
+    /** A number above the ids of all column families. */
+    int familyBound() {
+        return families.values().stream().mapToInt(id -> id + 1).max().orElse(0);
+    }
+
+    /** The size of the commit log and of its buffer, in bytes. */
+    long logCapacity() {
+        if (isForPruning) {
+            return 0;
+        }
+        return memory.isShared()
+                ? SHARED_LOG_CAPACITY
+                : Math.min(CommitLog.MAX_CAPACITY, Long.highestOneBit(options.writeBufferBytes() / 8));
+    }
+
+    /** Returns the salt of the last {@link #write}, or null if there was none. */
+    byte[] logSalt() throws RocksDBException {
+        return rocks.get(defaultColumn, LOG_SALT);
+    }
+
+    /** Writes a {@link SerializedBatch} and the commit log's next salt, atomically and durably. Returns the batch's changes. */
+    int write(byte[] serialized, byte[] logSalt) throws RocksDBException {
+        try (org.rocksdb.WriteBatch batch = new org.rocksdb.WriteBatch(serialized)) {
+            int changes = batch.count();
+            batch.put(defaultColumn, LOG_SALT, logSalt);
+            rocks.write(synced, batch);
+            return changes;
+        }
+    }
+
     /** Registers the write buffers with their memory budget; see {@link WriteBufferBudget#join}. */
     WriteBufferBudget.Share joinWriteBuffers(Runnable flush) {
         return memory.writeBuffers().join(options.writeBufferBytes(), flush);
@@ -260,19 +298,22 @@ final class Database implements AutoCloseable {
     void startFlush() throws RocksDBException {
         try (FlushOptions inBackground =
                 new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
-            rocks.flush(inBackground, List.copyOf(columns.values()));
+            rocks.flush(inBackground, allColumns());
         }
     }
 
     /** Flushes all write buffers and waits for it. RocksDB starts a new log only after a write, so this repeats one. */
     void flushIntoNewLog() throws RocksDBException {
+        try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
+            rocks.put(defaultColumn, synced, Format.key(), rocks.get(defaultColumn, Format.key()));
+            rocks.flush(waiting, allColumns());
+        }
+    }
+
+    private List<ColumnFamilyHandle> allColumns() {
         List<ColumnFamilyHandle> all = new ArrayList<>(columns.values());
         all.add(defaultColumn);
-        try (WriteOptions synced = new WriteOptions().setSync(true);
-                FlushOptions waiting = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
-            rocks.put(defaultColumn, synced, Format.key(), rocks.get(defaultColumn, Format.key()));
-            rocks.flush(waiting, all);
-        }
+        return all;
     }
 
     /**
@@ -280,9 +321,7 @@ final class Database implements AutoCloseable {
      * the range is first deleted in the write buffer, where it stays until this thread writes again.
      */
     void dropFiles(ColumnFamily column, Range range) throws RocksDBException {
-        try (WriteOptions synced = new WriteOptions().setSync(true)) {
-            rocks.deleteRange(column(column), synced, range.from(), range.to());
-        }
+        rocks.deleteRange(column(column), synced, range.from(), range.to());
         rocks.deleteFilesInRanges(column(column), List.of(range.from(), range.to()), /* includeEnd= */ false);
     }
 
@@ -325,6 +364,10 @@ final class Database implements AutoCloseable {
 
     Semaphore compactionPermit() {
         return memory.compactionPermit();
+    }
+
+    boolean isOpen() {
+        return !closed;
     }
 
     /** Frees all native resources; idempotent. */

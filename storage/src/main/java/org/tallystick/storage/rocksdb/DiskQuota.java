@@ -23,8 +23,8 @@ final class DiskQuota {
         static final Limit NONE = new Limit(Long.MAX_VALUE, () -> 0);
     }
 
-    /** A committed byte can exist in the vote journal, the write-ahead log, an SST file and a compaction's output. */
-    private static final int COPIES = 4;
+    /** A committed byte can exist in the vote journal, two logs, an SST file and a compaction's output. */
+    private static final int COPIES = 5;
 
     private final Path directory;
     private final Limit limit;
@@ -35,6 +35,11 @@ final class DiskQuota {
         this.directory = directory;
         this.limit = limit;
         this.estimate = limit.equals(Limit.NONE) ? 0 : limit.bytes(); // forces the first commit to measure disk usage
+    }
+
+    /** The part of the quota that the commit log may take, in bytes. */
+    long maxLogBytes() {
+        return Long.highestOneBit(limit.bytes() / 32);
     }
 
     /** Counts a batch that is about to be committed; throws as {@link #requireSpace} does, unless the batch frees space. */

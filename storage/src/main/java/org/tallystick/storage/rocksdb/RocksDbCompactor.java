@@ -49,6 +49,7 @@ final class RocksDbCompactor implements StoreCompactor, AutoCloseable {
 
     private final RocksDbStore store;
     private final Database database;
+    private final CommitWriter writer;
     private final Path directory;
     private final SpaceReserve reserve;
     private final WriteAheadLogs logs;
@@ -59,12 +60,13 @@ final class RocksDbCompactor implements StoreCompactor, AutoCloseable {
     private volatile boolean isCancelled; // written under this
     private boolean compactsAutomatically;
 
-    RocksDbCompactor(RocksDbStore store, Database database, Path directory) {
+    RocksDbCompactor(RocksDbStore store, Database database, CommitWriter writer, Path directory) {
         this.store = store;
         this.database = database;
+        this.writer = writer;
         this.directory = directory;
         this.reserve = SpaceReserve.in(directory);
-        this.logs = new WriteAheadLogs(store, database, directory.resolve("db"));
+        this.logs = new WriteAheadLogs(store, database, writer, directory.resolve("db"));
         this.permit = database.compactionPermit();
         this.marginBytes = database.isForPruning() ? MIN_FREE_BYTES : database.writeBufferBytes();
         this.sequenceAtOpening = database.rocks().getLatestSequenceNumber();
@@ -107,7 +109,8 @@ final class RocksDbCompactor implements StoreCompactor, AutoCloseable {
     }
 
     private long neededReserve() throws RocksDBException {
-        return SpaceReserve.neededFor(database.sum("rocksdb.live-sst-files-size"), database.bufferedBytes());
+        return SpaceReserve.neededFor(
+                database.sum("rocksdb.live-sst-files-size"), database.bufferedBytes() + writer.logBytes());
     }
 
     private final class CompactionPass implements Pass {
@@ -147,6 +150,9 @@ final class RocksDbCompactor implements StoreCompactor, AutoCloseable {
         }
 
         private Progress plan() throws RocksDBException, IOException {
+            if (effort != Effort.ROUTINE && fits(writer.logBytes())) {
+                writer.drain(); // its deletions count as garbage only once RocksDB has them
+            }
             if (database.isForPruning()) {
                 dropEmptyFiles();
                 if (effort != Effort.FULL) {

@@ -9,7 +9,7 @@ import org.rocksdb.LRUCache;
  * An off-heap memory budget shared by the stores of many ledgers; see {@link RocksDbStorage#sharing}.
  *
  * <p>Half is a shared block cache. The other half is for write buffers: when their total exceeds it, the largest store flushes.
- * Each open store needs about 1.2 MB in addition to the budget.
+ * Each open store needs about 1.2 MB in addition to the budget, and up to 0.1 MB of heap for its latest commits.
  *
  * <p>The memory is allocated when the first store opens, and freed when the last one closes. Thread-safe.
  */

@@ -14,6 +14,7 @@ final class RocksDbSnapshot implements LedgerStore.Snapshot {
     private final RocksDbStore store;
     private final RocksDB rocks;
     private final Snapshot view;
+    private final CommitBuffer.View buffered;
     private final ReadOptions options;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicBoolean freed = new AtomicBoolean();
@@ -22,10 +23,13 @@ final class RocksDbSnapshot implements LedgerStore.Snapshot {
     private final AtomicInteger users = new AtomicInteger(1);
 
     /** Called inside the store's {@code enter}. */
-    RocksDbSnapshot(RocksDbStore store, RocksDB rocks) {
+    RocksDbSnapshot(RocksDbStore store, RocksDB rocks, CommitBuffer buffer) {
         this.store = store;
         this.rocks = rocks;
-        this.view = rocks.getSnapshot();
+        synchronized (buffer) { // so that both are of the same commit
+            this.view = rocks.getSnapshot();
+            this.buffered = buffer.view();
+        }
         this.options = new ReadOptions().setSnapshot(view);
     }
 
@@ -33,7 +37,7 @@ final class RocksDbSnapshot implements LedgerStore.Snapshot {
     public byte[] get(ColumnFamily column, byte[] key) {
         enter();
         try {
-            return store.get(column, key, options);
+            return store.get(column, key, buffered, options);
         } finally {
             leave();
         }
@@ -43,7 +47,7 @@ final class RocksDbSnapshot implements LedgerStore.Snapshot {
     public void scan(ColumnFamily column, byte[] from, byte[] to, Visitor visitor) {
         enter();
         try {
-            store.scan(column, from, to, visitor, options);
+            store.scan(column, new Range(from, to), visitor, buffered, options);
         } finally {
             leave();
         }
@@ -53,7 +57,7 @@ final class RocksDbSnapshot implements LedgerStore.Snapshot {
     public void scanAll(ColumnFamily column, List<Range> ranges, RangeVisitor visitor) {
         enter();
         try {
-            store.scanAll(column, ranges, visitor, options);
+            store.scanAll(column, ranges, visitor, buffered, options);
         } finally {
             leave();
         }
@@ -71,6 +75,7 @@ final class RocksDbSnapshot implements LedgerStore.Snapshot {
     void free() {
         if (freed.compareAndSet(false, true)) {
             options.close();
+            buffered.close();
             rocks.releaseSnapshot(view);
             store.unregister(this);
         }

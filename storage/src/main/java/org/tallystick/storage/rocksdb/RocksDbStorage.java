@@ -33,6 +33,7 @@ public final class RocksDbStorage implements Storage {
     private final Optional<StoreMarker> marker;
     private final RocksDbMemory memory;
     private final DiskQuota.Limit quota;
+    private final WriteCounter writeCounter = new WriteCounter();
     private volatile boolean opened;
 
     private RocksDbStorage(
@@ -122,6 +123,11 @@ public final class RocksDbStorage implements Storage {
         return directory;
     }
 
+    /** Returns the totals of all stores that this instance has opened. Thread-safe; never blocks. */
+    public WriteCounts writeCounts() {
+        return writeCounter.counts();
+    }
+
     @Override
     public Optional<Path> location() {
         return Optional.of(directory);
@@ -200,7 +206,8 @@ public final class RocksDbStorage implements Storage {
                     directory.resolve("votes"), expected.chainId(), SegmentedJournal.Sizes.DEFAULT, lock::requireHeld);
             opened = true;
             DiskQuota.Limit limit = isForPruning ? DiskQuota.Limit.NONE : quota;
-            return new RocksDbStore(directory, lock, database, journal, new DiskQuota(directory, limit));
+            return new RocksDbStore(directory, lock, database, journal, new DiskQuota(directory, limit), writeCounter)
+                    .recover();
         } catch (IOException | RuntimeException | Error e) {
             database.close();
             throw e;

@@ -2,7 +2,6 @@ package org.tallystick.storage.rocksdb;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,7 +12,6 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.WriteOptions;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
@@ -31,9 +29,6 @@ import org.tallystick.support.ThrottledLogger;
 final class RocksDbStore implements LedgerStore {
     private static final ThrottledLogger LOG = ThrottledLogger.of(RocksDbStore.class);
 
-    /** Write buffer overhead per change, in bytes. */
-    private static final int BUFFER_BYTES_PER_CHANGE = 32;
-
     private static final int MAX_LOCK_ATTEMPTS = 500;
     private static final long LOCK_PAUSE_NANOS = 2_000_000;
 
@@ -46,51 +41,53 @@ final class RocksDbStore implements LedgerStore {
     private final RocksDbCompactor compactor;
     private final Natives natives = new Natives();
     private final ReadOptions current;
-    private final WriteOptions synced;
+    private final CommitWriter writer;
     private final Set<RocksDbSnapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
     private volatile boolean closing;
-    private volatile StorageException failedCommit;
 
     RocksDbStore(
-            Path directory, DirectoryLock directoryLock, Database database, SegmentedJournal journal, DiskQuota quota) {
+            Path directory,
+            DirectoryLock directoryLock,
+            Database database,
+            SegmentedJournal journal,
+            DiskQuota quota,
+            WriteCounter counter) {
         this.quota = quota;
         this.directory = directory;
         this.directoryLock = directoryLock;
         this.database = database;
         this.journal = journal;
         this.current = natives.own(new ReadOptions());
-        this.synced = natives.own(new WriteOptions()).setSync(true);
         this.writeBuffers = database.joinWriteBuffers(this::startFlush);
-        this.compactor = new RocksDbCompactor(this, database, directory);
+        int logCapacity = (int) Math.min(database.logCapacity(), quota.maxLogBytes());
+        this.writer = new CommitWriter(directory, database, logCapacity, counter, writeBuffers);
+        this.compactor = new RocksDbCompactor(this, database, writer, directory);
+    }
+
+    /** Replays the commit log, before any other use. Closes the store if that fails. */
+    RocksDbStore recover() {
+        try {
+            writer.recover();
+            return this;
+        } catch (RuntimeException | Error e) {
+            close();
+            throw e;
+        }
     }
 
     @Override
     public void commit(WriteBatch batch) {
         enter();
         try {
-            requireNoFailedCommit();
+            writer.requireNoFailure();
             directoryLock.requireHeld();
             if (!batch.changes().isEmpty()) {
                 quota.charge(batch);
-                write(SerializedBatch.of(batch, database::family));
-                if (!database.isForPruning()) { // or another store could start a flush that the disk has no space for
-                    writeBuffers.written(batch.sizeInBytes()
-                            + (long) BUFFER_BYTES_PER_CHANGE * batch.changes().size());
-                }
+                writer.commit(batch);
             }
-        } catch (RocksDBException e) {
-            StorageException failure = Failures.of("cannot commit to", directory, e);
-            failedCommit = failure;
-            throw failure;
         } finally {
             leave();
-        }
-    }
-
-    private void write(byte[] serialized) throws RocksDBException {
-        try (org.rocksdb.WriteBatch changes = new org.rocksdb.WriteBatch(serialized)) {
-            database.rocks().write(synced, changes);
         }
     }
 
@@ -109,47 +106,23 @@ final class RocksDbStore implements LedgerStore {
         }
     }
 
-    /** After a commit with an unknown outcome, further commits are unsafe even if the disk recovers. */
-    void requireNoFailedCommit() {
-        StorageException earlier = failedCommit;
-        if (earlier != null) {
-            throw new StorageException(
-                    StorageException.Kind.IO,
-                    "an earlier commit failed, so this store must be opened again: " + earlier.getMessage(),
-                    earlier);
-        }
-    }
-
     @Override
     public byte[] get(ColumnFamily column, byte[] key) {
-        return get(column, key, current);
-    }
-
-    @Override
-    public void scan(ColumnFamily column, byte[] from, byte[] to, Visitor visitor) {
-        enter();
-        try (ReadOptions options = new ReadOptions()) {
-            scan(column, from, to, visitor, options);
-        } finally {
-            leave();
-        }
-    }
-
-    @Override
-    public void scanAll(ColumnFamily column, List<Range> ranges, RangeVisitor visitor) {
-        enter();
-        try (ReadOptions options = new ReadOptions()) {
-            scanAll(column, ranges, visitor, options);
-        } finally {
-            leave();
-        }
-    }
-
-    byte[] get(ColumnFamily column, byte[] key, ReadOptions options) {
         Objects.requireNonNull(key, "key");
+        return get(column, key, writer.buffer().get(database.family(column), key), current);
+    }
+
+    byte[] get(ColumnFamily column, byte[] key, CommitBuffer.View view, ReadOptions options) {
+        Objects.requireNonNull(key, "key");
+        return get(column, key, view.get(database.family(column), key), options);
+    }
+
+    private byte[] get(ColumnFamily column, byte[] key, byte[] buffered, ReadOptions options) {
         enter();
         try {
-            return database.rocks().get(database.column(column), options, key);
+            return buffered != CommitBuffer.UNCHANGED
+                    ? buffered
+                    : database.rocks().get(database.column(column), options, key);
         } catch (RocksDBException e) {
             throw Failures.of("cannot read", directory, e);
         } finally {
@@ -157,47 +130,54 @@ final class RocksDbStore implements LedgerStore {
         }
     }
 
-    void scan(ColumnFamily column, byte[] from, byte[] to, Visitor visitor, ReadOptions options) {
-        enter();
-        try (RocksIterator iterator = database.rocks().newIterator(database.column(column), options)) {
-            for (iterator.seek(from); iterator.isValid(); iterator.next()) {
-                byte[] key = iterator.key();
-                if (to != null && Arrays.compareUnsigned(key, to) >= 0) {
-                    return;
-                }
-                if (!visitor.visit(key, iterator.value())) {
-                    return;
-                }
-                requireNotClosing();
-            }
-            iterator.status();
-        } catch (RocksDBException e) {
-            throw Failures.of("cannot scan", directory, e);
-        } finally {
-            leave();
+    @Override
+    public void scan(ColumnFamily column, byte[] from, byte[] to, Visitor visitor) {
+        try (Snapshot snapshot = snapshot()) {
+            snapshot.scan(column, from, to, visitor);
         }
     }
 
-    /** Uses one iterator for all ranges, as creating one costs about as much as a seek. */
-    void scanAll(ColumnFamily column, List<Range> ranges, RangeVisitor visitor, ReadOptions options) {
-        enter();
+    @Override
+    public void scanAll(ColumnFamily column, List<Range> ranges, RangeVisitor visitor) {
+        try (Snapshot snapshot = snapshot()) {
+            snapshot.scanAll(column, ranges, visitor);
+        }
+    }
+
+    /** Called between {@link #enter} and {@link #leave}. */
+    void scan(ColumnFamily column, Range range, Visitor visitor, CommitBuffer.View view, ReadOptions options) {
+        try (RocksIterator iterator = database.rocks().newIterator(database.column(column), options)) {
+            view.cursor(database.family(column)).scanOver(iterator, range.from(), range.to(), (key, value) -> {
+                if (!visitor.visit(key, value)) {
+                    return false;
+                }
+                requireNotClosing();
+                return true;
+            });
+        } catch (RocksDBException e) {
+            throw Failures.of("cannot scan", directory, e);
+        }
+    }
+
+    /** Like {@link #scan}. Uses one iterator for all ranges, as creating one costs about as much as a seek. */
+    void scanAll(
+            ColumnFamily column,
+            List<Range> ranges,
+            RangeVisitor visitor,
+            CommitBuffer.View view,
+            ReadOptions options) {
+        BufferCursor cursor = view.cursor(database.family(column));
         try (RocksIterator iterator = database.rocks().newIterator(database.column(column), options)) {
             for (int i = 0; i < ranges.size(); i++) {
-                byte[] to = ranges.get(i).to();
-                for (iterator.seek(ranges.get(i).from()); iterator.isValid(); iterator.next()) {
-                    byte[] key = iterator.key();
-                    if (to != null && Arrays.compareUnsigned(key, to) >= 0) {
-                        break;
-                    }
-                    visitor.visit(i, key, iterator.value());
+                int index = i;
+                cursor.scanOver(iterator, ranges.get(i).from(), ranges.get(i).to(), (key, value) -> {
+                    visitor.visit(index, key, value);
                     requireNotClosing();
-                }
-                iterator.status();
+                    return true;
+                });
             }
         } catch (RocksDBException e) {
             throw Failures.of("cannot scan", directory, e);
-        } finally {
-            leave();
         }
     }
 
@@ -205,7 +185,7 @@ final class RocksDbStore implements LedgerStore {
     public Snapshot snapshot() {
         enter();
         try {
-            RocksDbSnapshot snapshot = new RocksDbSnapshot(this, database.rocks());
+            RocksDbSnapshot snapshot = new RocksDbSnapshot(this, database.rocks(), writer.buffer());
             snapshots.add(snapshot);
             return snapshot;
         } finally {
@@ -243,10 +223,10 @@ final class RocksDbStore implements LedgerStore {
         compactor.cancel();
         lock.writeLock().lock();
         try {
-            writeBuffers.close();
             journal.close();
             DedicatedThread.call("close", () -> {
                 snapshots.forEach(RocksDbSnapshot::free);
+                closeWriter();
                 compactor.close();
                 natives.close();
                 database.close();
@@ -254,7 +234,19 @@ final class RocksDbStore implements LedgerStore {
             });
             directoryLock.close();
         } finally {
+            writeBuffers.close();
             lock.writeLock().unlock();
+        }
+    }
+
+    /** A store that was closed properly has no commit log. Otherwise nothing is lost: the next opening replays it. */
+    private void closeWriter() {
+        try (writer) {
+            if (database.isOpen() && !writer.hasFailed() && directoryLock.isHeld()) {
+                writer.drain();
+            }
+        } catch (StorageException | IOException e) {
+            LOG.warn("the commit log of {} remains until the store is opened again: {}", directory, e.getMessage());
         }
     }
 

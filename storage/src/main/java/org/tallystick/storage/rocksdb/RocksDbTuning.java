@@ -43,6 +43,8 @@ final class RocksDbTuning {
         this.bloom = natives.own(new BloomFilter(BLOOM_BITS_PER_KEY));
         Properties withoutSetter = new Properties();
         withoutSetter.setProperty("bottommost_file_compaction_delay", Long.toString(NEVER_SECONDS));
+        // Rows arrive sorted, so each insertion into a write buffer searches from the previous one.
+        withoutSetter.setProperty("memtable_insert_with_hint_prefix_extractor", "rocksdb.FixedPrefix.0");
         this.parsed = natives.own(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(withoutSetter));
     }
 

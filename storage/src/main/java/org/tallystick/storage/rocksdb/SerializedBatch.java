@@ -2,6 +2,7 @@ package org.tallystick.storage.rocksdb;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.List;
 import java.util.function.ToIntFunction;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.WriteBatch;
@@ -15,34 +16,44 @@ import org.tallystick.spi.storage.WriteBatch;
  * the first twelve bytes are base-128 varints.
  */
 final class SerializedBatch {
-    private static final int HEADER = 12;
+    static final int HEADER = 12;
+    static final byte DELETE = 4;
+
     private static final int COUNT_AT = 8;
-    private static final byte DELETE = 4;
     private static final byte PUT = 5;
 
     private SerializedBatch() {}
 
     /** Serializes a batch; {@code familyOf} maps a column family to its id. */
     static byte[] of(WriteBatch batch, ToIntFunction<ColumnFamily> familyOf) {
-        ByteBuffer out = ByteBuffer.allocate(size(batch, familyOf)).order(ByteOrder.LITTLE_ENDIAN);
-        out.putInt(COUNT_AT, batch.changes().size()).position(HEADER);
-        for (WriteBatch.Change change : batch.changes()) {
+        List<WriteBatch.Change> changes = batch.changes();
+        byte[] out = allocate(changes.size(), size(batch, familyOf));
+        int at = HEADER;
+        for (int i = 0; i < changes.size(); i++) {
+            WriteBatch.Change change = changes.get(i);
             byte[] value = change.value();
-            out.put(value == null ? DELETE : PUT);
-            putVarint(out, familyOf.applyAsInt(change.column()));
-            putVarint(out, change.key().length);
-            out.put(change.key());
+            out[at] = value == null ? DELETE : PUT;
+            at = putVarint(out, at + 1, familyOf.applyAsInt(change.column()));
+            at = putBytes(out, at, change.key());
             if (value != null) {
-                putVarint(out, value.length);
-                out.put(value);
+                at = putBytes(out, at, value);
             }
         }
-        return out.array();
+        return out;
+    }
+
+    /** Returns a batch with only its header filled in. */
+    static byte[] allocate(int changes, int changeBytes) {
+        byte[] out = new byte[HEADER + changeBytes];
+        ByteBuffer.wrap(out).order(ByteOrder.LITTLE_ENDIAN).putInt(COUNT_AT, changes);
+        return out;
     }
 
     private static int size(WriteBatch batch, ToIntFunction<ColumnFamily> familyOf) {
-        long size = HEADER + batch.sizeInBytes();
-        for (WriteBatch.Change change : batch.changes()) {
+        List<WriteBatch.Change> changes = batch.changes();
+        long size = batch.sizeInBytes();
+        for (int i = 0; i < changes.size(); i++) {
+            WriteBatch.Change change = changes.get(i);
             size += 1
                     + varintSize(familyOf.applyAsInt(change.column()))
                     + varintSize(change.key().length)
@@ -52,16 +63,34 @@ final class SerializedBatch {
     }
 
     /** One byte per seven significant bits, and one for zero. */
-    private static int varintSize(int number) {
+    static int varintSize(int number) {
         return (38 - Integer.numberOfLeadingZeros(number | 1)) / 7;
     }
 
-    private static void putVarint(ByteBuffer out, int number) {
+    static int varintAt(byte[] bytes, int from) {
+        int number = 0;
+        for (int at = from; ; at++) {
+            number |= (bytes[at] & 0x7F) << (7 * (at - from));
+            if (bytes[at] >= 0) {
+                return number;
+            }
+        }
+    }
+
+    private static int putBytes(byte[] out, int from, byte[] bytes) {
+        int at = putVarint(out, from, bytes.length);
+        System.arraycopy(bytes, 0, out, at, bytes.length);
+        return at + bytes.length;
+    }
+
+    private static int putVarint(byte[] out, int from, int number) {
+        int at = from;
         int rest = number;
         while (rest >= 0x80) {
-            out.put((byte) (rest | 0x80));
+            out[at++] = (byte) (rest | 0x80);
             rest >>>= 7;
         }
-        out.put((byte) rest);
+        out[at] = (byte) rest;
+        return at + 1;
     }
 }

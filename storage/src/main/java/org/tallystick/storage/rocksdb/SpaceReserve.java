@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.SplittableRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.internal.crypto.AesGcm;
 
 /**
  * A file without data that sets disk space aside for pruning. Deleting rows writes to the database, so a full disk could not be
@@ -55,7 +55,8 @@ record SpaceReserve(Path file) {
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
             out.setLength(Math.min(size, target));
             out.seek(out.length());
-            byte[] part = AesGcm.random(BUFFER_BYTES); // so that the file system cannot compress it
+            byte[] part = new byte[BUFFER_BYTES];
+            new SplittableRandom(0).nextBytes(part); // so that the file system cannot compress it
             for (long left = target - size; left > 0; left -= part.length) {
                 out.write(part, 0, (int) Math.min(left, part.length));
             }

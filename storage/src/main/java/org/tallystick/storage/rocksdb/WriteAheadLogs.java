@@ -12,17 +12,19 @@ import org.rocksdb.RocksDBException;
  * The write-ahead log files of a database. RocksDB recycles them, so each retains the largest size that it ever had, and one
  * obsolete file waits for its reuse.
  */
-record WriteAheadLogs(RocksDbStore store, Database database, Path directory) {
+record WriteAheadLogs(RocksDbStore store, Database database, CommitWriter writer, Path directory) {
     private static final String SUFFIX = ".log";
 
     long sizeInBytes() throws IOException {
-        return files().stream().mapToLong(file -> file.toFile().length()).sum();
+        return files(directory).stream()
+                .mapToLong(file -> file.toFile().length())
+                .sum();
     }
 
     /** Flushes the write buffers, which makes the current log obsolete. Blocks until they are on disk. */
     void startNew() throws RocksDBException, IOException {
         store.whileOpen(() -> {
-            store.requireNoFailedCommit();
+            writer.requireNoFailure();
             database.flushIntoNewLog();
             return null;
         });
@@ -35,7 +37,7 @@ record WriteAheadLogs(RocksDbStore store, Database database, Path directory) {
     void truncateObsolete() throws RocksDBException, IOException {
         store.ifUnused(() -> {
             long firstNeeded = database.rocks().getLongProperty("rocksdb.min-log-number-to-keep");
-            for (Path file : files()) {
+            for (Path file : files(directory)) {
                 String name = file.toFile().getName();
                 if (Long.parseLong(name, 0, name.length() - SUFFIX.length(), 10) < firstNeeded) {
                     try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
@@ -47,7 +49,16 @@ record WriteAheadLogs(RocksDbStore store, Database database, Path directory) {
         });
     }
 
-    private List<Path> files() throws IOException {
+    /** Syncs the logs in a database's directory. */
+    static void sync(Path directory) throws IOException {
+        for (Path file : files(directory)) {
+            try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+                out.getFD().sync();
+            }
+        }
+    }
+
+    private static List<Path> files(Path directory) throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
             return all.filter(file -> file.toFile().getName().matches("\\d{1,18}\\" + SUFFIX))
                     .toList();

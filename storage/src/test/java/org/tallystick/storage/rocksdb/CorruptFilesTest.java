@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.FinalChain;
@@ -43,7 +45,7 @@ class CorruptFilesTest {
     private final List<Hash> hashes = new ArrayList<>();
     private Path original;
 
-    /** The older half of the blocks comes to lie in sorted files, the younger one in the write-ahead log. */
+    /** The older half of the blocks comes to lie in sorted files, the younger one in the write-ahead log and the commit log. */
     @BeforeEach
     void makeChain() throws IOException {
         Path running = directory.resolve("running");
@@ -51,7 +53,8 @@ class CorruptFilesTest {
             grow(FinalChain.open(store, GENESIS), 60);
         }
         original = directory.resolve("original");
-        try (LedgerStore store = open(running)) {
+        RocksDbStorage withSmallLog = RocksDbStorage.at(running).sharing(RocksDbMemory.of(16 << 20));
+        try (LedgerStore store = withSmallLog.open(GenesisCodec.chainId(GENESIS), 1)) {
             grow(FinalChain.open(store, GENESIS), 120);
             copy(running, original); // as a kill would leave it
         }
@@ -117,10 +120,11 @@ class CorruptFilesTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {".log", CommitLog.FILE})
     @LongRun
-    void a_log_that_ends_anywhere_gives_a_beginning_of_the_chain() throws IOException {
-        Path log = files(".log").get(files(".log").size() - 1);
+    void a_log_that_ends_anywhere_gives_a_beginning_of_the_chain(String ending) throws IOException {
+        Path log = files(ending).get(files(ending).size() - 1);
         byte[] whole = Files.readAllBytes(log);
         assertThat(whole.length).isGreaterThan(10_000);
         for (int round = 0; round < ROUNDS; round++) {
@@ -148,6 +152,7 @@ class CorruptFilesTest {
     void a_flipped_bit_is_harmless_or_rejected_or_named() throws IOException {
         List<Path> all = new ArrayList<>(files(".sst"));
         all.addAll(files(".log"));
+        all.addAll(files(CommitLog.FILE));
         all.addAll(files("CURRENT"));
         try (Stream<Path> files = Files.list(original.resolve("db"))) {
             files.filter(file -> file.getFileName().toString().startsWith("MANIFEST"))

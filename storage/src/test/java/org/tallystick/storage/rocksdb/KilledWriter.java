@@ -25,6 +25,7 @@ final class KilledWriter {
     static final List<String> STATE = List.of("a", "b", "c", "d", "e");
 
     private static final int MAX_BODY = 200_000;
+    private static final int MAX_LOGGED_BODY = 100_000;
     private static final int MAX_VOTE = 20_000;
     private static final int KEPT_VOTES = 50;
 
@@ -73,7 +74,7 @@ final class KilledWriter {
     }
 
     static byte[] body(long number) {
-        return bytes(new Random(number), MAX_BODY);
+        return bytes(new Random(number), number % 32 == 0 ? MAX_BODY : MAX_LOGGED_BODY);
     }
 
     static byte[] vote(long number) {

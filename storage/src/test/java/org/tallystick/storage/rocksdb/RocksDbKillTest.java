@@ -78,8 +78,7 @@ class RocksDbKillTest {
                     case "vote" -> votes = Long.parseLong(words[1]);
                     default -> throw new IllegalStateException("the writer failed: " + line);
                 }
-                lines++;
-                if (lines == linesBefore) {
+                if (words[0].equals("commit") && ++lines == linesBefore) {
                     ChildProcess.kill(writer);
                 }
             }

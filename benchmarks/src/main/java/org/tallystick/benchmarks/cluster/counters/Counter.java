@@ -12,13 +12,13 @@ public enum Counter {
     JOURNAL_SYNCS,
     /** The payload of those appends. */
     JOURNAL_BYTES,
-    /** Durable commits to the store. */
+    /** Synced writes to the store or its commit log. */
     STORE_SYNCS,
-    /** Write batches given to the store. */
+    /** Write batches that reach RocksDB. */
     STORE_BATCHES,
     /** Puts and deletes in those batches. */
     STORE_ROWS,
-    /** The keys and values of those rows, without what compaction writes again. */
+    /** The keys and values of all commits, before they are coalesced or compacted. */
     STORE_BYTES,
     /** Point reads and scanned ranges that reach the store, except through snapshots. */
     STORE_READS,

@@ -14,6 +14,8 @@ import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StoreCompactor;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.storage.rocksdb.WriteCounts;
 
 /**
  * A storage decorator that counts syncs, writes and reads. A sync is a call that the SPI requires to be durable; the occasional
@@ -32,8 +34,16 @@ public final class MeteredStorage implements Storage {
 
     /** Returns the current values. */
     public List<CounterReading> readings() {
-        return counts.entrySet().stream()
-                .map(entry -> CounterReading.of(entry.getKey(), entry.getValue().sum()))
+        Map<Counter, Long> values = new EnumMap<>(Counter.class);
+        counts.forEach((counter, count) -> values.put(counter, count.sum()));
+        if (storage instanceof RocksDbStorage rocksDb) { // it coalesces batches
+            WriteCounts written = rocksDb.writeCounts();
+            values.put(Counter.STORE_SYNCS, written.logAppends() + written.databaseWrites());
+            values.put(Counter.STORE_BATCHES, written.databaseWrites());
+            values.put(Counter.STORE_ROWS, written.databaseRows());
+        }
+        return values.entrySet().stream()
+                .map(entry -> CounterReading.of(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
