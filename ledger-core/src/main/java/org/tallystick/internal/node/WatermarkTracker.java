@@ -26,6 +26,7 @@ final class WatermarkTracker {
     private final NodeId self;
 
     private volatile SigningWatermark watermark;
+    private final Object writeLock = new Object(); // separate, so that a hung disk does not block the health check
     private Optional<String> suspension = Optional.empty(); // guarded by this, like the next two
     private int suspensionRounds;
     private String loggedSuspension = "";
@@ -69,9 +70,11 @@ final class WatermarkTracker {
         }
     }
 
-    synchronized void raise(SigningPosition position) {
-        if (position.isAfter(watermark.signed())) {
-            write(watermark.raisedTo(position));
+    void raise(SigningPosition position) {
+        synchronized (writeLock) {
+            if (position.isAfter(watermark.signed())) {
+                write(watermark.raisedTo(position));
+            }
         }
     }
 
