@@ -1,5 +1,7 @@
 package org.tallystick.consensus.bft;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.SignatureCheck;
@@ -45,9 +47,11 @@ final class BftFinalityVerifier implements FinalityVerifier {
     @Override
     public List<Integer> signers(Hash chainId, ValidatorSet validators, Bytes certificate) {
         Certificate proof = read(new MessageCodec(chainId, validators.epoch(), validators.size()), certificate);
-        return proof == null
-                ? List.of()
-                : proof.votes().stream().map(Vote::validator).toList();
+        List<Integer> signers = new ArrayList<>();
+        for (Vote vote : proof == null ? List.<Vote>of() : proof.votes()) {
+            signers.add(vote.validator());
+        }
+        return Collections.unmodifiableList(signers);
     }
 
     /** Decodes a block certificate, which is a message with a single certificate item. Returns null for any other input. */

@@ -7,10 +7,11 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
 
 /**
- * Acts on a new quorum certificate: journals it, broadcasts it, votes on it, and enters the next view.
+ * Acts on a new quorum certificate: journals it, votes on it, announces it, and enters the next view.
  *
- * <p>A certificate is the only way to leave a view. Since every validator forwards the ones that it sees, all honest validators
- * enter the next view within one message delay of the first.
+ * <p>A certificate is the only way to leave a view. Every validator announces the ones that it sees, so all honest validators
+ * follow the first into the next view. A finalize vote announces its notarization, which only a validator that lacks it then
+ * requests ({@link NotarizationFetcher}). Any other notarization or nullification is broadcast.
  */
 final class Certifier {
     private final Core core;
@@ -35,22 +36,21 @@ final class Certifier {
         ViewSlot slot = core.views().at(certificate.view());
         boolean entering = certificate.view() >= core.views().current();
         List<Item> durable = new ArrayList<>(3);
-        List<Item> announced = new ArrayList<>(2);
-        if (certificate.kind() != VoteKind.FINALIZE) {
-            announced.add(certificate);
-        }
         if (certificate.kind() != VoteKind.FINALIZE || entering) {
             durable.add(certificate); // it justifies entering a view, a finalize vote, or a later parent
         }
         Vote finalize = certificate.kind() == VoteKind.NOTARIZE ? voter.finalizeVote(slot) : null;
         if (finalize != null) {
             durable.addAll(voter.withBlock(slot, finalize));
-            announced.add(finalize);
         }
         if (core.isVoting() && !durable.isEmpty()) {
             core.journal().write(certificate.view(), durable);
         }
-        core.out().broadcast(announced);
+        if (finalize != null) {
+            core.out().broadcast(List.of(finalize));
+        } else if (certificate.kind() != VoteKind.FINALIZE) {
+            core.out().broadcast(List.of(certificate));
+        }
         if (entering) {
             enter(certificate.view() + 1);
         }

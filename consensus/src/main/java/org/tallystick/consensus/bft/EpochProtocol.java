@@ -35,6 +35,7 @@ final class EpochProtocol {
     private final Proposer proposer;
     private final BftFinalizer finalizer;
     private final Fetcher fetcher;
+    private final NotarizationFetcher notarizationFetcher;
     private final BftCatchUpServer catchUpServer;
     private final BftLostJournalGuard journalGuard;
     private final BftMessageValidator messageValidator;
@@ -59,6 +60,7 @@ final class EpochProtocol {
         proposer = new Proposer(core, parents, voter, requests);
         finalizer = new BftFinalizer(core);
         fetcher = new Fetcher(core, finalizer, parents);
+        notarizationFetcher = new NotarizationFetcher(core);
         catchUpServer = new BftCatchUpServer(core, self);
         journalGuard = new BftLostJournalGuard(
                 core, signatureChecks, catchUpServer, !context.signers().isEmpty());
@@ -153,6 +155,7 @@ final class EpochProtocol {
             onTimer(fired.timer());
         } else if (event instanceof EngineEvent.PendingTransactions work) {
             core.setReadyTransactions(work.readyTransactions());
+            proposer.setBlockCost(work.blockCostMillis());
             proposer.workChanged();
         } else if (event instanceof EngineEvent.Finalized finalized) {
             finalized(finalized);
@@ -179,6 +182,7 @@ final class EpochProtocol {
         pacemaker.update();
         resender.update();
         fetcher.update();
+        notarizationFetcher.update();
     }
 
     /** Never throws on network input; undecodable messages are ignored. */
@@ -204,6 +208,7 @@ final class EpochProtocol {
 
     private boolean dispatch(Item item, NodeId from) {
         if (item instanceof Vote vote) {
+            notarizationFetcher.onVote(vote, from);
             return messageValidator.vote(vote, from);
         } else if (item instanceof Certificate certificate) {
             messageValidator.certificate(certificate, from);
@@ -240,6 +245,7 @@ final class EpochProtocol {
             case Timers.QUERY -> journalGuard.sendQueries();
             case Timers.RESPONSE -> catchUpServer.onTimer();
             case Timers.FETCH -> fetcher.onTimer();
+            case Timers.NOTARIZATION -> notarizationFetcher.onTimer();
             case Timers.RECHECK -> core.blocks().unpark();
             default -> throw new IllegalArgumentException("timer " + timer + " was never set");
         }

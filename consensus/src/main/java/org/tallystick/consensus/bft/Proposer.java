@@ -10,7 +10,7 @@ import org.tallystick.spi.consensus.ProposedBlock;
  * The leader's role: asks the node for a block in {@link #advance}, and proposes it in {@link #built}.
  *
  * <p>Source: Simplex, Chan and Pass 2023, protocol for iteration h, step "propose"; rule: Propose. The certificates that justify
- * a proposal were broadcast when this node obtained them, so the proposal does not repeat them.
+ * a proposal were announced when this node obtained them, so the proposal does not repeat them.
  */
 final class Proposer {
     private static final long NONE = -1;
@@ -34,6 +34,8 @@ final class Proposer {
     private long gatherView = NONE;
     private boolean gathered;
     private int lastFinalTransactions;
+    private int concurrency; // the transactions that were pending when the last block became final, including its own
+    private int blockCostMillis;
 
     Proposer(Core core, ParentRule parents, Voter voter, LongSupplier requests) {
         this.requests = requests;
@@ -47,9 +49,15 @@ final class Proposer {
         workVersion++;
     }
 
+    /** Sets the time that this node needs to execute and commit a block. */
+    void setBlockCost(int millis) {
+        blockCostMillis = millis;
+    }
+
     /** Called when a block with the given number of transactions is final and on disk. */
     void becameFinal(int transactions) {
         lastFinalTransactions = transactions;
+        concurrency = core.readyTransactions() + transactions; // the node has removed them, and reported that, before
         workChanged();
     }
 
@@ -179,7 +187,24 @@ final class Proposer {
     private boolean shouldBatch() {
         int ready = core.readyTransactions();
         return Math.max(ready, lastFinalTransactions) > Timers.MAX_UNBATCHED
-                && ready < core.parameters().maxBlockTransactions();
+                && ready < core.parameters().maxBlockTransactions()
+                && !isBatchComplete();
+    }
+
+    /** Clients that wait for their receipts send no more transactions than were recently pending at once. */
+    private boolean isBatchComplete() {
+        ViewSlot top = core.views().peek(core.views().topNotarized());
+        int inFlight = top == null || top.notarized() == null
+                ? 0
+                : core.blocks().transactionsThrough(top.notarized().block());
+        int expected = concurrency > Timers.MAX_UNBATCHED ? concurrency : Integer.MAX_VALUE;
+        return core.readyTransactions() - inFlight >= Math.min(expected, Timers.MAX_GATHERED);
+    }
+
+    private long gatherMillis() {
+        long forCost = (long) Timers.GATHER_COST_FACTOR * blockCostMillis;
+        long max = core.parameters().viewTimeoutMs() / Timers.GATHER_TIMEOUT_DIVISOR;
+        return Math.max(Timers.GATHER_TIME, Math.min(forCost, max));
     }
 
     /** Starts this view's batching delay unless it has been started, and returns whether it is still running. */
@@ -187,7 +212,7 @@ final class Proposer {
         if (gatherView != view) {
             gatherView = view;
             gathered = false;
-            core.out().timer(Timers.GATHER, Timers.GATHER_TIME);
+            core.out().timer(Timers.GATHER, gatherMillis());
         }
         return !gathered;
     }

@@ -5,7 +5,7 @@ final class Timers {
     /** The lowest timer number in use. */
     static final int FIRST = 1;
     /** The highest timer number in use. */
-    static final int LAST = 9;
+    static final int LAST = 10;
 
     /** The view timeout. */
     static final int VIEW = 1;
@@ -26,10 +26,22 @@ final class Timers {
     /** As leader, end the batching delay. */
     static final int GATHER = 9;
 
+    /** Request a notarization that other validators have, and this one could not assemble. */
+    static final int NOTARIZATION = 10;
+
     /** Up to this many transactions are proposed without a batching delay. */
     static final int MAX_UNBATCHED = 2;
-    /** The batching delay, in ms. Voting costs the same for any number of transactions. */
+    /** With this many new transactions, the fixed cost of a block no longer justifies a batching delay. */
+    static final int MAX_GATHERED = 256;
+
+    /** The minimum batching delay, in ms. Voting costs the same for any number of transactions. */
     static final long GATHER_TIME = 10;
+
+    /** The batching delay is this multiple of the time that a block takes to execute and commit, if that is longer. */
+    static final int GATHER_COST_FACTOR = 4;
+
+    /** The cost of a block extends the batching delay to at most the view timeout divided by this. */
+    static final int GATHER_TIMEOUT_DIVISOR = 10;
     /** Initial retransmission backoff, in ms. */
     static final long RESEND_FIRST = 250;
     /** Maximum retransmission backoff, in ms. */

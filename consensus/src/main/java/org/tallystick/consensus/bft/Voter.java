@@ -94,7 +94,7 @@ final class Voter {
      * view's notarization, even after leaving it, votes finalize if it never nullified the view. It does so even if it
      * cannot reproduce the block: a quorum has, and this validator can rejoin only once the block is final.
      *
-     * @return the vote, to be journaled and sent by the caller together with the notarization; null when there is none
+     * @return the vote, which the caller journals with the notarization, and sends; null when there is none
      */
     Vote finalizeVote(ViewSlot slot) {
         Certificate notarization = slot.certificate(VoteKind.NOTARIZE);

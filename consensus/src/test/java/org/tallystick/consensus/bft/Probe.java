@@ -214,9 +214,9 @@ final class Probe {
 
     void finish(Effect.Finalize done) {
         if (ledger.finish(done.block(), done.certificate())) {
+            responses.add(new EngineEvent.PendingTransactions(ledger.held().size())); // in a node's order
             responses.add(new EngineEvent.Finalized(
                     ledger.head().header(), ledger.head().hash(), ledger.headCertificate(), ledger.epochInfo()));
-            responses.add(new EngineEvent.PendingTransactions(ledger.held().size()));
         }
     }
 

@@ -3,7 +3,10 @@ package org.tallystick.consensus.bft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.model.Bytes;
@@ -87,6 +90,36 @@ class VotingRulesTest {
         assertThat(single.ledger.isFinal(4)).isTrue();
         single.work(5);
         assertThat(single.ledger.isFinal(5)).isTrue();
+    }
+
+    @Test
+    void theBatchingDelayEndsWhenAllRecentClientsAreBack() {
+        Probe single = new Probe(1, 0);
+        single.start();
+        single.work(1, 2, 3, 4);
+        single.fire(Timers.GATHER);
+
+        single.work(5, 6, 7);
+        assertThat(single.ledger.isFinal(5)).isFalse();
+        single.work(8);
+        assertThat(single.ledger.isFinal(8)).isTrue();
+    }
+
+    @Test
+    void aLargeBatchIsProposedWithoutDelay() {
+        Probe leader = Probe.running(4, 1);
+        leader.work(LongStream.range(1, Timers.MAX_GATHERED).toArray());
+        assertThat(leader.effects(Effect.Build.class)).isEmpty();
+        leader.work(1_000);
+        assertThat(leader.effects(Effect.Build.class)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 10", "2, 10", "6, 24", "3000, 100"})
+    void theBatchingDelayGrowsWithTheCostOfABlockUpToATenthOfTheViewTimeout(int costMillis, long delayMillis) {
+        Probe leader = Probe.running(4, 1);
+        leader.handle(new EngineEvent.PendingTransactions(3, costMillis));
+        assertThat(leader.timers).containsEntry(Timers.GATHER, delayMillis);
     }
 
     @Test
@@ -292,14 +325,56 @@ class VotingRulesTest {
     }
 
     @Test
-    void aNotarizationIsPassedOnVotedFinalAndLeadsToTheNextView() {
+    void aNotarizationIsAnnouncedByAFinalizeVoteAndSentOnRequest() {
         ProposedBlock block = probe.notarized(1, 0, genesis, 5);
+        assertThat(probe.items(Certificate.class)).isEmpty();
+        assertThat(probe.votes(VoteKind.FINALIZE)).hasSize(1);
+        assertThat(probe.status().view()).isEqualTo(2);
+
+        probe.receive(0, new Item.CertificateRequest(1, 1));
         assertThat(probe.items(Certificate.class)).singleElement().satisfies(certificate -> {
             assertThat(certificate.subject()).isEqualTo(Probe.notarize(1, block));
             assertThat(certificate.votes()).hasSize(3);
         });
-        assertThat(probe.votes(VoteKind.FINALIZE)).hasSize(1);
-        assertThat(probe.status().view()).isEqualTo(2);
+    }
+
+    @Test
+    void aValidatorThatCannotVoteFinalizeBroadcastsTheNotarization() {
+        probe.work(5);
+        probe.fire(Timers.VIEW);
+        ProposedBlock block = probe.notarized(1, 0, genesis, 5);
+        assertThat(probe.votes(VoteKind.FINALIZE)).isEmpty();
+        assertThat(probe.items(Certificate.class))
+                .extracting(Certificate::subject)
+                .containsExactly(Probe.notarize(1, block));
+    }
+
+    @Test
+    void aMissingNotarizationIsRequestedOnceFromEachValidatorThatAnnouncedIt() {
+        ProposedBlock block = probe.block(1, genesis, 5);
+        probe.receive(0, probe.vote(0, Subject.finalize(1_000, 900, block.hash()))); // far beyond the vote window
+        probe.receive(2, probe.vote(2, Probe.finalize(1, block)));
+        assertThat(probe.sent()).isEmpty();
+
+        probe.fire(Timers.NOTARIZATION);
+
+        assertThat(probe.sent())
+                .containsExactly(
+                        new Probe.Sent(probe.node(0), new Envelope(false, List.of(new Item.CertificateRequest(1_000, 1_000)))),
+                        new Probe.Sent(probe.node(2), new Envelope(false, List.of(new Item.CertificateRequest(1, 1)))));
+        assertThat(probe.timers).doesNotContainKey(Timers.NOTARIZATION);
+    }
+
+    @Test
+    void aNotarizationIsNotRequestedIfItsVotesArriveOrAnotherNodeClaimsIt() {
+        ProposedBlock block = probe.block(1, genesis, 5);
+        probe.receive(0, probe.vote(1, Probe.finalize(1, block)));
+        assertThat(probe.timers).doesNotContainKey(Timers.NOTARIZATION);
+
+        probe.receive(2, probe.vote(2, Probe.finalize(1, block)));
+        assertThat(probe.timers).containsKey(Timers.NOTARIZATION);
+        probe.notarized(1, 0, genesis, 5);
+        assertThat(probe.timers).doesNotContainKey(Timers.NOTARIZATION);
     }
 
     @Test

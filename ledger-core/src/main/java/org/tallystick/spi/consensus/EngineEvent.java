@@ -106,8 +106,16 @@ public sealed interface EngineEvent {
     /**
      * The number of pending transactions that are ready for ordering, based on the final state. Sent when new ones arrive and
      * when the count drops to zero.
+     *
+     * @param blockCostMillis the time that this node has recently needed to execute and commit a block, rounded down; an engine
+     *     may batch for longer while blocks are expensive
      */
-    record PendingTransactions(int readyTransactions) implements EngineEvent {}
+    record PendingTransactions(int readyTransactions, int blockCostMillis) implements EngineEvent {
+        /** Creates the event of a node on which blocks take no time. */
+        public PendingTransactions(int readyTransactions) {
+            this(readyTransactions, 0);
+        }
+    }
 
     /**
      * A block has become final here and is on disk, through {@link Effect.Finalize} or by catching up. Heights may be
