@@ -62,7 +62,8 @@ final class LedgerPeers {
         this.admission = guarded(context.admission());
         this.memory = new LedgerMemory(port, io, channels);
         this.throttle = new LedgerThrottle(io, context.runtime());
-        this.inbox = new Inbox(io, port.budgets().calls().share());
+        this.inbox =
+                new Inbox(io, port.budgets().calls().share(), port.timings().announce());
         this.peers = new PeerTable(port.limits().maxPeers(), guarded(context.essential()), guarded(context.member()));
         this.book = new AddressBook(port.limits().maxAddresses(), peers::isEssential, this::onAddressRemoved);
         this.search = new PeerSearch(port, this, book);

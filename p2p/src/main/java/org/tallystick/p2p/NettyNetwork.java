@@ -1,6 +1,8 @@
 package org.tallystick.p2p;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -101,7 +103,7 @@ final class NettyNetwork implements Network {
         requireFits(payload, topic.maxBytes(), topic);
         List<NodeId> targets = List.copyOf(to);
         pushedBytesInInbox.addAndGet(payload.length);
-        boolean queued = inbox.offer(payload.length, () -> {
+        boolean queued = inbox.offerBatched(payload.length, () -> {
             try {
                 forEachConnected(targets, peer -> ledger.gossip().push(peer, topic, id, payload));
             } finally {
@@ -142,7 +144,11 @@ final class NettyNetwork implements Network {
 
     @Override
     public Collection<PeerInfo> peers() {
-        return peers.all().stream().map(PeerChannel::info).toList();
+        List<PeerInfo> infos = new ArrayList<>();
+        for (PeerChannel peer : peers.all()) {
+            infos.add(peer.info());
+        }
+        return Collections.unmodifiableList(infos);
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.time.Duration;
  * @param lastRetry the maximum dialling backoff
  * @param refusedRetry the delay after a persistent rejection, such as a ban
  * @param request the timeout for a requested gossip item, after which the next announcer is tried
- * @param announce the maximum batching delay for announcements
+ * @param announce the maximum batching delay for announcements and pushed items
  * @param ban the duration of a ban
  */
 public record TransportTimings(

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
 
@@ -27,6 +29,76 @@ class IoThreadTest {
                     throw new IllegalStateException();
                 })
                 .syncUninterruptibly();
+    }
+
+    @Test
+    @Timeout(60)
+    void aSubstituteRunsTheLoopWhileItsThreadIsBlockedInATaskOfTheNode() {
+        port.lendThread();
+        Thread own = CompletableFuture.supplyAsync(Thread::currentThread, port.loop())
+                .join();
+        for (int i = 0; i < 3; i++) {
+            CompletableFuture<Void> release = new CompletableFuture<>();
+            blockInline(own, release);
+            CompletableFuture<Thread> timerThread = new CompletableFuture<>();
+            port.schedule(
+                    Duration.ofMillis(1),
+                    () -> timerThread.complete(port.loop().inEventLoop() ? Thread.currentThread() : own));
+            assertThat(timerThread.join().getName()).isEqualTo("timers-io-substitute");
+
+            release.complete(null);
+            TransportTestBase.await(
+                    "the loop's own thread",
+                    () -> CompletableFuture.supplyAsync(Thread::currentThread, port.loop())
+                            .join()
+                            .equals(own));
+            TransportTestBase.await(
+                    "the substitute's end", () -> !timerThread.join().isAlive());
+        }
+    }
+
+    /** On a busy machine, a short task may run on its queue's thread instead. */
+    private void blockInline(Thread own, CompletableFuture<Void> release) {
+        TransportTestBase.await("an inline task", () -> {
+            CompletableFuture<Boolean> isInline = new CompletableFuture<>();
+            port.execute(() -> runtime.inlining(runtime.serial("blocking")).execute(() -> {
+                isInline.complete(
+                        Thread.currentThread().equals(own) && !port.loop().inEventLoop());
+                if (isInline.join()) {
+                    release.join();
+                }
+            }));
+            return isInline.join();
+        });
+    }
+
+    @Test
+    @Timeout(60)
+    void batchedTasksWaitForTheIntervalOrForAnUrgentOne() {
+        Inbox inbox = new Inbox(port, new ByteBudget(1_000).share(), Duration.ofHours(1));
+        CompletableFuture<Void> first = new CompletableFuture<>();
+        inbox.offerBatched(1, () -> first.complete(null));
+        first.join();
+        port.await(() -> {});
+
+        List<String> done = new CopyOnWriteArrayList<>();
+        inbox.offerBatched(1, () -> done.add("batched"));
+        port.await(() -> {});
+        assertThat(done).isEmpty();
+        inbox.offer(1, () -> done.add("urgent"));
+        port.await(() -> {});
+        assertThat(done).containsExactly("batched", "urgent");
+    }
+
+    @Test
+    @Timeout(60)
+    void everyBatchedTaskRunsWithoutFurtherTraffic() {
+        Inbox inbox = new Inbox(port, new ByteBudget(1_000).share(), Duration.ofMillis(2));
+        for (int i = 0; i < 50; i++) {
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            inbox.offerBatched(1, () -> done.complete(null));
+            done.join();
+        }
     }
 
     @Test

@@ -136,7 +136,7 @@ class LifecycleTest extends TransportTestBase {
         SystemRuntime runtime = closing(new SystemRuntime("erring", (thread, e) -> heard.add(e)));
         IoThread io = new IoThread("erring-io", runtime, true);
         Error error = new StackOverflowError("on purpose");
-        Inbox inbox = new Inbox(io, new ByteBudget(1_000).share());
+        Inbox inbox = new Inbox(io, new ByteBudget(1_000).share(), Duration.ZERO);
         inbox.offer(1, () -> {
             throw error;
         });

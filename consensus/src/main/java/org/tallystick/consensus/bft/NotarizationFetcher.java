@@ -53,7 +53,11 @@ final class NotarizationFetcher {
             long view = announced[validator];
             announced[validator] = 0;
             if (view >= core.views().current()) {
-                core.out().send(core.committee().node(validator), List.of(new Item.CertificateRequest(view, view)), false);
+                core.out()
+                        .send(
+                                core.committee().node(validator),
+                                List.of(new Item.CertificateRequest(view, view)),
+                                false);
             }
         }
     }

@@ -7,8 +7,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.CheckResult;
 import org.tallystick.spi.consensus.Effect;
@@ -360,7 +358,8 @@ class VotingRulesTest {
 
         assertThat(probe.sent())
                 .containsExactly(
-                        new Probe.Sent(probe.node(0), new Envelope(false, List.of(new Item.CertificateRequest(1_000, 1_000)))),
+                        new Probe.Sent(
+                                probe.node(0), new Envelope(false, List.of(new Item.CertificateRequest(1_000, 1_000)))),
                         new Probe.Sent(probe.node(2), new Envelope(false, List.of(new Item.CertificateRequest(1, 1)))));
         assertThat(probe.timers).doesNotContainKey(Timers.NOTARIZATION);
     }

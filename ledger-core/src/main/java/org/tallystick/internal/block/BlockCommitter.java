@@ -31,6 +31,25 @@ public final class BlockCommitter {
         public BlockState last() {
             return blocks.get(blocks.size() - 1);
         }
+
+        /** Returns the number of transactions in all blocks. */
+        public int transactions() {
+            int count = 0;
+            for (BlockState block : blocks) {
+                count += block.transactions().size();
+            }
+            return count;
+        }
+
+        /** Returns whether any block changes the active or pending contract versions. */
+        public boolean changesVersions() {
+            for (BlockState block : blocks) {
+                if (block.changesVersions()) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     private final FinalChain chain;
@@ -88,9 +107,7 @@ public final class BlockCommitter {
 
     /** Notifies everybody of a commit. The mempool is first, or the engine would request a block for final transactions. */
     void notifyListeners(Step step) {
-        loadShedder.onFinalized(step.blocks().stream()
-                .mapToInt(block -> block.transactions().size())
-                .sum());
+        loadShedder.onFinalized(step.transactions());
         coordinator.onFinalized(step.blocks(), () -> tree.prune(step.last()));
         notifyEngine(step.last(), step.certificate());
         listeners.forEach(listener -> listener.accept(step));

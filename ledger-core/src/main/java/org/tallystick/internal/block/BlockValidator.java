@@ -1,5 +1,6 @@
 package org.tallystick.internal.block;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,9 +99,12 @@ public record BlockValidator(
         if (violation.isPresent()) {
             return new Structure.Invalid(violation.get());
         }
-        List<EncodedTransaction> unverified = transactions.stream()
-                .filter(transaction -> !known.containsKey(transaction.leaf()))
-                .toList();
+        List<EncodedTransaction> unverified = new ArrayList<>(0);
+        for (EncodedTransaction transaction : transactions) {
+            if (!known.containsKey(transaction.leaf())) {
+                unverified.add(transaction);
+            }
+        }
         return new Structure.Read(transactions, unverified);
     }
 

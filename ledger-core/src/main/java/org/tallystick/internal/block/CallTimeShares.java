@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.ExecutionTrace;
@@ -57,7 +56,10 @@ final class CallTimeShares {
 
     /** Charges the calls of a block, if it was slow. */
     void record(ExecutionTrace trace, Parameters parameters) {
-        long total = IntStream.range(0, trace.size()).mapToLong(trace::nanos).sum();
+        long total = 0;
+        for (int i = 0; i < trace.size(); i++) {
+            total += trace.nanos(i);
+        }
         if (total <= MILLISECOND * parameters.viewTimeoutMs() / SLOW_BLOCK_DIVISOR) {
             return;
         }

@@ -278,11 +278,15 @@ public final class DisputeResolver {
                 proposers.add(comparison.header.proposer());
             }
         }
+        Optional<BlockFilter> withoutSlow = withoutSlowContracts(parent);
+        if (located.isEmpty() && proposers.isEmpty() && deferred.isEmpty() && withoutSlow.isEmpty()) {
+            return List.of(BlockFilter.NONE);
+        }
         ValidatorSet validators = parent.epochInfo().config().validators();
         boolean hasHonestProposer =
                 validators.powerOf(i -> proposers.contains(validators.get(i).key())) > validators.maxFaulty();
         return Stream.concat(
-                        withoutSlowContracts(parent).stream(),
+                        withoutSlow.stream(),
                         BlockFilter.after(located, hasHonestProposer ? proposers.size() : 0, mayBeEmpty).stream())
                 .map(filter -> filter.without(deferred))
                 .toList();

@@ -1,6 +1,7 @@
 package org.tallystick.internal.chain;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ public final class BlockTree {
     /** A block in the tree; {@code above} counts its transactions plus those of its non-final ancestors. */
     private record TreeEntry(BlockState state, int above) {}
 
+    private static final Comparator<BlockState> BY_HEIGHT =
+            Comparator.comparingLong(BlockState::height).thenComparing(BlockState::hash);
     private static final int MAX_RECENTLY_FINAL = 64;
 
     private final Queue<Hash> recentlyFinal = new ArrayBlockingQueue<>(MAX_RECENTLY_FINAL);
@@ -59,7 +62,11 @@ public final class BlockTree {
     }
 
     private int maxBranchTransactions() {
-        return byHash.values().stream().mapToInt(TreeEntry::above).max().orElse(0);
+        int max = 0;
+        for (TreeEntry entry : byHash.values()) {
+            max = Math.max(max, entry.above());
+        }
+        return max;
     }
 
     /** Returns the maximum number of transactions on any non-final branch. */
@@ -72,10 +79,11 @@ public final class BlockTree {
         List<BlockState> gone = new ArrayList<>();
         Set<Hash> kept = new HashSet<>();
         kept.add(head.hash());
-        List<BlockState> ascending = byHash.values().stream()
-                .map(TreeEntry::state)
-                .sorted(java.util.Comparator.comparingLong(BlockState::height).thenComparing(BlockState::hash))
-                .toList();
+        List<BlockState> ascending = new ArrayList<>();
+        for (TreeEntry entry : byHash.values()) {
+            ascending.add(entry.state());
+        }
+        ascending.sort(BY_HEIGHT);
         for (BlockState state : ascending) {
             if (state.height() > head.height() && kept.contains(state.header().parent())) {
                 kept.add(state.hash());

@@ -91,7 +91,10 @@ public final class BlockCodec {
 
     /** Computes the RFC 6962 root of the signed transactions, in order. */
     public static Hash transactionRoot(List<EncodedTransaction> transactions) {
-        return MerkleTree.root(
-                transactions.stream().map(EncodedTransaction::leaf).toList());
+        List<Hash> leaves = new ArrayList<>(transactions.size());
+        for (EncodedTransaction transaction : transactions) {
+            leaves.add(transaction.leaf());
+        }
+        return MerkleTree.root(leaves);
     }
 }

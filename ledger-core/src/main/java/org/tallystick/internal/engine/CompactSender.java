@@ -67,6 +67,10 @@ public final class CompactSender {
     /** Long enough for worldwide gossip: an extra round trip delays a block more than extra bytes do. */
     private static final long INITIAL_AGE_MS = 1_000;
 
+    /** The age falls by this fraction with each block: fast until a peer first has to request transactions, as in slow start. */
+    private static final int INITIAL_DECAY_DIVISOR = 8;
+
+    private static final int DECAY_DIVISOR = 128;
     private static final int SCALE = 1 << 10;
 
     /** A sent block, with the nodes whose request was served, and the time from which each node may get it again. */
@@ -84,6 +88,7 @@ public final class CompactSender {
     private final PeerNetwork peerNetwork;
     private final Predicate<NodeId> acceptsCompact;
     private final Map<Long, Sent> sent = new LinkedHashMap<>(); // guarded by this; oldest first
+    private boolean hasBeenTooLow; // guarded by this
     private long last; // guarded by this
     private long scaledAge = INITIAL_AGE_MS * SCALE; // guarded by this
 
@@ -259,7 +264,8 @@ public final class CompactSender {
     }
 
     private synchronized long age() {
-        scaledAge = Math.max(MIN_AGE_MS * SCALE, scaledAge - scaledAge / 128);
+        scaledAge = Math.max(
+                MIN_AGE_MS * SCALE, scaledAge - scaledAge / (hasBeenTooLow ? DECAY_DIVISOR : INITIAL_DECAY_DIVISOR));
         return scaledAge / SCALE;
     }
 
@@ -288,6 +294,7 @@ public final class CompactSender {
             return;
         }
         if (known.served().size() == 1) {
+            hasBeenTooLow = true;
             scaledAge = Math.min(MAX_AGE_MS * SCALE, 2 * scaledAge);
         }
         BooleanSupplier isObsolete = obsolescenceOf(known.block());

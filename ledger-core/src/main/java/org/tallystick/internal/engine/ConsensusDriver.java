@@ -56,12 +56,14 @@ public final class ConsensusDriver {
             new PeerTaskQueue(this::enqueue, MAX_BYTES_PER_PEER, MAX_BYTES_OF_VALIDATORS);
     private final PeerTaskQueue nonValidatorQueue =
             new PeerTaskQueue(this::enqueue, MAX_BYTES_PER_PEER, MAX_BYTES_OF_OTHERS);
-    private DurableEffectQueue durableQueue;
+    private volatile DurableEffectQueue durableQueue;
     private Consumer<Effect> immediateHandler;
 
     // Confined to the consensus thread.
     private final Map<Integer, RunningTimer> timers = new HashMap<>();
     private final Queue<EngineEvent> inlineResults = new ArrayDeque<>();
+    private final List<Effect> orderedEffects = new ArrayList<>(); // of the current event
+    private final Consumer<Effect> dispatcher = this::dispatch;
     private int inlineCount; // in the current task
     private long lastGeneration;
 
@@ -74,7 +76,7 @@ public final class ConsensusDriver {
     public ConsensusDriver(ConsensusProtocol protocol, NodeRuntime runtime, NodeLifecycle lifecycle) {
         this.protocol = protocol;
         this.runtime = runtime;
-        this.executor = runtime.serial("consensus");
+        this.executor = runtime.inlining(runtime.serial("consensus"));
         this.lifecycle = lifecycle;
         this.status = protocol.status();
     }
@@ -87,7 +89,7 @@ public final class ConsensusDriver {
 
     /** Enqueues an event. Thread-safe. */
     public void post(EngineEvent event) {
-        post(() -> event);
+        enqueue(() -> handle(event));
     }
 
     /** Enqueues an event that is created on the consensus thread. */
@@ -139,15 +141,11 @@ public final class ConsensusDriver {
         return queuedEvents.get() <= LIGHT_LOAD_THRESHOLD;
     }
 
-    /** Returns whether the engine's queue is empty. Called on the consensus thread. */
-    public boolean isIdle() {
-        return queuedEvents.get() == 0 && inlineResults.isEmpty();
-    }
-
-    /** Returns the nanoseconds spent on the current event, which grow while the thread waits for a hung disk. */
+    /** Returns the nanoseconds spent on the current event or journal write, which grow while a key or the disk hangs. */
     public long busyFor() {
         long since = eventStartedAt;
-        return since == 0 ? 0 : Math.max(0, runtime.nanoTime() - since);
+        DurableEffectQueue queue = durableQueue;
+        return Math.max(since == 0 ? 0 : runtime.nanoTime() - since, queue == null ? 0 : queue.busyFor());
     }
 
     /** Returns the protocol's current epoch. Call only on the consensus thread. */
@@ -184,9 +182,8 @@ public final class ConsensusDriver {
         if (!lifecycle.isAlive()) {
             return;
         }
-        List<Effect> ordered = new ArrayList<>();
         try {
-            protocol.handle(event, effect -> dispatch(effect, ordered));
+            protocol.handle(event, dispatcher);
         } catch (RuntimeException e) {
             lifecycle.fail(e);
             return;
@@ -194,7 +191,9 @@ public final class ConsensusDriver {
         if (started && status.role() == EngineStatus.Role.CONFIRMING) {
             status = protocol.status(); // immediately, or the health check would miss a vote that finalized a block
         }
-        if (!ordered.isEmpty()) {
+        if (!orderedEffects.isEmpty()) {
+            List<Effect> ordered = List.copyOf(orderedEffects);
+            orderedEffects.clear();
             durableQueue.submit(ordered);
         }
         scheduleStatusRefresh();
@@ -214,13 +213,13 @@ public final class ConsensusDriver {
         started = true;
     }
 
-    private void dispatch(Effect effect, List<Effect> ordered) {
+    private void dispatch(Effect effect) {
         if (effect instanceof Effect.SetTimer timer) {
             setTimer(timer);
         } else if (effect instanceof Effect.CancelTimer timer) {
             cancelTimer(timer.timer());
         } else if (DurableEffectQueue.accepts(effect)) {
-            ordered.add(effect);
+            orderedEffects.add(effect);
         } else {
             immediateHandler.accept(effect);
         }

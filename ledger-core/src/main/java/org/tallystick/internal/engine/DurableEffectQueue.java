@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
@@ -17,43 +16,41 @@ import org.tallystick.spi.storage.VoteJournal;
  * A write-ahead queue: an engine's messages and finalizations run only after the records that it persisted before them are on disk.
  *
  * <p>This is what prevents double signing after a crash: a vote that any peer has seen is in the journal. Records that accumulate
- * while the disk is busy share one sync (group commit). The consensus thread submits. One thread at a time drains: the consensus
- * thread itself if it is idle and the disk is fast, otherwise the {@code journal} thread.
+ * while the disk is busy share one sync (group commit). The consensus thread submits, and a task of the {@code journal}
+ * executor drains. Small records are a short task, which usually follows the engine's events on the same thread.
  */
 public final class DurableEffectQueue {
-    /** If a sync takes longer than this, the engine continues concurrently and its next records share a sync. */
-    private static final long MAX_INLINE_SYNC_NANOS = 2_000_000;
+    private static final int MAX_SHORT_TASK_BYTES = 64 << 10;
 
     private final VoteJournal journal;
     private final Consumer<SigningPosition> watermark;
     private final Executor executor;
-    private final BooleanSupplier isEngineIdle;
+    private final Executor shortTaskExecutor;
     private final Consumer<Effect> effectHandler;
     private final NodeLifecycle lifecycle;
     private final LongSupplier nanoTime;
     private final Deque<Effect> waiting = new ArrayDeque<>(); // guarded by this
     private boolean isDraining; // guarded by this
-    private volatile long lastSyncNanos;
+    private volatile long writeStartedAt; // 0 between writes
 
     /**
      * @param watermark raises the signing watermark; called after the sync, so that it never exceeds the journal
      * @param executor runs one task at a time, without blocking the consensus thread
-     * @param isEngineIdle whether the engine is idle; if so, a fast sync runs on the consensus thread, since a hand-off
-     *     to the {@code journal} thread takes about as long
+     * @param shortTaskExecutor its {@linkplain org.tallystick.spi.runtime.NodeRuntime#inlining view for short tasks}
      * @param effectHandler executes all effects other than persisting
      */
     public DurableEffectQueue(
             VoteJournal journal,
             Consumer<SigningPosition> watermark,
             Executor executor,
-            BooleanSupplier isEngineIdle,
+            Executor shortTaskExecutor,
             Consumer<Effect> effectHandler,
             NodeLifecycle lifecycle,
             LongSupplier nanoTime) {
         this.journal = journal;
         this.watermark = watermark;
         this.executor = executor;
-        this.isEngineIdle = isEngineIdle;
+        this.shortTaskExecutor = shortTaskExecutor;
         this.effectHandler = effectHandler;
         this.lifecycle = lifecycle;
         this.nanoTime = nanoTime;
@@ -70,7 +67,12 @@ public final class DurableEffectQueue {
     /** Enqueues effects in emission order. Call only on the consensus thread. */
     void submit(List<Effect> effects) {
         boolean wasDraining;
-        boolean persists = effects.stream().anyMatch(DurableEffectQueue::isForJournal);
+        boolean persists = false;
+        long bytes = 0;
+        for (Effect effect : effects) {
+            persists |= isForJournal(effect);
+            bytes += effect instanceof Effect.Persist persist ? persist.data().size() : 0;
+        }
         synchronized (this) {
             wasDraining = isDraining;
             if (isDraining || persists) {
@@ -83,11 +85,15 @@ public final class DurableEffectQueue {
         }
         if (!persists) {
             effects.forEach(effectHandler); // nothing to wait for
-        } else if (lastSyncNanos <= MAX_INLINE_SYNC_NANOS && isEngineIdle.getAsBoolean()) {
-            drain();
         } else {
-            executor.execute(this::drain);
+            (bytes <= MAX_SHORT_TASK_BYTES ? shortTaskExecutor : executor).execute(this::drain);
         }
+    }
+
+    /** Returns the nanoseconds spent on the current write, or 0. */
+    long busyFor() {
+        long since = writeStartedAt;
+        return since == 0 ? 0 : Math.max(0, nanoTime.getAsLong() - since);
     }
 
     private static boolean isForJournal(Effect effect) {
@@ -99,9 +105,13 @@ public final class DurableEffectQueue {
     private void drain() {
         try {
             for (List<Effect> batch = take(); !batch.isEmpty(); batch = take()) {
+                writeStartedAt = nanoTime.getAsLong();
                 persist(batch);
-                if (lifecycle.isAlive()) {
-                    batch.stream().filter(effect -> !isForJournal(effect)).forEach(effectHandler);
+                writeStartedAt = 0;
+                for (Effect effect : batch) {
+                    if (!isForJournal(effect) && lifecycle.isAlive()) {
+                        effectHandler.accept(effect);
+                    }
                 }
             }
         } catch (RuntimeException e) {
@@ -133,9 +143,7 @@ public final class DurableEffectQueue {
             }
         }
         if (!entries.isEmpty()) {
-            long before = nanoTime.getAsLong();
             journal.append(entries);
-            lastSyncNanos = nanoTime.getAsLong() - before;
         }
         if (signed.isAfter(SigningPosition.NONE)) {
             watermark.accept(signed);

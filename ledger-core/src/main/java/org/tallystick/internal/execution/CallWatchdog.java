@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.tallystick.contract.Contract;
 import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Parameters;
@@ -97,9 +98,11 @@ public final class CallWatchdog {
 
     private CallTimer timer(ContractSet contracts, ToLongFunction<ContractId> callLimits, long limit) {
         List<ContractId> suspended = suspended();
-        List<ContractId> warm = warmVersions.keySet().stream()
-                .filter(contract -> warmVersions.get(contract) == versionOf(contracts, contract))
-                .toList();
+        List<ContractId> warm = warmVersions.isEmpty()
+                ? List.of()
+                : warmVersions.keySet().stream()
+                        .filter(contract -> warmVersions.get(contract) == versionOf(contracts, contract))
+                        .toList();
         return new CallTimer(
                 contract -> suspended.contains(contract)
                         ? 0
@@ -118,6 +121,9 @@ public final class CallWatchdog {
 
     /** Returns the contracts that are currently throttled. */
     public Set<ContractId> throttled() {
+        if (throttledUntil.isEmpty()) {
+            return Set.of();
+        }
         return throttledUntil.keySet().stream()
                 .filter(contract -> throttledUntil.get(contract) - nanoTime.getAsLong() > 0)
                 .collect(Collectors.toSet());
@@ -129,7 +135,7 @@ public final class CallWatchdog {
 
     /** Runs a task that executes the given contracts, and returns its non-null result; empty if the timer expired. */
     public <T> Optional<T> run(ContractSet contracts, CallTimer timer, Supplier<T> task) {
-        if (contracts.byId().values().stream().allMatch(BuiltInContracts::isLibraryCode)) {
+        if (isLibraryCode(contracts)) {
             return Optional.of(task.get());
         }
         AtomicReference<T> result = new AtomicReference<>();
@@ -156,6 +162,15 @@ public final class CallWatchdog {
             probationSince.put(contract, nanoTime.getAsLong());
         }
         return Optional.empty();
+    }
+
+    private static boolean isLibraryCode(ContractSet contracts) {
+        for (Contract<?> contract : contracts.byId().values()) {
+            if (!BuiltInContracts.isLibraryCode(contract)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns whether a call of the contract has timed out recently. */

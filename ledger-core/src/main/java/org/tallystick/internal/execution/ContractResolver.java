@@ -187,7 +187,8 @@ public final class ContractResolver implements AutoCloseable {
             return Optional.of(new MissingVersion(
                     Release.PROTOCOL, protocol, block.height() + 1, NOW, Optional.empty(), Optional.empty()));
         }
-        return reselect(block).missing().stream().findFirst();
+        List<MissingVersion> missing = reselect(block).missing();
+        return missing.isEmpty() ? Optional.empty() : Optional.of(missing.get(0));
     }
 
     /** Returns the contracts that execute the next block. Requires that none is {@link #missingAfter missing}. */

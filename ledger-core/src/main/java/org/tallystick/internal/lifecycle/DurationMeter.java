@@ -1,7 +1,6 @@
 package org.tallystick.internal.lifecycle;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -11,7 +10,12 @@ import org.tallystick.api.Metrics;
 
 /** Latency histogram for one kind of operation. Thread-safe. */
 public final class DurationMeter {
+    private static final int SMOOTHING = 8;
+    private static final double[] BOUND_SECONDS =
+            Metrics.Durations.BOUNDS.stream().mapToDouble(Double::doubleValue).toArray();
+
     private final LongSupplier nanoTime;
+    private final AtomicLong recentNanos = new AtomicLong();
     private final AtomicLongArray buckets = new AtomicLongArray(Metrics.Durations.BOUNDS.size() + 1);
     private final AtomicLong nanos = new AtomicLong();
 
@@ -21,21 +25,33 @@ public final class DurationMeter {
 
     /** Runs the work, and records its duration unless it throws. */
     public <T> T time(Supplier<T> work) {
-        Runnable end = start();
+        long startedAt = nanoTime.getAsLong();
         T result = work.get();
-        end.run();
+        record(startedAt);
         return result;
     }
 
     /** Starts a measurement. Running the returned callback records it. */
     public Runnable start() {
         long startedAt = nanoTime.getAsLong();
-        return () -> {
-            long took = nanoTime.getAsLong() - startedAt;
-            int found = Collections.binarySearch(Metrics.Durations.BOUNDS, took / 1e9);
-            buckets.incrementAndGet(found < 0 ? -found - 1 : found);
-            nanos.addAndGet(took);
-        };
+        return () -> record(startedAt);
+    }
+
+    private void record(long startedAt) {
+        long took = nanoTime.getAsLong() - startedAt;
+        int bucket = 0;
+        while (bucket < BOUND_SECONDS.length && BOUND_SECONDS[bucket] < took / 1e9) {
+            bucket++;
+        }
+        buckets.incrementAndGet(bucket);
+        nanos.addAndGet(took);
+        long recent = recentNanos.get();
+        recentNanos.lazySet(recent + (took - recent) / SMOOTHING); // a concurrent sample may be lost
+    }
+
+    /** Returns an exponential moving average of about the last eight durations. */
+    public long recentNanos() {
+        return recentNanos.get();
     }
 
     /** Returns a snapshot of the histogram. */

@@ -251,6 +251,9 @@ public final class Mempool {
 
     /** Returns the number of ready transactions of all other senders that are not withheld. */
     synchronized int proposableExcept(Set<AccountId> senders) {
+        if (senders.isEmpty() && withheld.isEmpty()) {
+            return shares.ready();
+        }
         int ready = senders.isEmpty()
                 ? shares.ready()
                 : lanesExcept(senders).stream()

@@ -1,9 +1,11 @@
 package org.tallystick.internal.mempool;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.api.Rejection;
@@ -40,6 +42,7 @@ public final class MempoolCoordinator {
     private final FinalChain chain;
     private final LedgerClock clock;
     private final PendingSubmissions submissions;
+    private final IntSupplier blockCostMillis;
     private final Consumer<Supplier<EngineEvent>> engine;
     private final AtomicBoolean notificationPending = new AtomicBoolean();
     private volatile long lastWarningMillis;
@@ -51,7 +54,9 @@ public final class MempoolCoordinator {
             FinalChain chain,
             LedgerClock clock,
             PendingSubmissions submissions,
+            IntSupplier blockCostMillis,
             Consumer<Supplier<EngineEvent>> engine) {
+        this.blockCostMillis = blockCostMillis;
         this.mempool = mempool;
         this.payers = payers;
         this.chain = chain;
@@ -151,8 +156,10 @@ public final class MempoolCoordinator {
      */
     public void onFinalized(List<BlockState> blocks, Supplier<List<BlockState>> discardCompetitors) {
         BlockState last = blocks.get(blocks.size() - 1);
-        List<EncodedTransaction> included =
-                blocks.stream().flatMap(block -> block.transactions().stream()).toList();
+        List<EncodedTransaction> included = new ArrayList<>();
+        for (BlockState block : blocks) {
+            included.addAll(block.transactions());
+        }
         notifySubmitters(mempool.onFinalized(included, last.header().timestamp()));
         blocks.forEach(block -> block.receipts().forEach(submissions::complete));
         discardCompetitors.get().forEach(block -> requeue(block.transactions()));
@@ -207,7 +214,7 @@ public final class MempoolCoordinator {
         if (notificationPending.compareAndSet(false, true)) {
             engine.accept(() -> {
                 notificationPending.set(false); // clear before reading, so that later arrivals notify again
-                return new EngineEvent.PendingTransactions(mempool.proposable());
+                return new EngineEvent.PendingTransactions(mempool.proposable(), blockCostMillis.getAsInt());
             });
         }
     }

@@ -31,6 +31,7 @@ final class SignatureBatcher {
     private static final int MIN_BATCH_PER_WORKER = 16;
 
     private final Executor workers;
+    private final Executor shortTaskExecutor;
     private final int parallelism;
     private final TransactionValidator validator;
     // Each queue is guarded by itself.
@@ -56,7 +57,9 @@ final class SignatureBatcher {
         default void close() {}
     }
 
-    SignatureBatcher(Executor workers, int parallelism, TransactionValidator validator) {
+    /** @param shortTaskExecutor the view of the workers for {@linkplain org.tallystick.spi.runtime.NodeRuntime#inlining short tasks} */
+    SignatureBatcher(Executor workers, Executor shortTaskExecutor, int parallelism, TransactionValidator validator) {
+        this.shortTaskExecutor = shortTaskExecutor;
         this.workers = workers;
         this.parallelism = parallelism;
         this.validator = validator;
@@ -88,7 +91,7 @@ final class SignatureBatcher {
         int busy = activeWorkers.get();
         while (busy < usefulThreads(waiting.get())) {
             if (activeWorkers.compareAndSet(busy, busy + 1)) {
-                workers.execute(this::processBatch);
+                (waiting.get() <= MIN_BATCH_PER_WORKER ? shortTaskExecutor : workers).execute(this::processBatch);
                 return;
             }
             busy = activeWorkers.get();
@@ -166,7 +169,7 @@ final class SignatureBatcher {
     /** Rejects the calls that application contracts cannot decode, and removes them from both parallel lists. */
     private void removeBadCalls(List<Entry> entries, List<EncodedTransaction> transactions) {
         Map<Hash, Rejection> rejections = validator.checkApplicationCalls(transactions);
-        for (int i = transactions.size() - 1; i >= 0; i--) {
+        for (int i = transactions.size() - 1; i >= 0 && !rejections.isEmpty(); i--) {
             Rejection rejection = rejections.get(transactions.get(i).id());
             if (rejection != null) {
                 entries.remove(i).onBadCall(transactions.remove(i), rejection);

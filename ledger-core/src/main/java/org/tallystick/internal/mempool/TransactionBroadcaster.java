@@ -35,6 +35,9 @@ public final class TransactionBroadcaster {
      */
     private static final Duration ANNOUNCE_DELAY = Duration.ofMillis(200);
 
+    /** While blocks become final, a pending transaction probably only waits for its turn, and is announced this late. */
+    private static final Duration ANNOUNCE_DELAY_UNDER_LOAD = Duration.ofSeconds(2);
+
     /** Announcements due within this window are batched. */
     private static final Duration BATCH_WINDOW = Duration.ofMillis(20);
 
@@ -59,8 +62,8 @@ public final class TransactionBroadcaster {
         this.isPending = isPending;
     }
 
-    /** A transaction to announce at the given time if it is still pending. */
-    private record DelayedAnnouncement(EncodedTransaction transaction, long due) {}
+    /** A transaction to announce later if it is still pending, with the time of its arrival. */
+    private record DelayedAnnouncement(EncodedTransaction transaction, long since) {}
 
     /** The nodes of a validator set, excluding this node. */
     private record OtherValidators(ValidatorSet of, List<NodeId> nodes) {}
@@ -84,10 +87,11 @@ public final class TransactionBroadcaster {
 
     /** Sets the next leaders. */
     public void setNextLeaders(List<NodeId> nextLeaders) {
-        leaders = nextLeaders.stream()
-                .filter(node -> !node.equals(self))
-                .distinct()
-                .toList();
+        leaders = nextLeaders;
+    }
+
+    private List<NodeId> otherLeaders() {
+        return leaders.stream().filter(node -> !node.equals(self)).distinct().toList();
     }
 
     /** Gossips a locally submitted transaction. */
@@ -95,7 +99,7 @@ public final class TransactionBroadcaster {
         List<NodeId> validators = otherValidators();
         boolean isPushedToAll = validators.size() <= SMALL_VALIDATOR_SET;
         peerNetwork.push(
-                isPushedToAll ? validators : leaders,
+                isPushedToAll ? validators : otherLeaders(),
                 Topic.TRANSACTIONS,
                 transaction.id(),
                 transaction.bytes().toArray());
@@ -162,7 +166,7 @@ public final class TransactionBroadcaster {
 
     private void announce(EncodedTransaction transaction, boolean isPushedToAll) {
         if (isPushedToAll) {
-            delayed.add(new DelayedAnnouncement(transaction, runtime.nanoTime() + ANNOUNCE_DELAY.toNanos()));
+            delayed.add(new DelayedAnnouncement(transaction, runtime.nanoTime()));
             if (scheduled.compareAndSet(false, true)) {
                 scheduleAnnouncement(ANNOUNCE_DELAY);
             }
@@ -172,16 +176,19 @@ public final class TransactionBroadcaster {
     }
 
     private void scheduleAnnouncement(Duration wait) {
-        runtime.schedule(wait, () -> runtime.parallel().execute(this::announceDelayed));
+        long height = chain.head().height();
+        runtime.schedule(wait, () -> runtime.parallel().execute(() -> announceDelayed(height)));
     }
 
     /** Never runs concurrently with itself, since it is rescheduled only when it finishes. */
-    private void announceDelayed() {
+    private void announceDelayed(long earlierHeight) {
         long now = runtime.nanoTime();
+        boolean hasProgressed = chain.head().height() > earlierHeight;
+        long delay = (hasProgressed ? ANNOUNCE_DELAY_UNDER_LOAD : ANNOUNCE_DELAY).toNanos();
         DelayedAnnouncement next = delayed.peek();
         while (next != null) {
             if (isPending.test(next.transaction().id())) {
-                if (next.due() - now > 0) {
+                if (now - next.since() < delay) {
                     break;
                 }
                 publish(next.transaction());
@@ -195,7 +202,7 @@ public final class TransactionBroadcaster {
                 return; // rescheduled on the next addition
             }
         }
-        long untilDue = next == null ? 0 : next.due() - now;
+        long untilDue = next == null || hasProgressed ? ANNOUNCE_DELAY.toNanos() : next.since() + delay - now;
         scheduleAnnouncement(Duration.ofNanos(Math.max(untilDue, BATCH_WINDOW.toNanos())));
     }
 

@@ -119,9 +119,12 @@ public final class TransactionValidator {
      * The rest of {@link #checkStructure}, for a whole batch in one supervised task. Returns the rejections by transaction id.
      */
     Map<Hash, Rejection> checkApplicationCalls(List<EncodedTransaction> transactions) {
-        Queue<EncodedTransaction> remaining = new ArrayDeque<>(transactions);
-        remaining.removeIf(
-                transaction -> !runsApplicationCode(transaction.transaction().body()));
+        Queue<EncodedTransaction> remaining = new ArrayDeque<>(0);
+        for (EncodedTransaction transaction : transactions) {
+            if (runsApplicationCode(transaction.transaction().body())) {
+                remaining.add(transaction);
+            }
+        }
         Map<Hash, Rejection> rejections = new HashMap<>();
         while (!remaining.isEmpty()) {
             CallTimer timer = watchdog.leaderTimer(contracts.get(), activeParameters.get(), Set.of());

@@ -261,7 +261,8 @@ public final class NodeFactory {
         broadcaster = new TransactionBroadcaster(
                 self, runtime, chain, peers, id -> mempool.find(id).isPresent());
         reannouncer = new TransactionReannouncer(mempool, broadcaster);
-        coordinator = new MempoolCoordinator(mempool, payers, chain, clock, submissions, driver::post);
+        coordinator = new MempoolCoordinator(
+                mempool, payers, chain, clock, submissions, supervisor.meters()::blockCostMillis, driver::post);
         loadShedder = new LoadShedder(runtime::nanoTime, () -> config.engine().blockIntervalMillis(settings.get()));
     }
 
@@ -281,7 +282,8 @@ public final class NodeFactory {
     }
 
     private void processBlocks() {
-        ledgerThread = new LedgerThread(runtime.serial("ledger"), runtime.serial("writer"), lifecycle);
+        Executor ledger = runtime.serial("ledger");
+        ledgerThread = new LedgerThread(ledger, runtime.inlining(ledger), runtime.serial("writer"), lifecycle);
         DisputeResolver disputes = newDisputeResolver();
         processor = new BlockProcessor(
                 clock,
@@ -290,7 +292,8 @@ public final class NodeFactory {
                 tree,
                 mempool,
                 new BlockValidator(chainId, contracts, validator, watchdog),
-                new ParallelSignatureVerifier(runtime.parallel(), runtime.parallelism()),
+                new ParallelSignatureVerifier(
+                        runtime.parallel(), runtime.inlining(runtime.parallel()), runtime.parallelism()),
                 new BlockBuilder(
                         chainId,
                         contracts,
@@ -510,7 +513,7 @@ public final class NodeFactory {
             supervisor.onFinalBlocks();
             announcer.announce(step.blocks(), step.certificate());
             processor.requireVersions(step.last());
-            if (step.blocks().stream().anyMatch(BlockState::changesVersions)) {
+            if (step.changesVersions()) {
                 health.followReleases();
             }
         });
@@ -529,11 +532,11 @@ public final class NodeFactory {
                 supervisor::projectionCursor,
                 health.taskWarnings());
         committer.onInstalled(() -> pruning.onBlocks(true));
-        committer.addListener(step -> pruning.onBlocks(
-                step.blocks().stream().anyMatch(block -> !block.transactions().isEmpty())));
+        committer.addListener(step -> pruning.onBlocks(step.transactions() > 0));
     }
 
     private void runEngine() {
+        Executor votes = runtime.serial("votes");
         EffectHandler effects = new EffectHandler(
                 config.verifier(),
                 compactor,
@@ -544,7 +547,7 @@ public final class NodeFactory {
                 coordinator,
                 reannouncer,
                 broadcaster,
-                new ParallelSignatureVerifier(runtime.serial("votes"), 1), // never behind transactions
+                new ParallelSignatureVerifier(votes, votes, 1), // never behind transactions
                 evidence,
                 runtime.parallel());
         Executor journalThread = runtime.serial("journal");
@@ -553,7 +556,7 @@ public final class NodeFactory {
                         store.journal(),
                         watermarkTracker::raise,
                         journalThread,
-                        driver::isIdle,
+                        runtime.inlining(journalThread),
                         effects::ordered,
                         lifecycle,
                         runtime::nanoTime),

@@ -55,6 +55,11 @@ final class NodeMeters {
         verification = new DurationMeter(nanoTime);
     }
 
+    /** Returns the time that the node has recently needed to execute and commit a block. */
+    int blockCostMillis() {
+        return (int) Math.min(Integer.MAX_VALUE, (execution.recentNanos() + sync.recentNanos()) / 1_000_000);
+    }
+
     SignatureVerifier timed(SignatureVerifier verifier) {
         return new SignatureVerifier() {
             @Override

@@ -144,6 +144,9 @@ final class CallbackThreads implements Executor {
                 overdue.add(worker);
             }
         });
+        if (overdue.isEmpty()) {
+            return;
+        }
         long warned = runningTasks.values().stream()
                 .filter(sighting -> sighting.warned)
                 .count();

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.tallystick.internal.runtime.InlineScheduler.ShortTask;
 import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.internal.runtime.ThreadQuota.Lease;
 import org.tallystick.support.LogScope;
@@ -28,6 +29,9 @@ final class TaskQueue implements Executor {
     private static final int SHORT_GAPS = 3;
 
     private static final long THROTTLE_NANOS = 20_000_000;
+    /** After a short task that was slow, the queue uses its own thread for this multiple of the task's duration. */
+    private static final int SLOW_TASK_BACKOFF = 4;
+
     private static final long EXIT_CHECK_NANOS = 100_000_000;
 
     /** The concurrency and blocking behaviour of a queue's tasks. */
@@ -65,6 +69,7 @@ final class TaskQueue implements Executor {
     private long emptiedAt;
     private long calledAt;
     private boolean stopped;
+    private volatile long mayInlineFrom = SystemRuntime.now();
 
     TaskQueue(Owner owner, String name, Kind kind, Allocation allocation) {
         this.owner = owner;
@@ -113,6 +118,61 @@ final class TaskQueue implements Executor {
         wakeOrLease(called);
     }
 
+    /** Adds a task. Returns whether it needs a thread, in which case the caller must run it or call {@link #wake}. */
+    synchronized boolean addWithoutWaking(ShortTask task) {
+        return !stopped && tasks.add(task) && activeWorkers < maxConcurrency;
+    }
+
+    /** Starts a worker if tasks are waiting for one. */
+    void wake() {
+        Worker called;
+        synchronized (this) {
+            if (tasks.isEmpty() || activeWorkers >= maxConcurrency) {
+                return;
+            }
+            called = addActiveWorker();
+        }
+        wakeOrLease(called);
+    }
+
+    /**
+     * Runs the next task on the calling thread if it is short, no worker is about to run it, and no recent one was slow. The
+     * caller must call {@link #wake} after its last call.
+     *
+     * @return whether it has run a task
+     */
+    boolean runShortTask() {
+        Worker worker;
+        synchronized (this) {
+            if (!(tasks.peek() instanceof ShortTask)
+                    || activeWorkers >= maxConcurrency
+                    || stopped
+                    || account.isThrottled()
+                    || SystemRuntime.now() - mayInlineFrom < 0) {
+                return false;
+            }
+            worker = new Worker(null, ThreadMeter.NONE);
+            worker.task = tasks.remove();
+            activeWorkers++;
+            workers.add(worker);
+        }
+        try {
+            runTimed(worker);
+        } finally {
+            remove(worker);
+        }
+        return true;
+    }
+
+    private void runTimed(Worker worker) {
+        long startedAt = SystemRuntime.now();
+        owner.runner().accept(worker.task);
+        long nanos = SystemRuntime.now() - startedAt;
+        if (nanos > InlineScheduler.MAX_INLINE_NANOS) {
+            mayInlineFrom = startedAt + nanos + SLOW_TASK_BACKOFF * nanos;
+        }
+    }
+
     /** Counts one more active worker. Returns the lingering worker to wake, or null if a thread must be leased from the host. */
     private Worker addActiveWorker() {
         activeWorkers++;
@@ -158,7 +218,11 @@ final class TaskQueue implements Executor {
             thread.setName(owner.name() + "/" + name + (kind == Kind.SERIAL ? "" : "-" + number));
             thread.setContextClassLoader(owner.loader());
             while (awaitTask(worker)) {
-                owner.runner().accept(worker.task);
+                if (worker.task instanceof ShortTask task && mayServeOtherQueues()) {
+                    runToCompletion(worker, task.scheduler());
+                } else {
+                    owner.runner().accept(worker.task);
+                }
                 worker.task = null;
                 worker.meter.afterTask();
             }
@@ -170,6 +234,44 @@ final class TaskQueue implements Executor {
             } finally {
                 unregister(worker);
             }
+        }
+    }
+
+    /** On a shared host, the {@link ThreadMeter} of a parallel worker would count a wait for the disk as scheduling delay. */
+    private boolean mayServeOtherQueues() {
+        return kind == Kind.SERIAL || !owner.tenant().isShared();
+    }
+
+    /** Runs a short task. If no other task is waiting, the worker then runs the short tasks that it has submitted. */
+    private void runToCompletion(Worker worker, InlineScheduler scheduler) {
+        try (InlineScheduler.Trampoline trampoline = scheduler.open()) {
+            runTimed(worker);
+            if (!trampoline.isEmpty() && tryToLeave(worker)) {
+                try {
+                    trampoline.runAll();
+                } finally {
+                    comeBack(worker);
+                }
+            }
+        }
+    }
+
+    /** Lets another thread serve this queue, in case a task of another queue blocks this one. */
+    private synchronized boolean tryToLeave(Worker worker) {
+        if (!tasks.isEmpty() || stopped) {
+            return false;
+        }
+        worker.isActive = false;
+        activeWorkers--;
+        return true;
+    }
+
+    private synchronized void comeBack(Worker worker) {
+        if (activeWorkers + lingering.size() < maxConcurrency) {
+            worker.isActive = true;
+            activeWorkers++;
+        } else {
+            worker.replaced = true;
         }
     }
 
@@ -231,20 +333,24 @@ final class TaskQueue implements Executor {
     private void unregister(Worker worker) {
         Worker called;
         synchronized (this) {
-            workers.remove(worker);
-            Thread.interrupted(); // from here on this queue cannot interrupt the thread
-            if (worker.isActive) {
-                activeWorkers--;
-            }
-            if (stopped) {
-                notifyAll();
-            }
+            remove(worker);
             if (tasks.isEmpty() || activeWorkers >= maxConcurrency) {
                 return;
             }
             called = addActiveWorker();
         }
         wakeOrLease(called);
+    }
+
+    private synchronized void remove(Worker worker) {
+        workers.remove(worker);
+        Thread.interrupted(); // from here on this queue cannot interrupt the thread
+        if (worker.isActive) {
+            activeWorkers--;
+        }
+        if (stopped) {
+            notifyAll();
+        }
     }
 
     /** Runs a task on the timer of an unshared host, which {@link #awaitTermination} then waits for as for any other thread. */
@@ -306,7 +412,12 @@ final class TaskQueue implements Executor {
 
     /** Whether any task is running or queued. */
     synchronized boolean isInUse() {
-        return !tasks.isEmpty() || workers.stream().anyMatch(worker -> worker.task != null);
+        for (Worker worker : workers) {
+            if (worker.task != null) {
+                return true;
+            }
+        }
+        return !tasks.isEmpty();
     }
 
     /** Whether tasks are waiting because the host has no thread for this tenant, or failed to start one. */
@@ -315,9 +426,12 @@ final class TaskQueue implements Executor {
     }
 
     /** Stops accepting tasks, and drains the queue without throttling. */
-    synchronized void stop() {
-        stopped = true;
-        workers.stream().filter(worker -> worker.task == null).forEach(worker -> LockSupport.unpark(worker.thread));
+    void stop() {
+        synchronized (this) {
+            stopped = true;
+            workers.stream().filter(worker -> worker.task == null).forEach(worker -> LockSupport.unpark(worker.thread));
+        }
+        wake(); // for short tasks that their submitter has not started yet
     }
 
     /** Interrupts all running tasks except the caller's. */
@@ -337,6 +451,11 @@ final class TaskQueue implements Executor {
                 .toList();
     }
 
+    /** Whether a worker is starting, or a thread that has run a short task is about to start one. */
+    private boolean awaitsWorker() {
+        return startingWorkers > 0 || (activeWorkers == 0 && tasks.peek() != null && kind != Kind.CALLBACKS);
+    }
+
     /**
      * Waits until a stopped queue has no threads other than the caller and those in {@code System.exit}. Preserves the
      * interrupt flag.
@@ -346,7 +465,7 @@ final class TaskQueue implements Executor {
      */
     synchronized boolean awaitTermination(long deadline) {
         boolean interrupted = false;
-        boolean ended = startingWorkers == 0 && others().isEmpty();
+        boolean ended = !awaitsWorker() && others().isEmpty();
         long left = deadline - SystemRuntime.now();
         while (!ended && left > 0) {
             long startedAt = SystemRuntime.now();
@@ -357,8 +476,7 @@ final class TaskQueue implements Executor {
             }
             long now = SystemRuntime.now();
             boolean isLong = now - startedAt >= EXIT_CHECK_NANOS;
-            ended = startingWorkers == 0
-                    && others().stream().allMatch(other -> isLong && SystemRuntime.isExiting(other));
+            ended = !awaitsWorker() && others().stream().allMatch(other -> isLong && SystemRuntime.isExiting(other));
             left = deadline - now;
         }
         if (interrupted) {

@@ -36,12 +36,21 @@ public final class BlockAnnouncer {
     /** Announces blocks, oldest first, with the last block's certificate. */
     public void announce(List<BlockState> blocks, Bytes certificate) {
         boolean first = pending.getAndSet(new Announcement(blocks, certificate)) == null;
-        List<NodeId> validators = otherValidators.get();
-        if (peers.peers().stream().map(PeerInfo::id).anyMatch(peer -> !validators.contains(peer))) {
+        if (hasOtherPeers()) {
             announcePending();
         } else if (first) {
             runtime.schedule(ANNOUNCE_INTERVAL, () -> runtime.parallel().execute(this::announcePending));
         }
+    }
+
+    private boolean hasOtherPeers() {
+        List<NodeId> validators = otherValidators.get();
+        for (PeerInfo peer : peers.peers()) {
+            if (!validators.contains(peer.id())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void announcePending() {

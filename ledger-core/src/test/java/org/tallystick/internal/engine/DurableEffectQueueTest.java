@@ -21,14 +21,18 @@ class DurableEffectQueueTest {
     private final NodeLifecycle lifecycle = new NodeLifecycle("test");
     private boolean broken;
     private boolean watermarkBroken;
-    private boolean quiet;
+    private int shortTasks;
+    private long busyDuringSync;
     private long nanos;
     private long syncTakes;
     private final DurableEffectQueue outbox = new DurableEffectQueue(
             new RecordingJournal(),
             this::raise,
             thread::add,
-            () -> quiet,
+            task -> {
+                shortTasks++;
+                thread.add(task);
+            },
             effect -> log.add("send " + ((Effect.Broadcast) effect).message().toUtf8()),
             lifecycle,
             () -> nanos);
@@ -45,6 +49,7 @@ class DurableEffectQueueTest {
                 throw new StorageException(StorageException.Kind.IO, "the disk is full");
             }
             nanos += syncTakes;
+            busyDuringSync = outbox.busyFor();
             log.add("sync "
                     + entries.stream()
                             .map(entry -> Bytes.copyOf(entry.data()).toUtf8())
@@ -107,32 +112,22 @@ class DurableEffectQueueTest {
     }
 
     @Test
-    void theEnginesThreadWaitsForTheDiskWhileNothingElseWaitsForTheEngine() {
-        quiet = true;
+    void onlySmallRecordsAreAShortTask() {
+        outbox.submit(List.of(persist("x".repeat(100_000)), send("block")));
+        runThread();
+        assertThat(shortTasks).isZero();
         outbox.submit(List.of(persist("vote"), send("vote")));
-        assertThat(log).containsExactly("sync [vote]", "send vote");
-        assertThat(thread).isEmpty();
+        assertThat(shortTasks).isOne();
     }
 
     @Test
-    void theEnginesThreadDoesNotWaitForASlowDisk() {
-        quiet = true;
-        syncTakes = 5_000_000;
+    void aHungSyncIsVisibleWhileItLasts() {
+        nanos = 1;
+        syncTakes = 5_000_000_000L;
         outbox.submit(List.of(persist("a"), send("a")));
-        outbox.submit(List.of(persist("b"), send("b")));
-        assertThat(log).containsExactly("sync [a]", "send a");
         runThread();
-        assertThat(log).endsWith("sync [b]", "send b");
-    }
-
-    @Test
-    void theEnginesThreadDoesNotOvertakeWhatTheOtherIsAt() {
-        outbox.submit(List.of(persist("a"), send("a")));
-        quiet = true;
-        outbox.submit(List.of(persist("b"), send("b")));
-        assertThat(log).isEmpty();
-        runThread();
-        assertThat(log).containsExactly("sync [a, b]", "send a", "send b");
+        assertThat(busyDuringSync).isEqualTo(syncTakes);
+        assertThat(outbox.busyFor()).isZero();
     }
 
     @Test

@@ -222,6 +222,16 @@ class CompactMessagesTest {
         firstCompact();
     }
 
+    @Test
+    void aNewSenderSoonRefersToTransactionsIfNoPeerAsks() {
+        for (int i = 0; i < 30; i++) {
+            block.add(transaction(i));
+            hold(here, block.get(i), NOW - 30);
+        }
+        IntStream.range(0, 30).forEach(i -> sender.compact(message(), CAPACITY));
+        assertThat(sender.compact(message(), CAPACITY)).isPresent();
+    }
+
     /** Nobody asks, so in time even what is 30 ms old is referred to. */
     private byte[] firstCompact() {
         for (int i = 0; i < 1_000; i++) {

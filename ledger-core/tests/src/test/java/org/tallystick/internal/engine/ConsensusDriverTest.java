@@ -72,7 +72,7 @@ class ConsensusDriverTest {
                         null,
                         position -> {},
                         Runnable::run,
-                        () -> false,
+                        Runnable::run,
                         effect -> {},
                         new NodeLifecycle("test"),
                         () -> 0),

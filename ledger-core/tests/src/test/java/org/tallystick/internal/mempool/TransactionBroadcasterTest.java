@@ -138,6 +138,28 @@ class TransactionBroadcasterTest {
     }
 
     @Test
+    void whileBlocksBecomeFinalAPendingTransactionIsAnnouncedOnlyAfterTwoSeconds() {
+        EncodedTransaction transaction = EncodedTransaction.of(new Generators(1).signedTransaction());
+        held.add(transaction.id());
+        broadcaster.broadcastLocal(transaction);
+        for (int i = 0; i < 22; i++) {
+            assertThat(network.published.contains(transaction.id())).isEqualTo(i >= 20);
+            extend(1);
+            scheduler.run(SECOND / 10 + SECOND / 1_000);
+        }
+    }
+
+    @Test
+    void aPendingTransactionIsAnnouncedSoonAfterTheLastBlock() {
+        EncodedTransaction transaction = EncodedTransaction.of(new Generators(1).signedTransaction());
+        held.add(transaction.id());
+        broadcaster.broadcastLocal(transaction);
+        extend(1);
+        scheduler.run(SECOND / 2);
+        assertThat(network.published).contains(transaction.id());
+    }
+
+    @Test
     void amongValidatorsOnlyTheLatestBlockIsAnnouncedNowAndThen() {
         BlockState last = extend(3);
         assertThat(network.published).isEmpty();
