@@ -26,7 +26,8 @@ import org.tallystick.support.ThrottledLogger;
  *
  * <p>Names have 1 to 64 lower-case letters, digits, dots, dashes or underscores, and start with a letter or digit. The methods
  * are thread-safe, and block briefly because key derivation is deliberately slow. They neither retain nor modify the
- * passphrase, which the caller should overwrite.
+ * passphrase, which the caller should overwrite. A passphrase that the node or the CLI has generated cannot be guessed, so a
+ * file is written for it without key stretching.
  *
  * <p>A world-readable or world-writable file is rejected. A group-accessible file, as Kubernetes creates for {@code fsGroup},
  * is read with a logged warning. Without POSIX permissions, protection depends on the directory.
@@ -36,7 +37,6 @@ public final class KeyFile {
     public static final int MAX_KEYS = 10_000;
 
     private static final int MAX_BYTES = 16 << 20;
-    private static final int MIN_RANDOM_PASSPHRASE_LENGTH = 32;
 
     // Lower case only, because other PKCS #12 readers are case-insensitive.
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
@@ -60,27 +60,6 @@ public final class KeyFile {
      * @throws KeyFileException of kind EXISTS, PERMISSIONS or IO
      */
     public static void create(Path file, Map<String, PrivateKey> keys, char[] passphrase) {
-        create(file, keys, passphrase, Pkcs12.KEY_ITERATIONS, Pkcs12.MAC_ITERATIONS);
-    }
-
-    /**
-     * Writes a new file without key stretching, so that writing and opening it take a hundredth of the usual time. This is safe
-     * only if the passphrase has at least 128 bits from a secure random generator. Never pass one that a person has chosen.
-     *
-     * @throws IllegalArgumentException if the passphrase has fewer than 32 characters
-     * @throws KeyFileException of kind EXISTS, PERMISSIONS or IO
-     */
-    public static void createWithoutStretching(Path file, Map<String, PrivateKey> keys, char[] randomPassphrase) {
-        if (randomPassphrase.length < MIN_RANDOM_PASSPHRASE_LENGTH) {
-            throw new IllegalArgumentException(
-                    "a key file without key stretching needs a random passphrase of at least "
-                            + MIN_RANDOM_PASSPHRASE_LENGTH + " characters; otherwise use KeyFile.create");
-        }
-        create(file, keys, randomPassphrase, Pkcs12.MIN_ITERATIONS, Pkcs12.MIN_ITERATIONS);
-    }
-
-    private static void create(
-            Path file, Map<String, PrivateKey> keys, char[] passphrase, int keyIterations, int macIterations) {
         checkPassphrase(passphrase);
         SortedMap<String, PrivateKey> sorted = new TreeMap<>(keys);
         sorted.keySet().forEach(KeyFile::checkName);
@@ -88,7 +67,7 @@ public final class KeyFile {
             throw new IllegalArgumentException("a key file has from 1 to " + MAX_KEYS + " keys, not " + sorted.size());
         }
         SecureRandom random = JdkProvider.random();
-        byte[] content = Pkcs12.write(sorted, passphrase, keyIterations, macIterations, random);
+        byte[] content = Pkcs12.write(sorted, passphrase, random);
         try {
             AtomicFiles.createOwnerOnly(file, content, random);
         } catch (FileAlreadyExistsException e) {

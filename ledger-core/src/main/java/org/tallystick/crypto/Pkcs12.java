@@ -1,5 +1,6 @@
 package org.tallystick.crypto;
 
+import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -53,9 +54,6 @@ final class Pkcs12 {
     /** Maximum iteration count accepted when reading, which bounds the CPU time for a crafted file. */
     static final int MAX_ITERATIONS = 5_000_000;
 
-    /** Iterations for a random passphrase, which needs no key stretching: the minimum of NIST SP 800-132. */
-    static final int MIN_ITERATIONS = 1_000;
-
     private static final int SALT_BYTES = 16;
     private static final AlgorithmIdentifier ED25519 = new AlgorithmIdentifier(EdECObjectIdentifiers.id_Ed25519);
     private static final AlgorithmIdentifier SHA256 =
@@ -65,7 +63,9 @@ final class Pkcs12 {
 
     /** Encodes a file containing the given named keys. */
     static byte[] write(SortedMap<String, PrivateKey> keys, char[] passphrase, SecureRandom random) {
-        return write(keys, passphrase, KEY_ITERATIONS, MAC_ITERATIONS, random);
+        return RandomPassphrases.isGenerated(passphrase)
+                ? write(keys, passphrase, RandomPassphrases.ITERATIONS, RandomPassphrases.ITERATIONS, random)
+                : write(keys, passphrase, KEY_ITERATIONS, MAC_ITERATIONS, random);
     }
 
     /** Encodes a file with the given costs of key derivation. */

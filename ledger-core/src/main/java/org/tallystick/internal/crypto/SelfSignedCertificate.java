@@ -1,5 +1,8 @@
 package org.tallystick.internal.crypto;
 
+import org.bouncycastle.asn1.ASN1Primitive;
+import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.math.BigInteger;
@@ -38,10 +41,12 @@ public final class SelfSignedCertificate {
     private static final byte[] KEY_PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
 
     private static final AlgorithmIdentifier ED25519 = new AlgorithmIdentifier(EdECObjectIdentifiers.id_Ed25519);
-    private static final Instant NOT_BEFORE = Instant.parse("2000-01-01T00:00:00Z");
+
+    // In DER, since BouncyCastle's other constructors load the JDK's calendars and locale data.
+    private static final String NOT_BEFORE = "\027\015000101000000Z";
 
     // The RFC 5280 date for a certificate without expiry.
-    private static final Instant NOT_AFTER = Instant.parse("9999-12-31T23:59:59Z");
+    private static final String NOT_AFTER = "\030\01799991231235959Z";
 
     private SelfSignedCertificate() {}
 
@@ -56,8 +61,8 @@ public final class SelfSignedCertificate {
         X509v3CertificateBuilder builder = new X509v3CertificateBuilder(
                 name,
                 serial,
-                new Time(Date.from(NOT_BEFORE), Locale.ROOT),
-                new Time(Date.from(NOT_AFTER), Locale.ROOT),
+                time(NOT_BEFORE),
+                time(NOT_AFTER),
                 name,
                 new SubjectPublicKeyInfo(ED25519, encoded));
         try {
@@ -73,6 +78,14 @@ public final class SelfSignedCertificate {
             };
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the certificate just made cannot be read back", e);
+        }
+    }
+
+    private static Time time(String der) {
+        try {
+            return new Time(ASN1Primitive.fromByteArray(der.getBytes(StandardCharsets.US_ASCII)));
+        } catch (IOException e) {
+            throw new IllegalStateException("a constant date is malformed", e);
         }
     }
 

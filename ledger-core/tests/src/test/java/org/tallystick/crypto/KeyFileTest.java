@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
+import org.bouncycastle.asn1.pkcs.Pfx;
+import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -53,18 +56,24 @@ class KeyFileTest {
     }
 
     @Test
-    void onlyALongPassphraseMayGoWithoutKeyStretching() throws Exception {
+    void onlyAGeneratedPassphraseGoesWithoutKeyStretching() throws Exception {
         Path file = directory.resolve("account.p12");
-        char[] random = "kV3x9QmZ0aT7uLw2RbN8cYh5JdE1sPf6".toCharArray();
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> KeyFile.createWithoutStretching(file, Map.of("alice", key), PASSPHRASE));
+        Path other = directory.resolve("other.p12");
+        char[] random = RandomPassphrases.generate().toCharArray();
 
-        KeyFile.createWithoutStretching(file, Map.of("alice", key), random);
+        KeyFile.create(file, "alice", key, random);
+        KeyFile.create(other, "alice", key, "a".repeat(random.length).toCharArray());
 
+        assertThat(macIterationsOf(file)).isEqualTo(1_000);
+        assertThat(macIterationsOf(other)).isEqualTo(100_000);
         assertThat(KeyFile.open(file, "alice", random).publicKey()).isEqualTo(key.publicKey());
         assertThat(KeyStore.getInstance(file.toFile(), random).getKey("alice", random))
                 .isNotNull();
         assertThatExceptionOfType(KeyFileException.class).isThrownBy(() -> KeyFile.open(file, "alice", PASSPHRASE));
+    }
+
+    private static int macIterationsOf(Path file) throws IOException {
+        return Pfx.getInstance(Files.readAllBytes(file)).getMacData().getIterationCount().intValueExact();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.tallystick.storage.attachments;
 
+import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -123,7 +124,7 @@ public final class FileKeyVault implements KeyVault {
         }
 
         private byte[] derive(byte[] salt) {
-            return Pbkdf2.derive(passphrase, salt, ITERATIONS);
+            return Pbkdf2.derive(passphrase, salt, RandomPassphrases.isGenerated(passphrase) ? RandomPassphrases.ITERATIONS : ITERATIONS);
         }
     }
 }

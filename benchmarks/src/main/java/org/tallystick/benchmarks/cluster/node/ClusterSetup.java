@@ -1,5 +1,6 @@
 package org.tallystick.benchmarks.cluster.node;
 
+import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -206,8 +207,9 @@ public final class ClusterSetup {
         return cluster.directory(node).resolve("keys.p12");
     }
 
+    /** Has the form of the passphrase that {@code tallystick init} generates. */
     static char[] passphrase(LocalCluster cluster) {
-        return HexFormat.of().formatHex(secret(cluster, "key files")).toCharArray();
+        return RandomPassphrases.from(secret(cluster, "key files")).toCharArray();
     }
 
     private static byte[] secret(LocalCluster cluster, String purpose) {

@@ -1,5 +1,6 @@
 package org.tallystick.cli;
 
+import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -229,7 +230,7 @@ final class DevnetDirectory implements AutoCloseable {
     /** Writes an open network: any node may connect, and any account may call. */
     void create(int validators, String engine, List<ContractRef> contracts) throws IOException {
         deleteUnfinishedNetwork();
-        String passphrase = TestNetworkWriter.newPassphrase();
+        String passphrase = RandomPassphrases.generate();
         writeText(path.resolve(Setting.PASSPHRASE_FILE.preset()), passphrase);
         Path accounts = AtomicFiles.createOwnerOnlyDirectory(path.resolve(ACCOUNTS_DIRECTORY));
         for (String name : ACCOUNTS) {

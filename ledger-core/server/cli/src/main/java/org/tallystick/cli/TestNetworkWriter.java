@@ -1,5 +1,6 @@
 package org.tallystick.cli;
 
+import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,6 @@ final class TestNetworkWriter {
     /** The name of the genesis file, in the network's directory and in each node's. */
     static final String GENESIS_FILE = Setting.GENESIS.preset();
 
-    private static final int PASSPHRASE_BYTES = 24;
 
     /** The backup delay is long enough for a busy machine. */
     private static final PoaSettings POA_SETTINGS = new PoaSettings(10, 500);
@@ -98,7 +98,7 @@ final class TestNetworkWriter {
         return this;
     }
 
-    /** Gives all nodes one {@linkplain #newPassphrase random passphrase}, so that each can open the others' key files. */
+    /** Gives all nodes one passphrase, so that each can open the others' key files. */
     TestNetworkWriter sharedPassphrase(String passphrase) {
         sharedPassphrase = Optional.of(passphrase);
         return this;
@@ -170,11 +170,11 @@ final class TestNetworkWriter {
     }
 
     private MemberCard writeKeys(String name, NodeSettings settings) throws IOException {
-        String passphrase = sharedPassphrase.orElseGet(TestNetworkWriter::newPassphrase);
+        String passphrase = sharedPassphrase.orElseGet(RandomPassphrases::generate);
         writeText(settings.path(Setting.PASSPHRASE_FILE), passphrase);
         PrivateKey node = PrivateKey.generate(JdkProvider.random());
         PrivateKey voting = PrivateKey.generate(JdkProvider.random());
-        KeyFile.createWithoutStretching(
+        KeyFile.create(
                 settings.path(Setting.KEYS), Map.of("node", node, "validator", voting), passphrase.toCharArray());
         new KeyUsageLog(settings.path(Setting.KEYS)).create(); // so that a quorum suffices for the first start
         PrivateKey account = writeNewKey(settings.path(Setting.ACCOUNT), NodeSettings.ACCOUNT_KEY, passphrase);
@@ -184,18 +184,11 @@ final class TestNetworkWriter {
                 new Governor(name, AccountCodec.idOf(account.publicKey()), recovery.publicKey()));
     }
 
-    /** Generates a key, and writes it to a new file under a {@linkplain #newPassphrase random passphrase}. */
+    /** Generates a key, and writes it to a new file under a passphrase. */
     static PrivateKey writeNewKey(Path file, String name, String passphrase) {
         PrivateKey key = PrivateKey.generate(JdkProvider.random());
-        KeyFile.createWithoutStretching(file, Map.of(name, key), passphrase.toCharArray());
+        KeyFile.create(file, Map.of(name, key), passphrase.toCharArray());
         return key;
-    }
-
-    /** Returns 192 random bits as text. */
-    static String newPassphrase() {
-        byte[] random = new byte[PASSPHRASE_BYTES];
-        JdkProvider.random().nextBytes(random);
-        return Base64.getUrlEncoder().encodeToString(random);
     }
 
     private void requireAbsent(Node node) {

@@ -2,6 +2,7 @@ package org.tallystick.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -143,7 +144,7 @@ final class TestnetFiles {
         writePublic(
                 "grafana/provisioning/datasources/prometheus.yaml",
                 render("grafana-datasources.yaml.txt", Map.of("host", prometheusHost)));
-        writePrivate("grafana.env", render("grafana.env.txt", Map.of("password", TestNetworkWriter.newPassphrase())));
+        writePrivate("grafana.env", render("grafana.env.txt", Map.of("password", RandomPassphrases.generate())));
     }
 
     private void writeHelmValues() throws IOException {

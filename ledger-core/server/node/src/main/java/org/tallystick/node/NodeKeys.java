@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,7 +35,6 @@ import org.tallystick.support.AtomicFiles;
  */
 final class NodeKeys {
     private static final String NODE_KEY = "node";
-    private static final int PASSPHRASE_BYTES = 24;
     private static final int MAX_CACHED_FILE_BYTES = 64 << 10;
 
     /** A key, with the hash of the file and passphrase it was loaded from. */
@@ -167,10 +167,9 @@ final class NodeKeys {
     private char[] passphraseForNewFile() {
         Path file = settings.path(Setting.PASSPHRASE_FILE);
         if (settings.usesPassphraseFile() && !Files.exists(file) && !Files.exists(settings.path(Setting.KEYS))) {
-            byte[] random = new byte[PASSPHRASE_BYTES];
-            JdkProvider.random().nextBytes(random);
+            byte[] passphrase = RandomPassphrases.generate().getBytes(StandardCharsets.UTF_8);
             try {
-                AtomicFiles.createOwnerOnly(file, Base64.getUrlEncoder().encode(random), JdkProvider.random());
+                AtomicFiles.createOwnerOnly(file, passphrase, JdkProvider.random());
             } catch (IOException e) {
                 throw unwritableDirectory(e);
             }
