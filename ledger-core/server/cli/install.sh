@@ -50,6 +50,11 @@ unpack_native_libraries() {
     zip -q -d "$home"/lib/rocksdbjni-*.jar 'librocksdbjni*'
     unzip -q -j -d "$home/native" "$home"/lib/jna-*.jar "com/sun/jna/linux-$(uname -m | tr _ -)/libjnidispatch.so"
     zip -q -d "$home"/lib/jna-*.jar '*jnidispatch*'
+    # The node also runs without these two, which do not exist for every platform.
+    unzip -q -j -d "$home/native" "$home"/lib/netty-transport-native-epoll-*-"$(uname -m | sed s/aarch/aarch_/)".jar '*.so' || true
+    if unzip -q -j -d "$home/native" "$home"/lib/AmazonCorrettoCryptoProvider-*.jar '*.so'; then
+        zip -q -d "$home"/lib/AmazonCorrettoCryptoProvider-*.jar '*.so'
+    fi
     chmod 644 "$home"/native/*
 }
 
@@ -60,7 +65,7 @@ write_launcher() {
 java=$java
 classpath='$classpath'
 export LD_LIBRARY_PATH="$home/native\${LD_LIBRARY_PATH:+:\$LD_LIBRARY_PATH}"
-JAVA_OPTS="-Djna.boot.library.path=$home/native ${1:-} \${JAVA_OPTS:-}"
+JAVA_OPTS="-Djna.boot.library.path=$home/native -Dcom.amazon.corretto.crypto.provider.useExternalLib=true ${1:-} \${JAVA_OPTS:-}"
 . $home/launch.sh
 LAUNCHER
     chmod 755 "$home/tallystick"

@@ -11,11 +11,12 @@ true 3>&2 || exec 2>/dev/null
 { true 3>&1; } 2>/dev/null || exec 1</dev/null
 { true 3<&0; } 2>/dev/null || exec 0</dev/null
 
-subcommand='' previous=''
+subcommand='' previous='' node_directory=${TALLYSTICK_DIRECTORY:-ledger}
 for word in "$@"; do
     case $previous in
-    -d | --directory | -t | --tenant) word='' ;;
-    *) case $word in -*) ;; *) subcommand=$word && break ;; esac ;;
+    -d | --directory) node_directory=$word word='' ;;
+    -t | --tenant) word='' ;;
+    *) case $word in --directory=*) node_directory=${word#*=} ;; -*) ;; *) subcommand=${subcommand:-$word} ;; esac ;;
     esac
     previous=$word
 done
@@ -29,9 +30,21 @@ case "${JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTION
 *) collector=-XX:+UseSerialGC ;;
 esac
 
+has_tenants() {
+    [ "${TALLYSTICK_TENANTS:-}" != true ] || return 0
+    [ -r "$node_directory/tallystick.properties" ] || return 1
+    while read -r line || [ -n "$line" ]; do
+        case $line in tenants*[=:\ ]true*) return 0 ;; esac
+    done <"$node_directory/tallystick.properties"
+    return 1
+}
+
 if [ "$subcommand" = run ]; then
+    # The heap starts small and grows with its live data. A host of many ledgers has a large one, which needs shorter pauses.
+    if has_tenants; then collector=''; fi
     # A node recovers from heap exhaustion automatically. Platforms set the option to crash in JAVA_TOOL_OPTIONS.
-    tuning="$compiler -XX:MaxRAMPercentage=50 -XX:-CrashOnOutOfMemoryError"
+    tuning="$compiler $collector -Xms96m -XX:MaxRAMPercentage=50 -XX:-CrashOnOutOfMemoryError"
+    tuning="$tuning -Dio.netty.jfr.enabled=false" # loading JDK Flight Recorder takes a tenth of the startup time
     trap '' HUP USR1 USR2 # also while Java starts
     export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use
 elif [ "$subcommand" = verify-poll ]; then

@@ -57,6 +57,25 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- Native signatures, for the platform of the build. Elsewhere the node uses the portable implementation. -->
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <classifier>${accp.classifier}</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-aarch_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <scope>test</scope>
@@ -113,6 +132,7 @@
                     <include>org.bouncycastle:bcutil-jdk18on</include>
                     <include>org.bouncycastle:bcpkix-jdk18on</include>
                     <include>com.google.protobuf:protobuf-java</include>
+                    <include>software.amazon.cryptools:AmazonCorrettoCryptoProvider</include>
                     <include>org.ow2.asm:asm</include>
                     <include>org.slf4j:slf4j-api</include>
                   </includes>

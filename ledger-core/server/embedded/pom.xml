@@ -44,6 +44,11 @@
           <groupId>net.java.dev.jna</groupId>
           <artifactId>jna</artifactId>
         </exclusion>
+        <exclusion>
+          <!-- It has 3 MB for one platform, and a signature that breaks a shaded jar. See docs/run/packaging.md. -->
+          <groupId>software.amazon.cryptools</groupId>
+          <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>

@@ -42,7 +42,8 @@
       <artifactId>tallystick-jackson</artifactId>
     </dependency>
     <dependency>
-      <!-- The CLI's commands run in the node's process. The application chooses its extensions and drivers itself. -->
+      <!-- The CLI's commands run in the node's process. The application chooses its extensions and drivers itself.
+           The CLI also brings native signatures and epoll. -->
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-cli</artifactId>
       <exclusions>

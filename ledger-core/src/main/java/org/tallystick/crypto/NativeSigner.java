@@ -54,9 +54,9 @@ final class NativeSigner implements Signer {
     /** Returns a native signer, or the key itself if the provider cannot be loaded or fails the self-test. */
     static Signer orKey(PrivateKey key) {
         try {
-            return of(key, NativeProvider.load());
+            return of(key, NativeProvider.loadIfHarmless());
         } catch (LedgerException e) {
-            LOG.info("signing without a native provider: {}", e.getMessage());
+            LOG.debug("signing without a native provider: {}", e.getMessage());
             return key;
         }
     }

@@ -1,6 +1,5 @@
 package org.tallystick.crypto;
 
-import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -36,6 +35,7 @@ import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.bc.BcPKCS12MacCalculatorBuilder;
 import org.bouncycastle.pkcs.bc.BcPKCS12MacCalculatorBuilderProvider;
 import org.tallystick.internal.crypto.JdkSha256Digest;
+import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 
 /**

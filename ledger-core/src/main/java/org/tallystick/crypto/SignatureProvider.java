@@ -12,7 +12,11 @@ public enum SignatureProvider {
      * path. Loading it takes a few hundred milliseconds and starts threads that run until the JVM exits.
      */
     NATIVE,
-    /** Uses {@link #NATIVE} if it is on the class path and works, otherwise {@link #PORTABLE}. */
+    /**
+     * Uses {@link #NATIVE} if it is on the class path and works, otherwise {@link #PORTABLE}. It also uses the latter with musl,
+     * and if the provider's class loader is replaced at each redeployment, which its threads would keep alive. The log names the
+     * choice and the reason.
+     */
     AUTO;
 
     /**
@@ -24,8 +28,7 @@ public enum SignatureProvider {
         return switch (this) {
             case PORTABLE -> new Ed25519Verifier();
             case NATIVE -> NativeVerifier.of(NativeProvider.load());
-            case AUTO ->
-                NativeProvider.isAvailable() ? NativeVerifier.orReference(NativeProvider::load) : new Ed25519Verifier();
+            case AUTO -> NativeVerifier.orReference(NativeProvider::loadIfHarmless);
         };
     }
 
@@ -39,7 +42,7 @@ public enum SignatureProvider {
         return switch (this) {
             case PORTABLE -> key;
             case NATIVE -> NativeSigner.of(key, NativeProvider.load());
-            case AUTO -> NativeProvider.isAvailable() ? NativeSigner.orKey(key) : key;
+            case AUTO -> NativeSigner.orKey(key);
         };
     }
 }

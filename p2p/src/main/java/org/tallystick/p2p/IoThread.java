@@ -29,6 +29,7 @@ import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
+import org.tallystick.support.ClassLoaders;
 import org.tallystick.support.LogScope;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.Scheduler;
@@ -61,7 +62,7 @@ final class IoThread {
     /** @param warnings collects the failures that every ledger on the port reports */
     IoThread(String name, NodeRuntime runtime, boolean nativeAllowed, TaskWarnings warnings) {
         this.runtime = runtime;
-        this.epoll = nativeAllowed && Epoll.isAvailable();
+        this.epoll = nativeAllowed && isEpollHarmless() && Epoll.isAvailable();
         this.thread = new AtomicReference<>();
         this.loop = newLoop(body -> newOwnThread(name, body), body -> newThread(name + "-substitute", body));
         this.owner = runtime;
@@ -91,6 +92,11 @@ final class IoThread {
         this.logScope = SystemRuntime.logScopeOf(owner);
         this.ownWarnings = new TaskWarnings();
         this.portWarnings = port.portWarnings;
+    }
+
+    /** Unloading one copy of Netty's native code can break the other copies in the JVM. */
+    private static boolean isEpollHarmless() {
+        return ClassLoaders.outlivesRedeployment(Epoll.class);
     }
 
     /** Returns a view of this thread for one ledger's tasks, so that their errors stop only that ledger. */

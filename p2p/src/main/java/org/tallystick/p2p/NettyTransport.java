@@ -172,7 +172,7 @@ public final class NettyTransport implements Transport {
                 settings.shared()));
     }
 
-    /** Returns a copy without native epoll, which is used by default where available. */
+    /** Returns a copy without native epoll, which is the default where it loads and survives redeployment. */
     public NettyTransport withoutNative() {
         requireOwnPort("withoutNative");
         return new NettyTransport(new Settings(

@@ -1,11 +1,10 @@
 package org.tallystick.internal.crypto;
 
-import org.bouncycastle.asn1.ASN1Primitive;
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.cert.CertificateException;
@@ -13,12 +12,10 @@ import java.security.cert.X509Certificate;
 import java.security.spec.EdECPrivateKeySpec;
 import java.security.spec.NamedParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
-import java.time.Instant;
 import java.util.Arrays;
-import java.util.Date;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.function.Function;
+import org.bouncycastle.asn1.ASN1Primitive;
 import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
@@ -59,12 +56,7 @@ public final class SelfSignedCertificate {
         // RFC 5280 requires a positive serial number of at most 20 bytes.
         BigInteger serial = new BigInteger(1, Arrays.copyOf(encoded, 19)).setBit(152);
         X509v3CertificateBuilder builder = new X509v3CertificateBuilder(
-                name,
-                serial,
-                time(NOT_BEFORE),
-                time(NOT_AFTER),
-                name,
-                new SubjectPublicKeyInfo(ED25519, encoded));
+                name, serial, time(NOT_BEFORE), time(NOT_AFTER), name, new SubjectPublicKeyInfo(ED25519, encoded));
         try {
             java.security.PublicKey jdkKey =
                     KeyFactory.getInstance("Ed25519", JdkProvider.EC.get()).generatePublic(keySpec(encoded));

@@ -21,7 +21,9 @@ class RandomPassphrasesTest {
             for (char other : new char[] {original == 'B' ? 'C' : 'B', '=', ' ', (char) (original + 256)}) {
                 char[] changed = passphrase.toCharArray();
                 changed[i] = other;
-                assertThat(RandomPassphrases.isGenerated(changed)).as(new String(changed)).isFalse();
+                assertThat(RandomPassphrases.isGenerated(changed))
+                        .as(new String(changed))
+                        .isFalse();
             }
         }
     }
@@ -29,7 +31,8 @@ class RandomPassphrasesTest {
     @Test
     void aChosenPassphraseOfAnyLengthIsNotTakenForOne() {
         for (int length = 0; length < 100; length++) {
-            assertThat(RandomPassphrases.isGenerated("A".repeat(length).toCharArray())).isFalse();
+            assertThat(RandomPassphrases.isGenerated("A".repeat(length).toCharArray()))
+                    .isFalse();
         }
     }
 }

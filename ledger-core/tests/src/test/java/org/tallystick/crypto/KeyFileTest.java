@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import org.bouncycastle.asn1.pkcs.Pfx;
-import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -27,10 +25,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.bouncycastle.asn1.pkcs.Pfx;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.KeyFileException.Kind;
+import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.testkit.LongRun;
@@ -73,7 +73,10 @@ class KeyFileTest {
     }
 
     private static int macIterationsOf(Path file) throws IOException {
-        return Pfx.getInstance(Files.readAllBytes(file)).getMacData().getIterationCount().intValueExact();
+        return Pfx.getInstance(Files.readAllBytes(file))
+                .getMacData()
+                .getIterationCount()
+                .intValueExact();
     }
 
     @Test

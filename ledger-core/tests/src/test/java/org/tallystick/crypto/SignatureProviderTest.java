@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.Provider;
 import java.security.Security;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 
@@ -50,6 +54,16 @@ class SignatureProviderTest {
         SignatureVerifier verifier = NativeVerifier.orReference(SignatureProviderTest::empty);
         assertThat(verifier).isNotInstanceOf(NativeVerifier.class);
         assertThat(verifier.verify(signer.publicKey(), message, signature)).isTrue();
+    }
+
+    @Test
+    void muslIsRecognisedAmongTheLibrariesOfTheProcess(@TempDir Path directory) throws IOException {
+        Path map = directory.resolve("maps");
+        assertThat(NativeProvider.isMusl(map.toString())).isFalse();
+        Files.writeString(map, "7f00-7f01 r-xp 00000000 08:01 17 /usr/lib/ld-linux-x86-64.so.2\n");
+        assertThat(NativeProvider.isMusl(map.toString())).isFalse();
+        Files.writeString(map, "7f00-7f01 r-xp 00000000 08:01 17 /lib/ld-musl-x86_64.so.1\n");
+        assertThat(NativeProvider.isMusl(map.toString())).isTrue();
     }
 
     @Test

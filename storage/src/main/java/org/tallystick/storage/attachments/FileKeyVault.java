@@ -1,6 +1,5 @@
 package org.tallystick.storage.attachments;
 
-import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -13,6 +12,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.Pbkdf2;
+import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.support.AtomicFiles;
@@ -124,7 +124,10 @@ public final class FileKeyVault implements KeyVault {
         }
 
         private byte[] derive(byte[] salt) {
-            return Pbkdf2.derive(passphrase, salt, RandomPassphrases.isGenerated(passphrase) ? RandomPassphrases.ITERATIONS : ITERATIONS);
+            return Pbkdf2.derive(
+                    passphrase,
+                    salt,
+                    RandomPassphrases.isGenerated(passphrase) ? RandomPassphrases.ITERATIONS : ITERATIONS);
         }
     }
 }

@@ -2,19 +2,20 @@ package org.tallystick.benchmarks.cluster.node;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.tallystick.node.cluster.ChildJvm;
 
 /** The JVM command line for a benchmarked node. */
 final class NodeCommand {
+    /** The options of the standalone node's {@code launch.sh}. */
+    static final List<String> MEMORY = List.of("-XX:+UseSerialGC", "-Xms96m");
+
     private NodeCommand() {}
 
     /** Returns the command without arguments; {@code libraries} is the output directory of {@link UnpackedLibraries}. */
     static ChildJvm.Command of(Path libraries) {
         ChildJvm.Command command = ChildJvm.command(ClusterNode.class).exitsOnEndOfInput();
-        // Tuned for a small footprint and fast startup: several nodes share a machine that may have only two cores. The
-        // young generation has a fixed size, so by the time it fills up, most objects allocated for a transfer are
-        // garbage and need no copying. By default it would be a third of an initially small heap.
-        command.jvmOptions("-Xms192m", "-Xmn128m", "-Xmx320m", "-XX:+UseSerialGC");
+        command.jvmOptions(MEMORY).jvmOptions("-Xmx320m"); // several nodes share the machine
         if (System.getProperty("os.name").equals("Linux")) {
             // Huge pages reduce TLB misses.
             command.jvmOptions("-XX:+UseTransparentHugePages");
@@ -28,6 +29,7 @@ final class NodeCommand {
                 "--enable-native-access=ALL-UNNAMED",
                 "-Dfile.encoding=UTF-8",
                 "-Djava.library.path=" + libraries,
+                "-Dcom.amazon.corretto.crypto.provider.useExternalLib=true",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
 
         String archive = System.getProperty("tallystick.archive", "");

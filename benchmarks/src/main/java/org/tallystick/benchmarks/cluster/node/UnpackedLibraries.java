@@ -8,20 +8,28 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
 /**
- * Unpacks the store's native library once for all nodes. By default each process unpacks its own 17 MB copy, which takes time
- * and is left behind when the process is killed.
+ * Unpacks the native libraries of the store and the signature provider once for all nodes, as the standalone node's installation
+ * does. By default each process unpacks its own copies of 27 MB, which takes time.
  */
 final class UnpackedLibraries {
+    private static final String SIGNATURE_LIBRARY =
+            "com/amazon/corretto/crypto/provider/" + System.mapLibraryName("amazonCorrettoCryptoProvider");
+
     private UnpackedLibraries() {}
 
-    /** Unpacks the library into a directory for {@code -Djava.library.path}; a no-op if it already exists or is not found. */
+    /** Unpacks the libraries into a directory for {@code -Djava.library.path}; skips one that exists already or is not found. */
     static void unpack(Path directory) throws IOException {
-        String name = Environment.getJniLibraryFileName("rocksdb");
+        unpack(Environment.getJniLibraryFileName("rocksdb"), directory);
+        unpack(SIGNATURE_LIBRARY, directory);
+    }
+
+    private static void unpack(String resource, Path directory) throws IOException {
+        String name = resource.substring(resource.lastIndexOf('/') + 1);
         Path file = directory.resolve(name);
         if (Files.exists(file)) {
             return;
         }
-        try (InputStream in = RocksDB.class.getClassLoader().getResourceAsStream(name)) {
+        try (InputStream in = RocksDB.class.getClassLoader().getResourceAsStream(resource)) {
             if (in == null) {
                 return;
             }

@@ -1,11 +1,9 @@
 package org.tallystick.cli;
 
-import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +23,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.KeyUsageLog;
+import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
@@ -46,7 +45,6 @@ final class TestNetworkWriter {
 
     /** The name of the genesis file, in the network's directory and in each node's. */
     static final String GENESIS_FILE = Setting.GENESIS.preset();
-
 
     /** The backup delay is long enough for a busy machine. */
     private static final PoaSettings POA_SETTINGS = new PoaSettings(10, 500);

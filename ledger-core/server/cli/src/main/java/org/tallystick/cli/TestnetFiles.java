@@ -2,7 +2,6 @@ package org.tallystick.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.cli.TestnetLayout.TestnetNode;
+import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.node.Setting;
 
 /**

@@ -33,6 +33,8 @@ class ProcessEnvironmentIT extends Terminal {
         }
         """;
 
+    private static final String DEVELOPMENT = "TALLYSTICK_DEVELOPMENT=true TALLYSTICK_LISTEN=127.0.0.1:0";
+
     /** Root reads every directory, unless it gives up its capabilities. */
     private static final String PLAIN_USER =
             System.getProperty("user.name").equals("root") ? "setpriv --bounding-set=-all " : "";
@@ -99,6 +101,45 @@ class ProcessEnvironmentIT extends Terminal {
     void noOptionMakesJavaExitAtAFullHeap() throws Exception {
         assertThat(run("JAVA_OPTS='-XX:+ExitOnOutOfMemoryError -XX:+PrintFlagsFinal' tallystick run --help", Exit.OK))
                 .containsPattern(" ExitOnOutOfMemoryError += false");
+    }
+
+    @Test
+    void aNodeGetsTheSerialCollectorUnlessItHasTenantsOrAnotherWasChosen() throws Exception {
+        String flags = "JAVA_OPTS='-XX:+AlwaysActAsServerClassMachine -XX:+PrintFlagsFinal' tallystick run --help";
+        assertThat(run(flags, Exit.OK)).containsPattern(" UseSerialGC += true");
+        for (String script : List.of(
+                "JAVA_TOOL_OPTIONS=-XX:+UseG1GC " + flags,
+                "TALLYSTICK_TENANTS=true " + flags,
+                "mkdir host && printf 'tenants = true' >host/tallystick.properties && " + flags + " -d host")) {
+            assertThat(run(script, Exit.OK)).as(script).containsPattern(" UseG1GC += true");
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aNodeUsesNativeSignaturesAndEpoll() throws Exception {
+        assertThat(logOfALedger("")).contains("checks single signatures", "(epoll)");
+        assertThat(logOfALedger("TALLYSTICK_SIGNATURES=portable")).doesNotContain("checks single signatures");
+    }
+
+    @Test
+    void aNodeRunsWithoutThemIfTheirLibrariesCannotBeUnpacked() throws Exception {
+        String broken = "JAVA_OPTS=\"$JAVA_OPTS -Dcom.amazon.corretto.crypto.provider.tmpdir=/dev/null"
+                + " -Dio.netty.transport.noNative=true\"";
+
+        assertThat(logOfALedger(broken)).contains("without a native provider", "temporary directory", "(nio)");
+        assertThat(run(broken + " TALLYSTICK_SIGNATURES=native " + DEVELOPMENT + " tallystick run", Exit.FAILED))
+                .contains("AmazonCorrettoCryptoProvider does not load");
+    }
+
+    /** Runs a single node until it has finalized a call. */
+    private String logOfALedger(String variables) throws Exception {
+        Process node = start("a", shell(variables + " " + DEVELOPMENT + " exec tallystick run >log 2>&1"));
+        ok("a", "status --wait --timeout 200");
+        ok("a", "call token Issue symbol=EUR amount=1 to=" + "1".repeat(64));
+        node.destroy();
+        node.waitFor();
+        return Files.readString(directory.resolve("log"));
     }
 
     @Test

@@ -1,12 +1,10 @@
 package org.tallystick.node;
 
-import org.tallystick.internal.crypto.RandomPassphrases;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +21,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.KeyUsageLog;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.signers.DeviceException;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +36,7 @@ import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
@@ -539,6 +541,7 @@ public final class NodeSettings implements AutoCloseable {
         }
         each(Setting.TRUSTING_DAYS, days -> node.trustingPeriod(Duration.ofDays(Integer.parseInt(days))));
         node.autoRejoin(flag(Setting.AUTO_REJOIN));
+        node.signatures(read(Setting.SIGNATURES, NodeSettings::signatureProvider));
         feeLimit(); // fail now on an invalid value, not at the first call
         if (flag(Setting.KEEPER)) {
             node.keeper(this::client);
@@ -550,6 +553,15 @@ public final class NodeSettings implements AutoCloseable {
                 .identity(identity())
                 .attachments(disk.attachments(), vaults.apply(file(TenantFiles.VAULT)))
                 .engine(BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new));
+    }
+
+    private static SignatureProvider signatureProvider(String name) {
+        return switch (name.toLowerCase(Locale.ROOT)) {
+            case "auto" -> SignatureProvider.AUTO;
+            case "native" -> SignatureProvider.NATIVE;
+            case "portable" -> SignatureProvider.PORTABLE;
+            default -> throw new IllegalArgumentException("it must be auto, native or portable");
+        };
     }
 
     Path watermarkFile(Hash chainId) {

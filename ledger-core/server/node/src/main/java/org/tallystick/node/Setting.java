@@ -96,6 +96,8 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
             "Trusting period in days, after which startup needs a newer checkpoint; derived from the genesis if empty");
     public static final Setting AUTO_REJOIN = builtIn(
             "auto-rejoin", "true", "Whether a validator that cannot reproduce a contract call rejoins from a snapshot");
+    public static final Setting SIGNATURES = builtIn(
+            "signatures", "auto", "The Ed25519 implementation: native, portable, or auto for native where it loads");
     public static final Setting RECOVERIES =
             builtIn("recoveries", "", "Ids of the recoveries that the node may follow", Trait.LIST);
     public static final Setting GOVERNOR = builtIn(
