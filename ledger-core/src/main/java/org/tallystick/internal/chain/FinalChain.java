@@ -2,7 +2,6 @@ package org.tallystick.internal.chain;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -251,7 +250,7 @@ public final class FinalChain {
         try {
             store.commit(batch);
             tree.committed();
-            cache.committed(path.stream().map(BlockState::changes).toList(), target.tree()::lacks);
+            cache.committed(changes, target.tree()::lacks);
             pruned.run();
             historyStep.committed().run();
             head = target;
@@ -307,11 +306,10 @@ public final class FinalChain {
                 all.add(new Located(transaction.id(), new Columns.Location(block.height(), index++)));
             }
         }
-        all.sort(Comparator.comparing(Located::id));
-        all.forEach(located -> batch.put(
-                ColumnFamily.TRANSACTIONS,
-                located.id().toArray(),
-                located.location().encode()));
+        all.sort((located, other) -> located.id().compareTo(other.id()));
+        for (Located located : all) {
+            batch.put(ColumnFamily.TRANSACTIONS, located.id().toArray(), located.location().encode());
+        }
     }
 
     static void putHead(WriteBatch batch, long height, MerkleFrontier history) {

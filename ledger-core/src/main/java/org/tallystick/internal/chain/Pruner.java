@@ -53,6 +53,9 @@ final class Pruner {
      * @return a callback to run after the batch is committed
      */
     Runnable prune(WriteBatch batch, BlockHeader head, long alsoRemoved) {
+        if (alsoRemoved == 0 && retention.keepsAllBlocks()) {
+            return () -> {};
+        }
         Columns.Retained next = new Columns.Retained(retained.from(), retained.removedBytes() + alsoRemoved);
         for (int i = 0; i < MAX_PER_BLOCK && !shouldRetain(retention, next.from(), Optional.empty(), head); i++) {
             next = new Columns.Retained(next.from() + 1, next.removedBytes() + remove(batch, next.from()));

@@ -1,9 +1,6 @@
 package org.tallystick.internal.chain;
 
 import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.tallystick.internal.index.HashIndex;
 import org.tallystick.internal.state.HashedKey;
@@ -78,12 +75,12 @@ final class StateCache implements StateReads {
         return read;
     }
 
-    /** Applies the changes of committed blocks, oldest first; {@code certain} is as in {@link #setAbsenceFilter}. */
-    synchronized void committed(List<Map<HashedKey, Optional<Bytes>>> blocks, Predicate<Hash> certain) {
+    /** Applies the changes of committed blocks; {@code certain} is as in {@link #setAbsenceFilter}. */
+    synchronized void committed(StateChanges changes, Predicate<Hash> certain) {
         commits++;
         absenceFilter = certain;
-        for (Map<HashedKey, Optional<Bytes>> changes : blocks) {
-            changes.forEach((key, value) -> insert(key.hash(), value.orElse(null)));
+        for (int i = 0; i < changes.size(); i++) {
+            insert(changes.key(i), changes.value(i));
         }
     }
 

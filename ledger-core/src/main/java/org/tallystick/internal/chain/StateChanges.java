@@ -11,6 +11,7 @@ import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.state.StateRecords;
 import org.tallystick.internal.state.StateRows;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.WriteBatch;
 
 /** The state changes of a sequence of blocks, sorted by hashed key for efficient insertion, and then by block. */
@@ -20,7 +21,8 @@ final class StateChanges {
 
     private final List<Change> ascending = new ArrayList<>();
 
-    private record Change(HashedKey key, Optional<Bytes> value, long height) {}
+    /** The value is null for a removal. */
+    private record Change(HashedKey key, Bytes value, long height) {}
 
     /** Receives the value that a key had before a block changed it. */
     @FunctionalInterface
@@ -34,7 +36,9 @@ final class StateChanges {
     /** Collects the changes of the given blocks, oldest first. */
     static StateChanges of(Iterable<BlockState> path) {
         StateChanges all = new StateChanges();
-        path.forEach(block -> all.add(block.changes(), block.height()));
+        for (BlockState block : path) {
+            all.add(block.changes(), block.height());
+        }
         all.ascending.sort(BY_KEY); // stable: preserves block order per key
         return all;
     }
@@ -48,11 +52,20 @@ final class StateChanges {
     }
 
     private void add(Map<HashedKey, Optional<Bytes>> changes, long height) {
-        changes.forEach((key, value) -> ascending.add(new Change(key, value, height)));
+        changes.forEach((key, value) -> ascending.add(new Change(key, value.orElse(null), height)));
     }
 
     int size() {
         return ascending.size();
+    }
+
+    Hash key(int index) {
+        return ascending.get(index).key().hash();
+    }
+
+    /** Returns the value of a change, or null for a removal. */
+    Bytes value(int index) {
+        return ascending.get(index).value();
     }
 
     /** Writes the latest value of each key. */
@@ -63,9 +76,7 @@ final class StateChanges {
                     && change.key().equals(ascending.get(i + 1).key())) {
                 continue;
             }
-            byte[] record = change.value()
-                    .map(value -> StateRecords.record(change.key().key(), value))
-                    .orElse(null);
+            byte[] record = change.value() == null ? null : StateRecords.record(change.key().key(), change.value());
             rows.put(batch, change.key().hash(), record);
         }
     }
@@ -76,7 +87,7 @@ final class StateChanges {
         Bytes had = null;
         for (Change change : ascending) {
             had = change.key().equals(last) ? had : before.get(change.key());
-            Bytes has = change.value().orElse(null);
+            Bytes has = change.value();
             if (had == null ? has != null : !had.equals(has)) {
                 listener.value(change.key(), change.height(), had);
             }

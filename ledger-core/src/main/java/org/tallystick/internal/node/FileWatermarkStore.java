@@ -21,20 +21,42 @@ import org.tallystick.support.AtomicFiles;
 
 /**
  * Stores each chain's watermark in a file named by the chain id. A file is created atomically, and then overwritten in place
- * without a sync. It is smaller than a disk sector, so a write is not torn. No file stays open.
- *
- * @param directory created at the first write
+ * without a sync. It is smaller than a disk sector, so a write is not torn. No file stays open, so one that is deleted or
+ * replaced while the node runs is written again with the next vote.
  */
-public record FileWatermarkStore(Path directory) implements WatermarkStore {
+public final class FileWatermarkStore implements WatermarkStore {
     private static final byte TAG = 1;
     private static final byte TAG_UNUSED = 2;
     private static final int POSITION_BYTES = 2 * Long.BYTES + Integer.BYTES;
     private static final int HEADER_BYTES = 1 + Hash.SIZE;
     private static final int FILE_BYTES = HEADER_BYTES + 2 * POSITION_BYTES + Long.BYTES + Integer.BYTES;
 
+    private record ChainFile(Hash chainId, Path file) {}
+
+    private final Path directory;
+    private volatile ChainFile lastUsed;
+
+    /** @param directory created at the first write */
+    public FileWatermarkStore(Path directory) {
+        this.directory = directory;
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    private Path fileOf(Hash chainId) {
+        ChainFile last = lastUsed;
+        if (last == null || !last.chainId().equals(chainId)) {
+            last = new ChainFile(chainId, directory.resolve(chainId.toHex()));
+            lastUsed = last;
+        }
+        return last.file();
+    }
+
     @Override
     public Optional<SigningWatermark> read(Hash chainId) {
-        Path file = directory.resolve(chainId.toHex());
+        Path file = fileOf(chainId);
         try {
             return Optional.of(OwnerOnlyFile.read(file, FILE_BYTES)
                     .flatMap(content -> decode(chainId, content))
@@ -51,7 +73,7 @@ public record FileWatermarkStore(Path directory) implements WatermarkStore {
 
     @Override
     public void write(Hash chainId, SigningWatermark watermark) {
-        Path file = directory.resolve(chainId.toHex());
+        Path file = fileOf(chainId);
         byte[] content = encode(chainId, watermark);
         try {
             // Unlike a channel, a stream stays open when its thread is interrupted.

@@ -56,7 +56,7 @@ class StateCacheTest {
         } else {
             rows.put(key.hash(), StateRecords.record(key.key(), value));
         }
-        cache.committed(List.of(Map.of(key, Optional.ofNullable(value))), absent -> false);
+        cache.committed(StateChanges.ofGenesis(Map.of(key, Optional.ofNullable(value))), absent -> false);
     }
 
     @Test
@@ -72,6 +72,7 @@ class StateCacheTest {
     void whatWasAbsentBeforeACommitIsNotRememberedAsAbsentAfterIt() {
         cache.setAbsenceFilter(hash -> {
             write(key(1), Bytes.utf8("new"));
+            cache.committed(fillers(), absent -> false);
             cache.committed(fillers(), absent -> false); // drives it out again
             return true;
         });
@@ -79,12 +80,12 @@ class StateCacheTest {
         assertThat(cache.get(key(1))).isEqualTo(Bytes.utf8("new"));
     }
 
-    private static List<Map<HashedKey, Optional<Bytes>>> fillers() {
+    private static StateChanges fillers() {
         Map<HashedKey, Optional<Bytes>> many = new HashMap<>();
         for (int i = 1_000; i < 2_000; i++) {
             many.put(key(i), Optional.of(Bytes.wrap(new byte[100])));
         }
-        return List.of(many, many);
+        return StateChanges.ofGenesis(many);
     }
 
     @Test
@@ -136,7 +137,7 @@ class StateCacheTest {
             Bytes value = Bytes.wrap(
                     ByteBuffer.allocate(8 + random.nextInt(40)).putLong(version).array());
             stored.put(key(number).hash(), StateRecords.record(key(number).key(), value));
-            shared.committed(List.of(Map.of(key(number), Optional.of(value))), absent -> false);
+            shared.committed(StateChanges.ofGenesis(Map.of(key(number), Optional.of(value))), absent -> false);
             committed.set(number, version);
         }
         over.set(true);
@@ -175,7 +176,7 @@ class StateCacheTest {
         StateCache other = new StateCache(store, 10_000, 1);
         afterReading = () -> {
             rows.put(key(1).hash(), StateRecords.record(key(1).key(), Bytes.utf8("new")));
-            other.committed(List.of(Map.of(key(1), Optional.of(Bytes.utf8("new")))), absent -> false);
+            other.committed(StateChanges.ofGenesis(Map.of(key(1), Optional.of(Bytes.utf8("new")))), absent -> false);
         };
         assertThat(other.get(key(1))).as("as of the block before").isEqualTo(Bytes.utf8("old"));
         afterReading = () -> {};
