@@ -308,7 +308,10 @@ public final class FinalChain {
         }
         all.sort((located, other) -> located.id().compareTo(other.id()));
         for (Located located : all) {
-            batch.put(ColumnFamily.TRANSACTIONS, located.id().toArray(), located.location().encode());
+            batch.put(
+                    ColumnFamily.TRANSACTIONS,
+                    located.id().toArray(),
+                    located.location().encode());
         }
     }
 

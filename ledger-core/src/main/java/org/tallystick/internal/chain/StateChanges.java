@@ -76,7 +76,9 @@ final class StateChanges {
                     && change.key().equals(ascending.get(i + 1).key())) {
                 continue;
             }
-            byte[] record = change.value() == null ? null : StateRecords.record(change.key().key(), change.value());
+            byte[] record = change.value() == null
+                    ? null
+                    : StateRecords.record(change.key().key(), change.value());
             rows.put(batch, change.key().hash(), record);
         }
     }

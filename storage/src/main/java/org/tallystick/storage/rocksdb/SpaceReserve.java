@@ -3,9 +3,9 @@ package org.tallystick.storage.rocksdb;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.SplittableRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,13 +55,23 @@ record SpaceReserve(Path file) {
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
             out.setLength(Math.min(size, target));
             out.seek(out.length());
-            byte[] part = new byte[BUFFER_BYTES];
-            new SplittableRandom(0).nextBytes(part); // so that the file system cannot compress it
+            byte[] part = incompressible();
             for (long left = target - size; left > 0; left -= part.length) {
                 out.write(part, 0, (int) Math.min(left, part.length));
             }
         } catch (IOException e) {
             LOG.debug("cannot resize {}", file, e);
         }
+    }
+
+    /** Returns bytes that a file system cannot compress, from Marsaglia's xorshift. */
+    private static byte[] incompressible() {
+        ByteBuffer out = ByteBuffer.allocate(BUFFER_BYTES);
+        for (long state = 1; out.hasRemaining(); out.putLong(state)) {
+            state ^= state << 13;
+            state ^= state >>> 7;
+            state ^= state << 17;
+        }
+        return out.array();
     }
 }
