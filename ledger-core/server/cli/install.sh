@@ -71,10 +71,13 @@ LAUNCHER
     chmod 755 "$home/tallystick"
 }
 
-# Runs a ledger of one node for a moment. The caller's environment could name a real node's files, so none of it is passed on.
-list_classes() {
+# train SECONDS JVM_OPTIONS
+# Runs a temporary network under load, and then a node and two commands.
+# The caller's environment could name a real node's files, so none of it is passed on.
+train() {
+    rm -rf ledger
     env -i TALLYSTICK_DEVELOPMENT=true TALLYSTICK_LISTEN=127.0.0.1:0 TALLYSTICK_GATEWAY_LISTEN=127.0.0.1:0 \
-        JAVA_OPTS='-XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList=classes' "$home/tallystick" run >log 2>&1 &
+        JAVA_OPTS="-Xmx512m $2" "$home/tallystick" run --train "$1" >log 2>&1 &
     node=$!
     {
         env -i "$home/tallystick" status --wait --timeout 300 &&
@@ -86,9 +89,28 @@ list_classes() {
 }
 
 # Options in the environment could name a second collector.
-dump_archive() {
-    env -i "$java" -Xshare:dump -Xmx256m -XX:+UseSerialGC -XX:-CreateCoredumpOnCrash -XX:SharedClassListFile="$1" \
-        --enable-native-access=ALL-UNNAMED -XX:SharedArchiveFile="$home/classes.jsa" -cp "$classpath" >/dev/null 2>&1
+dump() {
+    env -i "$java" -Xmx256m -XX:+UseSerialGC -XX:-CreateCoredumpOnCrash --enable-native-access=ALL-UNNAMED \
+        "$@" -cp "$classpath" >/dev/null 2>&1
+}
+
+# From Java 25 on, an ahead-of-time cache holds linked classes and the method profiles of the training.
+create_cache() {
+    env -i "$java" -XX:+PrintFlagsFinal -version 2>&1 | grep -q AOTCacheOutput || return 1
+    train 15 '-XX:AOTMode=record -XX:AOTConfiguration=training.conf'
+    dump -XX:AOTMode=create -XX:AOTConfiguration=training.conf -XX:AOTCache=classes.aot && mv classes.aot "$home"
+}
+
+create_archive() {
+    train 1 '-XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList=classes'
+    grep -v '^@' classes >without-lambdas || true # some builds of JDK 17 crash on those lines
+    for list in classes without-lambdas; do
+        if dump -Xshare:dump -XX:SharedClassListFile=$list -XX:SharedArchiveFile=classes.jsa; then
+            mv classes.jsa "$home"
+            return
+        fi
+    done
+    return 1
 }
 
 install -D -m 644 -t "$home/lib" "$module/target/cli.jar" "$module"/target/lib/*
@@ -101,14 +123,13 @@ touch -t 202601010000 "$home"/lib/*
 classpath=$(printf '%s:' "$home"/lib/*)
 classpath=${classpath%:}
 write_launcher
-list_classes
 
-grep -v '^@' classes >without-lambdas || true # some builds of JDK 17 crash on those lines
-if dump_archive classes || dump_archive without-lambdas; then
+if create_cache; then
+    archive=-XX:AOTCache=$home/classes.aot
+elif create_archive; then
     archive=-XX:SharedArchiveFile=$home/classes.jsa
 else
     archive=
-    rm -f "$home/classes.jsa"
     echo 'This Java cannot archive classes, so the program starts more slowly.' >&2
 fi
 mkdir "$home/application"

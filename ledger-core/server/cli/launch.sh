@@ -40,10 +40,11 @@ has_tenants() {
 }
 
 if [ "$subcommand" = run ]; then
-    # The heap starts small and grows with its live data. A host of many ledgers has a large one, which needs shorter pauses.
-    if has_tenants; then collector=''; fi
+    # The heap starts small, and grows while collections take over 5 % of the time.
+    # A host of many ledgers has a large heap, and keeps the JVM's default collector for its shorter pauses.
+    if [ -z "$collector" ] || has_tenants; then collector=''; else collector='-XX:+UseParallelGC -XX:GCTimeRatio=19'; fi
     # A node recovers from heap exhaustion automatically. Platforms set the option to crash in JAVA_TOOL_OPTIONS.
-    tuning="$compiler $collector -Xms96m -XX:MaxRAMPercentage=50 -XX:-CrashOnOutOfMemoryError"
+    tuning="$compiler $collector -Xms64m -XX:MaxRAMPercentage=50 -XX:-CrashOnOutOfMemoryError"
     tuning="$tuning -Dio.netty.jfr.enabled=false" # loading JDK Flight Recorder takes a tenth of the startup time
     trap '' HUP USR1 USR2 # also while Java starts
     export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use

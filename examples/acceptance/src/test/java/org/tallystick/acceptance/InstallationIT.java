@@ -19,17 +19,22 @@ class InstallationIT {
         ProcessBuilder install = install(home);
         install.environment().put("TALLYSTICK_DIRECTORY", realNode.toString());
         install.environment().put("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC");
+        install.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        String archive = Runtime.version().feature() >= 25 ? "classes.aot" : "classes.jsa";
 
         Programs.run(install);
 
         assertThat(realNode).doesNotExist();
         assertThat(home.toFile().list())
-                .containsExactlyInAnyOrder("tallystick", "launch.sh", "lib", "native", "application", "classes.jsa");
+                .containsExactlyInAnyOrder("tallystick", "launch.sh", "lib", "native", "application", archive);
+        assertThat(home.resolve("native").toFile().list())
+                .contains("libamazonCorrettoCryptoProvider.so")
+                .anyMatch(name -> name.startsWith("libnetty_transport_native_epoll"));
         assertThat(classesOfInit(home, "assen"))
                 .contains("org.tallystick.cli.TallystickCli source: shared objects file")
                 .contains("org.bouncycastle.math.ec.rfc8032.Ed25519 source: shared objects file");
 
-        Files.delete(home.resolve("classes.jsa"));
+        Files.delete(home.resolve(archive));
         assertThat(classesOfInit(home, "breda")).contains("org.tallystick.cli.TallystickCli source: file:");
     }
 

@@ -8,7 +8,7 @@ import org.tallystick.node.cluster.ChildJvm;
 /** The JVM command line for a benchmarked node. */
 final class NodeCommand {
     /** The options of the standalone node's {@code launch.sh}. */
-    static final List<String> MEMORY = List.of("-XX:+UseSerialGC", "-Xms96m");
+    static final List<String> MEMORY = List.of("-XX:+UseParallelGC", "-XX:GCTimeRatio=19", "-Xms64m");
 
     private NodeCommand() {}
 
@@ -16,14 +16,9 @@ final class NodeCommand {
     static ChildJvm.Command of(Path libraries) {
         ChildJvm.Command command = ChildJvm.command(ClusterNode.class).exitsOnEndOfInput();
         command.jvmOptions(MEMORY).jvmOptions("-Xmx320m"); // several nodes share the machine
-        if (System.getProperty("os.name").equals("Linux")) {
-            // Huge pages reduce TLB misses.
-            command.jvmOptions("-XX:+UseTransparentHugePages");
-        }
         // On a remote host standard output carries responses, so JVM messages go to standard error.
         command.jvmOptions("-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=warning:stderr");
         command.jvmOptions(
-                "-Xshare:auto",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Dio.netty.jfr.enabled=false", // loading JDK Flight Recorder takes a tenth of the startup time
                 "--enable-native-access=ALL-UNNAMED",

@@ -47,6 +47,10 @@ final class RunCommand implements Local {
     @Option(names = SUPERVISED, hidden = true)
     private boolean isSupervised;
 
+    /** For the installation script: the seconds of {@link TrainingLoad} before the node starts. */
+    @Option(names = "--train", paramLabel = "SECONDS", hidden = true)
+    private int trainingSeconds;
+
     @Override
     public Reply run(TallystickCli program) throws Exception {
         Optional<Path> devnet = isSupervised ? Optional.empty() : DevnetDirectory.devnetOf(program.home());
@@ -58,6 +62,9 @@ final class RunCommand implements Local {
         program.serveUntil(() -> end.complete(Reply.ok("The node has stopped.")));
         NodeSettings settings = program.startLog();
         log.info("{}", BuildInfo.current().describe());
+        if (trainingSeconds > 0) {
+            TrainingLoad.run(settings.file("training"), Duration.ofSeconds(trainingSeconds));
+        }
         LogScope logScope = program.processLogScope();
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
                 body -> new Thread(() -> logScope.run(body), "tallystick-timer"));

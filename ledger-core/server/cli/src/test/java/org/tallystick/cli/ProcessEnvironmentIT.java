@@ -104,9 +104,9 @@ class ProcessEnvironmentIT extends Terminal {
     }
 
     @Test
-    void aNodeGetsTheSerialCollectorUnlessItHasTenantsOrAnotherWasChosen() throws Exception {
+    void aNodeGetsTheParallelCollectorUnlessItHasTenantsOrAnotherWasChosen() throws Exception {
         String flags = "JAVA_OPTS='-XX:+AlwaysActAsServerClassMachine -XX:+PrintFlagsFinal' tallystick run --help";
-        assertThat(run(flags, Exit.OK)).containsPattern(" UseSerialGC += true");
+        assertThat(run(flags, Exit.OK)).containsPattern(" UseParallelGC += true");
         for (String script : List.of(
                 "JAVA_TOOL_OPTIONS=-XX:+UseG1GC " + flags,
                 "TALLYSTICK_TENANTS=true " + flags,
