@@ -128,7 +128,7 @@ class ProcessEnvironmentIT extends Terminal {
                 + " -Dio.netty.transport.noNative=true\"";
 
         assertThat(logOfALedger(broken)).contains("without a native provider", "temporary directory", "(nio)");
-        assertThat(run(broken + " TALLYSTICK_SIGNATURES=native " + DEVELOPMENT + " tallystick run", Exit.FAILED))
+        assertThat(run(broken + " TALLYSTICK_SIGNATURES=native " + DEVELOPMENT + " tallystick run", Exit.USAGE))
                 .contains("AmazonCorrettoCryptoProvider does not load");
     }
 
