@@ -33,8 +33,8 @@ final class CommitLog implements AutoCloseable {
     static final int SALT_BYTES = Long.BYTES;
     static final int FRAME_HEADER = SALT_BYTES + 2 * Integer.BYTES;
 
-    /** Bounds the replay, the buffer, and the pause of the commit that finds the log full. */
-    static final int MAX_CAPACITY = 1 << 20;
+    /** Bounds the replay, the memory, and the pause of the commit that finds the log full. */
+    static final int MAX_CAPACITY = 512 << 10;
 
     private static final ThrottledLogger LOG = ThrottledLogger.of(CommitLog.class);
 

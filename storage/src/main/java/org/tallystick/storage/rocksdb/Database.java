@@ -269,9 +269,7 @@ final class Database implements AutoCloseable {
         if (isForPruning) {
             return 0;
         }
-        return memory.isShared()
-                ? SHARED_LOG_CAPACITY
-                : Math.min(CommitLog.MAX_CAPACITY, Long.highestOneBit(options.writeBufferBytes() / 8));
+        return memory.isShared() ? SHARED_LOG_CAPACITY : CommitLog.MAX_CAPACITY;
     }
 
     /** Returns the salt of the last {@link #write}, or null if there was none. */

@@ -5,7 +5,7 @@ package org.tallystick.storage.rocksdb;
  * before it returns.
  *
  * @param writeBufferBytes memtable memory for all column families; 4 MiB to 64 MiB. The write-ahead log is kept below about
- *     twice this. The latest commits take another eighth of this on the heap, at most 1 MiB
+ *     twice this. The latest commits take up to another 512 KiB on the heap
  * @param blockCacheBytes the cache for blocks, indexes and filters of SST files; 1 MiB to 64 GiB
  * @param maxOpenFiles the maximum number of open SST files; 32 to 65,536
  * @param backgroundJobs concurrent flushes and compactions; 1 to 16. They run on a process-wide RocksDB thread pool, which is

@@ -25,7 +25,7 @@ final class KilledWriter {
     static final List<String> STATE = List.of("a", "b", "c", "d", "e");
 
     private static final int MAX_BODY = 200_000;
-    private static final int MAX_LOGGED_BODY = 100_000;
+    private static final int MAX_LOGGED_BODY = 60_000;
     private static final int MAX_VOTE = 20_000;
     private static final int KEPT_VOTES = 50;
 
