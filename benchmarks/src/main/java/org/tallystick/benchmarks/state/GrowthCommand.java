@@ -64,7 +64,7 @@ public final class GrowthCommand implements Callable<Integer> {
             names = "--blocks",
             paramLabel = "N",
             description = "Measured blocks at each size, after half as many for warm-up. Default: ${DEFAULT-VALUE}.")
-    private int blocks = 300;
+    private int blocks = 200;
 
     @Option(names = "--block", paramLabel = "N", description = "Transfers in a block. Default: ${DEFAULT-VALUE}.")
     private int blockSize = 500;
