@@ -12,6 +12,7 @@ import org.tallystick.api.Retention;
 import org.tallystick.benchmarks.fixture.BenchLedger;
 import org.tallystick.benchmarks.fixture.Transfers;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.internal.codec.EncodedTransaction;
@@ -82,14 +83,19 @@ final class GrowingLedger implements AutoCloseable {
                         : StateKey.lane(account, 0));
     }
 
-    /** Adds accounts. Each block covers one range of key hashes, so that it changes only a small part of the trie. */
+    /** Divides each subtree into equal ranges. The first bytes of a hash name the subtree, so all balances share them. */
+    static short partitionOf(HashedKey key, int partitions) {
+        int position = ByteBuffer.wrap(key.hash().toArray()).getChar(StateKeys.SUBTREE_BITS / Byte.SIZE);
+        return (short) ((position * partitions) >> Character.SIZE);
+    }
+
+    /** Adds accounts. Each block covers one partition, so that it changes only a small part of the trie. */
     void growTo(int total) {
         int first = accounts * ENTRIES_PER_ACCOUNT;
         short[] partitionOf = new short[total * ENTRIES_PER_ACCOUNT - first];
         int partitions = Math.min(MAX_PARTITIONS, 1 + partitionOf.length / ENTRIES_PER_FILLING_BLOCK);
         for (int i = 0; i < partitionOf.length; i++) {
-            int prefix = ByteBuffer.wrap(stateKey(first + i).hash().toArray()).getChar();
-            partitionOf[i] = (short) ((prefix * partitions) >> Character.SIZE);
+            partitionOf[i] = partitionOf(stateKey(first + i), partitions);
         }
         for (int partition = 0; partition < partitions; partition++) {
             Map<HashedKey, Optional<Bytes>> entries = new TreeMap<>();

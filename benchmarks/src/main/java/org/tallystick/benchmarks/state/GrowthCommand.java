@@ -56,15 +56,15 @@ public final class GrowthCommand implements Callable<Integer> {
             names = "--accounts",
             paramLabel = "N",
             split = ",",
-            defaultValue = "10000,30000,100000,300000,1000000,3000000,10000000",
-            description = "The sizes to measure, in ascending order. Default: seven from 10,000 to 10 million.")
+            defaultValue = "10000,100000,300000,1000000,10000000",
+            description = "The sizes to measure, in ascending order. Default: five from 10,000 to 10 million.")
     private List<Integer> sizes;
 
     @Option(
             names = "--blocks",
             paramLabel = "N",
             description = "Measured blocks at each size, after half as many for warm-up. Default: ${DEFAULT-VALUE}.")
-    private int blocks = 200;
+    private int blocks = 100;
 
     @Option(names = "--block", paramLabel = "N", description = "Transfers in a block. Default: ${DEFAULT-VALUE}.")
     private int blockSize = 500;

@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +41,17 @@ class GrowthCommandTest {
                 .parse(out.resolve("growth.svg").toFile());
         assertThat(svg.getDocumentElement().getElementsByTagName("svg").getLength())
                 .isEqualTo(3);
+    }
+
+    /** Otherwise one block would hold all balances, and exhaust the heap. */
+    @Test
+    void theKeysOfOneContractAreSpreadOverAllPartitions() {
+        int[] sizes = new int[4];
+        for (int key = 0; key < 400; key++) {
+            sizes[GrowingLedger.partitionOf(StateWorkload.key(key), sizes.length)]++;
+        }
+
+        assertThat(Arrays.stream(sizes)).allMatch(size -> size > 50);
     }
 
     @Test
