@@ -107,8 +107,8 @@ final class EngineMutants {
                     new Edit(CORE + "internal/engine/DurableEffectQueue.java", "persist(batch);", ""),
                     new Edit(
                             CORE + "internal/engine/DurableEffectQueue.java",
-                            ".forEach(effectHandler); } }",
-                            ".forEach(effectHandler); } persist(batch); }")),
+                            "effectHandler.accept(effect); } } }",
+                            "effectHandler.accept(effect); } } persist(batch); }")),
             Mutant.of(
                     "journal forgets what is still open",
                     new Edit(
