@@ -60,7 +60,7 @@ public final class TestnetBenchCommand implements Callable<Integer> {
     @Option(
             names = "--cli",
             paramLabel = "FILE",
-            description = "The tallystick command, such as one that install.sh has written. Default: this checkout's.")
+            description = "The CLI to run, such as one that install.sh has written. Default: this checkout's.")
     private Path cli;
 
     @Option(
