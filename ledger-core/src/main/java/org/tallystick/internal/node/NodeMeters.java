@@ -55,9 +55,13 @@ final class NodeMeters {
         verification = new DurationMeter(nanoTime);
     }
 
-    /** Returns the time that the node has recently needed to execute and commit a block. */
+    /**
+     * Estimates the fixed cost of a block from recent ones. Execution counts for no more than the commit, since batching saves
+     * nothing of what expensive calls take.
+     */
     int blockCostMillis() {
-        return (int) Math.min(Integer.MAX_VALUE, (execution.recentNanos() + sync.recentNanos()) / 1_000_000);
+        long commit = sync.recentNanos();
+        return (int) Math.min(Integer.MAX_VALUE, (commit + Math.min(commit, execution.recentNanos())) / 1_000_000);
     }
 
     SignatureVerifier timed(SignatureVerifier verifier) {

@@ -107,8 +107,8 @@ public sealed interface EngineEvent {
      * The number of pending transactions that are ready for ordering, based on the final state. Sent when new ones arrive and
      * when the count drops to zero.
      *
-     * @param blockCostMillis the time that this node has recently needed to execute and commit a block, rounded down; an engine
-     *     may batch for longer while blocks are expensive
+     * @param blockCostMillis the time that this node has recently needed to execute and commit a block, rounded down. Execution
+     *     counts for no more than the commit. An engine may batch for longer while blocks are expensive
      */
     record PendingTransactions(int readyTransactions, int blockCostMillis) implements EngineEvent {
         /** Creates the event of a node on which blocks take no time. */
