@@ -201,7 +201,19 @@ public final class ReportExchange {
 
     /** Sends a report to each peer that has an outdated one, or none. */
     public synchronized void sendChanges(OwnState own) {
-        if (peers.isEmpty()) {
+        send(own, peers);
+    }
+
+    /** Sends a new peer its first report. The others learn of it in the next round, or n connections would cost n² reports. */
+    public synchronized void sendFirst(NodeId peer, OwnState own) {
+        PeerState state = peers.get(peer);
+        if (state != null) {
+            send(own, Map.of(peer, state));
+        }
+    }
+
+    private void send(OwnState own, Map<NodeId, PeerState> receivers) {
+        if (receivers.isEmpty()) {
             return;
         }
         ValidatorSet validators = own.validators();
@@ -212,7 +224,7 @@ public final class ReportExchange {
             heard.set(i, state != null && state.isConnected && own.isHeard().test(node));
         }
         Set<NodeId> duplicated = duplicated();
-        peers.forEach((peer, state) -> {
+        receivers.forEach((peer, state) -> {
             NodeReport report = new NodeReport(
                     own.condition(),
                     own.hasStopped(),

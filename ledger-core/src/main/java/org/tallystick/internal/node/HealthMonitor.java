@@ -105,7 +105,12 @@ record HealthMonitor(
         reports.round(ownState(), isIdle);
     }
 
-    /** Reports this node's condition at once: to a new peer, or before it leaves the network after a failure. */
+    /** Reports this node's condition to a new peer. */
+    void sendFirstReport(NodeId peer) {
+        reports.sendFirst(peer, ownState());
+    }
+
+    /** Reports this node's condition at once, before it leaves the network after a failure. */
     void sendReports() {
         reports.sendChanges(ownState());
     }

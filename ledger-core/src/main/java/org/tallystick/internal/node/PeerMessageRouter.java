@@ -137,7 +137,7 @@ final class PeerMessageRouter implements NetworkListener {
 
     private void sendInitialMessages(NodeId peer) {
         peerNetwork.send(peer, MessageKind.STATUS, health.status());
-        health.sendReports();
+        health.sendFirstReport(peer);
         driver.post(new EngineEvent.PeerConnected(peer));
         evidence.onConnected(peer);
         forkDetector.connected(peer);

@@ -104,6 +104,16 @@ class ReportExchangeTest {
     }
 
     @Test
+    void aNewConnectionCostsOneReportAndTheOtherPeersWaitForTheNextRound() {
+        exchange.onConnected(OBSERVER);
+        exchange.sendFirst(OBSERVER, new ReportExchange.OwnState(NodeCondition.NORMAL, false, VALIDATORS, any -> true));
+        assertThat(sent).hasSize(1);
+
+        rounds(1, /* isIdle= */ false);
+        assertThat(sent).hasSize(2);
+    }
+
+    @Test
     void aDelayedReportIsNoClockSkewButASetClockIs() {
         exchange.onReport(PEER, report(false, 0, 0));
         rounds(20, /* isIdle= */ false);
