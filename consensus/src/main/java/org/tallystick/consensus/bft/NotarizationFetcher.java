@@ -13,25 +13,46 @@ import org.tallystick.model.NodeId;
 final class NotarizationFetcher {
     private final Core core;
     private final long[] announced; // by validator, the highest view of its finalize votes since the last request; or 0
+    private final long[] disputed; // by validator, the highest view for which it got an immediate request; or 0
     private long highest;
     private boolean isArmed;
 
     NotarizationFetcher(Core core) {
         this.core = core;
         this.announced = new long[core.committee().size()];
+        this.disputed = new long[announced.length];
     }
 
     /** Notes a vote from the network, however far ahead its view is. */
     void onVote(Vote vote, NodeId from) {
         int validator = vote.validator();
-        if (vote.kind() == VoteKind.FINALIZE
-                && vote.view() >= core.views().current()
-                && validator != core.committee().self()
-                && core.committee().node(validator).equals(from)) {
+        if (vote.kind() != VoteKind.FINALIZE
+                || validator == core.committee().self()
+                || !core.committee().node(validator).equals(from)) {
+            return;
+        }
+        if (vote.view() > disputed[validator] && contradictsLeader(vote)) {
+            disputed[validator] = vote.view();
+            request(validator, vote.view());
+        } else if (vote.view() >= core.views().current()) {
             announced[validator] = Math.max(announced[validator], vote.view());
             highest = Math.max(highest, vote.view());
             update();
         }
+    }
+
+    /**
+     * Whether the leader has proposed another block to this node. The missing notarization is then evidence of equivocation. It
+     * cannot wait for the timer, which the view's finalization would cancel.
+     */
+    private boolean contradictsLeader(Vote vote) {
+        ViewSlot slot = core.views().peek(vote.view());
+        if (slot == null || slot.certificate(VoteKind.NOTARIZE) != null) {
+            return false;
+        }
+        Vote proposal = slot.tally(VoteKind.NOTARIZE).of(core.committee().leader(vote.view()));
+        return proposal != null
+                && !proposal.subject().block().equals(vote.subject().block());
     }
 
     /** Runs the timer while an announced notarization would advance the view. */
@@ -53,12 +74,12 @@ final class NotarizationFetcher {
             long view = announced[validator];
             announced[validator] = 0;
             if (view >= core.views().current()) {
-                core.out()
-                        .send(
-                                core.committee().node(validator),
-                                List.of(new Item.CertificateRequest(view, view)),
-                                false);
+                request(validator, view);
             }
         }
+    }
+
+    private void request(int validator, long view) {
+        core.out().send(core.committee().node(validator), List.of(new Item.CertificateRequest(view, view)), false);
     }
 }

@@ -28,6 +28,38 @@ class BftEquivocationDetectorTest {
     }
 
     @Test
+    void twoProposalsEvenIfTheOtherBlockBecomesFinalAtOnce() {
+        Probe peer = Probe.running(4, 0);
+        peer.notarized(1, 0, genesis, 5);
+        peer.effects.clear();
+        probe.receive(1, probe.proposal(1, 0, blockB));
+        probe.receive(0, probe.vote(0, Probe.notarize(1, blockA)));
+        probe.receive(2, probe.vote(2, Probe.notarize(1, blockA)));
+
+        probe.finalizedBy(1, blockA, 0, 1, 2);
+        probe.timers.keySet().stream()
+                .filter(timer -> timer == Timers.NOTARIZATION || timer == Timers.FETCH)
+                .toList()
+                .forEach(probe::fire);
+        probe.items(Item.CertificateRequest.class).forEach(request -> peer.receive(3, request));
+        peer.items(Certificate.class).forEach(certificate -> probe.receive(0, certificate));
+
+        assertAccused(
+                1, "two-proposals", probe.vote(1, Probe.notarize(1, blockB)), probe.vote(1, Probe.notarize(1, blockA)));
+    }
+
+    @Test
+    void onlyAConflictWithTheLeadersVoteCausesARequestAndOnlyOneForEachVoter() {
+        probe.receive(0, probe.vote(0, Probe.notarize(1, blockB)));
+        probe.finalizedBy(1, blockA, 2);
+        assertThat(probe.items(Item.CertificateRequest.class)).isEmpty();
+
+        probe.receive(1, probe.vote(1, Probe.notarize(1, blockB)));
+        probe.finalizedBy(1, blockA, 0, 0);
+        assertThat(probe.items(Item.CertificateRequest.class)).hasSize(1);
+    }
+
+    @Test
     void twoNotarizeVotes() {
         Vote first = probe.vote(0, Probe.notarize(1, blockA));
         Vote second = probe.vote(0, Probe.notarize(1, blockB));
