@@ -22,7 +22,7 @@ import org.tallystick.support.ThrottledLogger;
 final class NativeVerifier implements SignatureVerifier {
     private static final ThrottledLogger LOG = ThrottledLogger.of(NativeVerifier.class);
     /** Smaller batches barely beat the provider on a warm JVM, and are slower on a cold one. */
-    private static final int MIN_BATCH = 48;
+    private static final int MIN_BATCH = 16;
 
     private static final int CACHE_SIZE = 1_024;
 
