@@ -82,7 +82,7 @@ record NodeParts(
     private void maintainAndReschedule() {
         if (!lifecycle.isAlive()) {
             health.sendReports(); // the failure listener may not have run yet
-            peerNetwork.close(); // so that peers see it as offline; the timer may block, since nothing else is due
+            peerNetwork.close(); // so that peers see it as offline; this delays the timers of a node that has failed
             return;
         }
         if (mempool.size() > 0 || !submissions.isEmpty() || health.isWaiting()) {
