@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -32,7 +34,7 @@ import org.tallystick.support.RateLimit;
  * Reconstructs compact messages from the mempool, and requests missing transactions from the sender. Thread-safe.
  *
  * <p>A missing transaction is requested only if it is not likely to be in flight already, by gossip or for an earlier copy of the
- * block. Every such wait is limited, since a peer can simulate a transfer.
+ * block, or to await its signature check. Every such wait is limited, since a peer can simulate a transfer.
  *
  * <p>A sender's pending messages are limited in number and size; the oldest is evicted. A compact message can expand to
  * thousands of times its size, so a sender's messages above {@link #MAX_BYTES_PER_SECOND} are dropped. Both cases are
@@ -45,14 +47,17 @@ public final class CompactReceiver {
         final CompactWire.Compact compact;
         final boolean isResent;
         final long since;
+        final BooleanSupplier isBacklogPending;
         final Bytes[] transactions;
         final Map<Hash, Integer> missing = new LinkedHashMap<>(); // indices by leaf hash, ascending
         long bytes;
+        boolean wasBacklogPending; // before the last look-up in the mempool
         boolean isRequested;
         long activeAt; // the time of the request or of the last response
 
-        Waiting(NodeId from, byte[] payload, long now) throws MalformedException {
+        Waiting(NodeId from, byte[] payload, long now, BooleanSupplier isBacklogPending) throws MalformedException {
             this.from = from;
+            this.isBacklogPending = isBacklogPending;
             this.compact = CompactWire.decodeCompact(payload);
             this.isResent = CompactSender.kindOf(payload) == CompactSender.Kind.RESENT;
             this.since = now;
@@ -103,6 +108,7 @@ public final class CompactReceiver {
     private final LongSupplier viewTimeoutMillis;
     private final Consumer<EngineEvent.Received> engine;
     private final BiConsumer<NodeId, EncodedTransaction> admission;
+    private final Supplier<BooleanSupplier> currentBacklog;
     private final Map<NodeId, Deque<Waiting>> waiting = new HashMap<>(); // guarded by itself; oldest first
     private final KeyedRateLimiter<NodeId> rateLimiter = new KeyedRateLimiter<>(BYTE_LIMIT); // guarded by waiting
     private OptionalLong deferringSince = OptionalLong.empty(); // guarded by waiting
@@ -113,6 +119,7 @@ public final class CompactReceiver {
      *
      * @param engine receives the reconstructed messages
      * @param admission receives requested transactions, so that they need not be transferred again if the block fails
+     * @param currentBacklog returns a condition that holds while the transactions received so far await their signature checks
      */
     public CompactReceiver(
             Mempool mempool,
@@ -120,7 +127,9 @@ public final class CompactReceiver {
             NodeRuntime runtime,
             LongSupplier viewTimeoutMillis,
             Consumer<EngineEvent.Received> engine,
-            BiConsumer<NodeId, EncodedTransaction> admission) {
+            BiConsumer<NodeId, EncodedTransaction> admission,
+            Supplier<BooleanSupplier> currentBacklog) {
+        this.currentBacklog = currentBacklog;
         this.mempool = mempool;
         this.peerNetwork = peerNetwork;
         this.runtime = runtime;
@@ -159,7 +168,7 @@ public final class CompactReceiver {
 
     /** Handles a compact message. */
     void received(NodeId from, byte[] payload) throws MalformedException {
-        Waiting message = new Waiting(from, payload, runtime.nanoTime());
+        Waiting message = new Waiting(from, payload, runtime.nanoTime(), currentBacklog.get());
         synchronized (waiting) {
             Optional<Waiting> earlier = find(from, message.compact.number());
             earlier.filter(other -> other.compact.parts().equals(message.compact.parts()))
@@ -194,6 +203,7 @@ public final class CompactReceiver {
     }
 
     private void resolve(Waiting message) {
+        message.wasBacklogPending = message.isBacklogPending.getAsBoolean();
         mempool.withLeaves(List.copyOf(message.missing.keySet()))
                 .forEach((leaf, held) -> message.put(leaf, held.bytes()));
     }
@@ -246,7 +256,7 @@ public final class CompactReceiver {
     /** A proposer that is sending something may use up the whole view; other peers only a part of it. */
     private boolean mayArriveByGossip(Waiting message, long waited) {
         return waited < viewTimeoutNanos() / 2
-                ? isDataArriving()
+                ? message.wasBacklogPending || isDataArriving()
                 : waited < viewTimeoutNanos()
                         && peerNetwork.linkStatus(message.from).isReceiving();
     }

@@ -1,6 +1,7 @@
 package org.tallystick.internal.mempool;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.tallystick.api.Rejection;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.EncodedTransaction;
@@ -48,6 +49,14 @@ public final class TransactionGossip {
         if (lifecycle.isAlive() && filter.acceptsFrom(from, payload.length)) {
             queue.addRemote(sourceOf(from), payload, new RemoteEntry(from, claimedId, payload));
         }
+    }
+
+    /**
+     * Returns a condition that holds until as many transactions have been verified or dropped as are waiting now. Later arrivals
+     * do not extend it.
+     */
+    public BooleanSupplier currentBacklog() {
+        return queue.remoteBacklog();
     }
 
     /** See {@link PayerResolver#sourceOf}. */

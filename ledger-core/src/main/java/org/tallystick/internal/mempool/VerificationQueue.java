@@ -4,6 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.tallystick.api.Rejection;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.TransactionDecoder;
@@ -23,6 +25,9 @@ public final class VerificationQueue {
     /** Verifications in progress, by the hash of the signed bytes. */
     private final Map<Hash, CompletableFuture<Void>> inFlight = new ConcurrentHashMap<>();
 
+    private final AtomicLong remoteQueued = new AtomicLong();
+    private final AtomicLong remoteDone = new AtomicLong();
+
     /** @param isPermissionless see {@link AdmissionFilter#isPermissionless} */
     public VerificationQueue(NodeRuntime runtime, TransactionValidator validator, boolean isPermissionless) {
         this.batcher = new SignatureBatcher(
@@ -39,7 +44,7 @@ public final class VerificationQueue {
     /** Queues a submission, and releases its slot afterwards. A copy waits for the first, and then hits the signature cache. */
     void addLocal(EncodedTransaction transaction, Slot slot, SignatureBatcher.Entry entry) {
         CompletableFuture<Void> earlierCopy = inFlight.putIfAbsent(transaction.leaf(), new CompletableFuture<>());
-        QueuedEntry queued = new QueuedEntry(entry, slot, /* skipsCopies= */ false);
+        QueuedEntry queued = new QueuedEntry(entry, slot, /* isRemote= */ false);
         queued.inFlightLeaf = earlierCopy == null ? transaction.leaf() : null;
         if (isPermissionless && VerificationBacklogs.isOwnReserved(slot.source())) {
             batcher.addFirst(slot.source(), queued); // any number of clients may have a queue
@@ -52,9 +57,16 @@ public final class VerificationQueue {
 
     /** Queues a peer's encoded transaction. It is dropped if there is no slot; the sender retries if necessary. */
     void addRemote(Object source, byte[] payload, SignatureBatcher.Entry entry) {
-        backlogs.forPeer(source, payload)
-                .ifPresent(slot ->
-                        batcher.addRemote(slot.source(), new QueuedEntry(entry, slot, /* skipsCopies= */ true)));
+        backlogs.forPeer(source, payload).ifPresent(slot -> {
+            remoteQueued.incrementAndGet();
+            batcher.addRemote(slot.source(), new QueuedEntry(entry, slot, /* isRemote= */ true));
+        });
+    }
+
+    /** See {@link TransactionGossip#currentBacklog}. */
+    BooleanSupplier remoteBacklog() {
+        long queued = remoteQueued.get();
+        return () -> remoteDone.get() < queued;
     }
 
     /** Returns the local submissions that await verification. */
@@ -71,19 +83,19 @@ public final class VerificationQueue {
     private final class QueuedEntry implements SignatureBatcher.Entry {
         private final SignatureBatcher.Entry delegate;
         private final Slot slot;
-        private final boolean skipsCopies;
+        private final boolean isRemote;
         private Hash inFlightLeaf; // null unless this is the first of the concurrent copies
 
-        QueuedEntry(SignatureBatcher.Entry delegate, Slot slot, boolean skipsCopies) {
+        QueuedEntry(SignatureBatcher.Entry delegate, Slot slot, boolean isRemote) {
             this.delegate = delegate;
             this.slot = slot;
-            this.skipsCopies = skipsCopies;
+            this.isRemote = isRemote;
         }
 
         @Override
         public Optional<EncodedTransaction> open(TransactionDecoder decoder) {
             Optional<EncodedTransaction> transaction = delegate.open(decoder);
-            if (skipsCopies && transaction.isPresent()) {
+            if (isRemote && transaction.isPresent()) {
                 Hash leaf = transaction.get().leaf();
                 if (inFlight.putIfAbsent(leaf, new CompletableFuture<>()) != null) {
                     return Optional.empty(); // identical bytes give the same result
@@ -107,6 +119,9 @@ public final class VerificationQueue {
         public void close() {
             if (inFlightLeaf != null) {
                 inFlight.remove(inFlightLeaf).complete(null);
+            }
+            if (isRemote) {
+                remoteDone.incrementAndGet();
             }
             slot.release();
             delegate.close();

@@ -105,7 +105,8 @@ final class PeerMessageRouter implements NetworkListener {
                 () -> chain.head().epochInfo().config().parameters().viewTimeoutMs(),
                 this::toEngine,
                 (from, transaction) -> gossip.onTransaction(
-                        from, transaction.id(), transaction.bytes().toArray()));
+                        from, transaction.id(), transaction.bytes().toArray()),
+ gossip::currentBacklog);
         this.messages = new ConsensusMessageReceiver(chain, compactor, receiver, peerNetwork, this::toEngine);
     }
 

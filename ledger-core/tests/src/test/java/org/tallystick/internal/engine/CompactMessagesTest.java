@@ -69,8 +69,10 @@ class CompactMessagesTest {
             runtime,
             () -> 1_000,
             event -> delivered.add(event.message()),
-            (from, transaction) -> {});
+            (from, transaction) -> {},
+ () -> () -> this.hasBacklog);
     private boolean isReceiving;
+    private boolean hasBacklog;
 
     private CompactSender newSender(LongSupplier clock) {
         return new CompactSender(here, hash -> Optional.of(block), clock, network(sent), node -> true);
@@ -325,6 +327,32 @@ class CompactMessagesTest {
 
         assertThat(delivered).containsExactly(message().message());
         assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void transactionsThatAwaitTheirSignatureCheckAreNotRequested() throws MalformedException {
+        makeBlock(20);
+        hasBacklog = true;
+        received(SENDER, sender.compact(message(), CAPACITY).orElseThrow());
+        scheduler.run(200_000_000);
+
+        block.forEach(transaction -> hold(there, transaction, NOW));
+        hasBacklog = false;
+        scheduler.run(10_000_000);
+
+        assertThat(delivered).containsExactly(message().message());
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void aBacklogDelaysTheRequestByAtMostHalfAViewTimeout() throws MalformedException {
+        makeBlock(20);
+        hasBacklog = true;
+        received(SENDER, sender.compact(message(), CAPACITY).orElseThrow());
+
+        scheduler.run(510_000_000);
+
+        assertThat(asked).hasSize(1);
     }
 
     @Test
