@@ -29,7 +29,7 @@ import org.tallystick.spi.transport.PeerInfo;
 /**
  * Sends compact blocks in the style of BIP 152. Transactions that have been in the mempool long enough to reach peers by gossip
  * are sent as references; newer ones are sent inline. The age threshold is adaptive: it doubles whenever a peer has to request
- * missing transactions, and otherwise decays slowly. Large transactions, those that the links have no capacity for, and all
+ * missing transactions, and otherwise decays with the bytes that it costs. Large transactions, those that the links have no capacity for, and all
  * of a retransmission are sent as references, so a retry never repeats them. Thread-safe.
  */
 public final class CompactSender {
@@ -71,6 +71,10 @@ public final class CompactSender {
     private static final int INITIAL_DECAY_DIVISOR = 8;
 
     private static final int DECAY_DIVISOR = 128;
+
+    /** The age also falls by the share of this many bytes that a block sends inline, so one late peer costs few full blocks. */
+    private static final int DECAY_BYTES = 1 << 20;
+
     private static final int SCALE = 1 << 10;
 
     /** A sent block, with the nodes whose request was served, and the time from which each node may get it again. */
@@ -239,6 +243,7 @@ public final class CompactSender {
                 .filter(isFresh)
                 .mapToLong(EncodedTransaction::size)
                 .sum();
+        decay(fresh);
         if (transactions.isEmpty() || (fresh > body.size() / 2 && message.size() <= capacity)) {
             return Optional.empty();
         }
@@ -264,9 +269,13 @@ public final class CompactSender {
     }
 
     private synchronized long age() {
-        scaledAge = Math.max(
-                MIN_AGE_MS * SCALE, scaledAge - scaledAge / (hasBeenTooLow ? DECAY_DIVISOR : INITIAL_DECAY_DIVISOR));
         return scaledAge / SCALE;
+    }
+
+    private synchronized void decay(long freshBytes) {
+        long fastest = scaledAge / INITIAL_DECAY_DIVISOR;
+        long usual = Math.max(scaledAge / DECAY_DIVISOR, scaledAge * freshBytes / DECAY_BYTES);
+        scaledAge = Math.max(MIN_AGE_MS * SCALE, scaledAge - (hasBeenTooLow ? Math.min(usual, fastest) : fastest));
     }
 
     /** The hash covers only the header, and an engine may send a copy whose body it has not validated. */

@@ -106,7 +106,7 @@ final class PeerMessageRouter implements NetworkListener {
                 this::toEngine,
                 (from, transaction) -> gossip.onTransaction(
                         from, transaction.id(), transaction.bytes().toArray()),
- gossip::currentBacklog);
+                gossip::currentBacklog);
         this.messages = new ConsensusMessageReceiver(chain, compactor, receiver, peerNetwork, this::toEngine);
     }
 

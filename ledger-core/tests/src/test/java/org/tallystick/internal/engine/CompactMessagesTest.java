@@ -70,7 +70,7 @@ class CompactMessagesTest {
             () -> 1_000,
             event -> delivered.add(event.message()),
             (from, transaction) -> {},
- () -> () -> this.hasBacklog);
+            () -> () -> this.hasBacklog);
     private boolean isReceiving;
     private boolean hasBacklog;
 
@@ -222,6 +222,20 @@ class CompactMessagesTest {
                 .as("30 ms are not enough now")
                 .isEmpty();
         firstCompact();
+    }
+
+    @Test
+    void oneRequestCostsOnlyAFewLargeBlocksInFull() throws MalformedException {
+        for (int i = 0; i < 400; i++) {
+            block.add(transaction(i));
+            hold(here, block.get(i), NOW - 30);
+        }
+        received(SENDER, firstCompact());
+        response(sender, OTHER, asked.get(0));
+
+        IntStream.range(0, 6).forEach(i -> sender.compact(message(), CAPACITY));
+
+        assertThat(sender.compact(message(), CAPACITY)).isPresent();
     }
 
     @Test
