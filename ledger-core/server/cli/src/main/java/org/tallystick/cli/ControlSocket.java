@@ -80,17 +80,12 @@ final class ControlSocket {
     private static final int READ_BYTES = 64 << 10;
     private static final long RETRY_MS = 100;
     private static final Duration ACCEPT_BACKOFF = Duration.ofSeconds(1);
-    private static final int MAX_PATH_BYTES = 100; // close to the operating system's limit for socket paths
     private static final int MESSAGE_PARTS = 3;
 
     private ControlSocket() {}
 
     static UnixDomainSocketAddress address(NodeSettings settings) {
-        Path file = settings.file("control").resolve("socket");
-        if (Bytes.utf8(file.toString()).size() > MAX_PATH_BYTES) {
-            throw settings.wrong(Setting.DIRECTORY, "its path is too long for a socket; use a shorter one, or a link");
-        }
-        return UnixDomainSocketAddress.of(file);
+        return UnixDomainSocketAddress.of(settings.file("control").resolve("socket"));
     }
 
     /** Replaces any stale socket file. Call only while the store is open, which guarantees that no other node uses the file. */
@@ -99,7 +94,9 @@ final class ControlSocket {
         Files.setPosixFilePermissions(
                 Files.createDirectories(file.getParent()), PosixFilePermissions.fromString("rwx------"));
         Files.deleteIfExists(file);
-        return ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address(settings));
+        try (ShortSocketAddress address = ShortSocketAddress.of(address(settings))) {
+            return ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address.get());
+        }
     }
 
     /** Serves commands until the socket is closed. */
@@ -255,6 +252,13 @@ final class ControlSocket {
 
     /** The timeout includes connecting, which blocks once earlier commands have filled a hung node's backlog. */
     static SocketChannel awaitGreeting(UnixDomainSocketAddress address, Duration timeout)
+            throws IOException, InterruptedException {
+        try (ShortSocketAddress shortAddress = ShortSocketAddress.of(address)) {
+            return awaitGreetingAt(shortAddress.get(), timeout);
+        }
+    }
+
+    private static SocketChannel awaitGreetingAt(UnixDomainSocketAddress address, Duration timeout)
             throws IOException, InterruptedException {
         SocketChannel node = SocketChannel.open(StandardProtocolFamily.UNIX);
         FutureTask<Boolean> greeting =

@@ -76,7 +76,6 @@ final class DevnetDirectory implements AutoCloseable {
     static DevnetDirectory lock(Optional<Path> given) throws IOException {
         Path path =
                 given.orElseGet(DevnetDirectory::temporaryPath).toAbsolutePath().normalize();
-        ControlSocket.address(settingsIn(path.resolve(NODE_PREFIX + MAX_NODES))); // rejects a long path
         if (given.isEmpty()) { // fails if another user has taken the name
             Files.createDirectory(
                     path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,25 @@ class ControlSocketTest {
                         .isThrownBy(() -> ControlSocket.awaitGreeting(address, Duration.ofMillis(50)))
                         .withMessageContaining("nothing was sent");
             }
+        }
+    }
+
+    @Test
+    void aSocketMayHaveAPathAboveTheSystemsLimit(@TempDir Path directory) throws Exception {
+        Path file = Files.createDirectory(directory.resolve("d".repeat(200))).resolve("socket");
+        UnixDomainSocketAddress address = UnixDomainSocketAddress.of(file);
+        try (ServerSocketChannel frozen = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            Path link;
+            try (ShortSocketAddress shortAddress = ShortSocketAddress.of(address)) {
+                frozen.bind(shortAddress.get());
+                link = shortAddress.get().getPath().getParent();
+            }
+
+            assertThat(file).exists();
+            assertThat(link.getParent()).doesNotExist();
+            assertThatExceptionOfType(Exit.CommandFailure.class)
+                    .isThrownBy(() -> ControlSocket.awaitGreeting(address, Duration.ofMillis(50)))
+                    .withMessageContaining("unresponsive");
         }
     }
 
