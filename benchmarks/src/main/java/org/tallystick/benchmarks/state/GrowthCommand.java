@@ -82,6 +82,8 @@ public final class GrowthCommand implements Callable<Integer> {
                     spec.commandLine(), "--accounts must ascend from 1 to at most " + MAX_ACCOUNTS + ".");
         } else if (blocks < 1 || blockSize < 1) {
             throw new ParameterException(spec.commandLine(), "--blocks and --block must be at least 1.");
+        } else if (out != null && Files.isRegularFile(out)) {
+            throw new ParameterException(spec.commandLine(), "--out must be a directory, and " + out + " is a file.");
         }
         Path directory = Files.createDirectories(out == null ? Checkout.target("growth") : out);
         PrintWriter report = spec.commandLine().getOut();

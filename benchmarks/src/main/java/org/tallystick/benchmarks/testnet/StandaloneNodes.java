@@ -105,8 +105,8 @@ final class StandaloneNodes implements AutoCloseable {
     private void requireAlive() throws IOException {
         for (int node = 0; node < size; node++) {
             if (!processes.get(node).isAlive()) {
-                throw new IOException(home(node).getFileName() + " has exited; if a port is in use, give another"
-                        + " --base-port. Its log:\n" + Files.readString(log(node)));
+                throw new IOException(home(node).getFileName() + " has exited; the end of its log has the cause."
+                        + " If a port is in use, give another --base-port.\n" + Files.readString(log(node)));
             }
         }
     }

@@ -1,6 +1,7 @@
 package org.tallystick.benchmarks.testnet;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Spec;
         })
 public final class TestnetBenchCommand implements Callable<Integer> {
     private static final int MAX_NODES = 31;
+    private static final int MAX_BASE_PORT = 65_000;
 
     /** The remote client has at most 256 submissions in flight, and a gateway allows a burst of 5,000 reads. */
     private static final int MAX_CLIENTS = 1_000;
@@ -79,6 +81,8 @@ public final class TestnetBenchCommand implements Callable<Integer> {
         require(nodeCount >= 1 && nodeCount <= MAX_NODES, "--nodes must be from 1 to " + MAX_NODES + ".");
         require(clientCount >= 1 && clientCount <= MAX_CLIENTS, "--clients must be from 1 to " + MAX_CLIENTS + ".");
         require(duration.toSeconds() >= 1, "--duration must be at least 1s.");
+        require(basePort >= 1 && basePort <= MAX_BASE_PORT, "--base-port must be from 1 to " + MAX_BASE_PORT + ".");
+        require(cli == null || (Files.isRegularFile(cli) && Files.isExecutable(cli)), "--cli must be an executable file.");
         Path program =
                 cli == null ? Checkout.root().resolve("ledger-core/server/cli/tallystick") : cli.toAbsolutePath();
         try (TemporaryDirectory directory = new TemporaryDirectory();
