@@ -124,7 +124,9 @@ record Measurement(
 
     /** A human-readable description of the load. */
     String load() {
-        return rate == 0 ? clients + (clients == 1 ? " client" : " clients") : String.format(Locale.ROOT, "%,.0f/s offered", rate);
+        return rate == 0
+                ? clients + (clients == 1 ? " client" : " clients")
+                : String.format(Locale.ROOT, "%,.0f/s offered", rate);
     }
 
     static double round(double value, int digits) {

@@ -82,7 +82,9 @@ public final class TestnetBenchCommand implements Callable<Integer> {
         require(clientCount >= 1 && clientCount <= MAX_CLIENTS, "--clients must be from 1 to " + MAX_CLIENTS + ".");
         require(duration.toSeconds() >= 1, "--duration must be at least 1s.");
         require(basePort >= 1 && basePort <= MAX_BASE_PORT, "--base-port must be from 1 to " + MAX_BASE_PORT + ".");
-        require(cli == null || (Files.isRegularFile(cli) && Files.isExecutable(cli)), "--cli must be an executable file.");
+        require(
+                cli == null || (Files.isRegularFile(cli) && Files.isExecutable(cli)),
+                "--cli must be an executable file.");
         Path program =
                 cli == null ? Checkout.root().resolve("ledger-core/server/cli/tallystick") : cli.toAbsolutePath();
         try (TemporaryDirectory directory = new TemporaryDirectory();
