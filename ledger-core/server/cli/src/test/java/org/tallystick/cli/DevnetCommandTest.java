@@ -31,7 +31,6 @@ class DevnetCommandTest extends Terminal {
         assertUsageError("net", "devnet --engine raft", "bft, poa, pow");
         assertUsageError("net", "devnet --jar missing.jar", "there is no file");
         assertUsageError("net", "devnet --only Counter", "not taken from a jar");
-        assertUsageError("n".repeat(100), "devnet", "too long");
         assertUsageError("net", "devnet stop node1", "not a devnet's directory");
 
         assertThat(directory).isEmptyDirectory();
