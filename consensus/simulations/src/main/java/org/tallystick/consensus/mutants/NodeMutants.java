@@ -13,7 +13,12 @@ final class NodeMutants {
                     new Edit(
                             CORE + "internal/block/BlockCommitter.java",
                             "return new Step(",
-                            "target.receipts().forEach(submissions::complete); return new Step(")),
+                            "target.receipts().forEach(coordinator::complete); return new Step("),
+                    new Edit(
+                            CORE + "internal/mempool/MempoolCoordinator.java",
+                            "private final PendingSubmissions submissions;",
+                            "private final PendingSubmissions submissions; public void complete(org.tallystick.model.Receipt receipt)"
+                                    + " { submissions.complete(receipt); }")),
             Mutant.of(
                     "head and block committed one after the other",
                     new Edit(
