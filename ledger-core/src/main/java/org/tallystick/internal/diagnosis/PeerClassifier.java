@@ -100,10 +100,7 @@ record PeerClassifier(
         if (relevant.isEmpty()) {
             return " This node knows no address of it.";
         }
-        return relevant.stream()
-                .limit(MAX_ATTEMPTS)
-                .map(PeerClassifier::describe)
-                .collect(Collectors.joining("; ", own.isEmpty() ? " Failing addresses: " : " Last attempt: ", "."));
+        return (own.isEmpty() ? " Failing addresses: " : " Last attempt: ") + describe(relevant) + ".";
     }
 
     private Optional<Finding> condition(NodeReport report) {
@@ -152,12 +149,14 @@ record PeerClassifier(
                     "Its messages arrive, but it reports that it receives none from this node.",
                     Remedies.repairRoute(name())));
         }
-        return problem(Kind.DIAL_FAILED)
-                .filter(problem -> validator.connection() == Connection.INBOUND)
-                .map(problem -> finding(
-                        Cause.ONE_WAY,
-                        "It has connected to this node, but this node cannot connect to " + describe(problem) + ".",
-                        Remedies.openPort(name())));
+        List<ConnectionProblem> failed = problems(Kind.DIAL_FAILED).toList();
+        if (failed.isEmpty() || validator.connection() != Connection.INBOUND) {
+            return Optional.empty();
+        }
+        return Optional.of(finding(
+                Cause.ONE_WAY,
+                "It has connected to this node, but this node cannot connect to " + describe(failed) + ".",
+                Remedies.openPort(name())));
     }
 
     private Optional<Finding> saturation() {
@@ -207,6 +206,13 @@ record PeerClassifier(
     static String hostOf(ConnectionProblem problem) {
         int colon = problem.address().lastIndexOf(':');
         return SafeText.line(colon < 0 ? problem.address() : problem.address().substring(0, colon));
+    }
+
+    private static String describe(List<ConnectionProblem> problems) {
+        return problems.stream()
+                .limit(MAX_ATTEMPTS)
+                .map(PeerClassifier::describe)
+                .collect(Collectors.joining("; "));
     }
 
     static String describe(ConnectionProblem problem) {

@@ -242,6 +242,16 @@ class DiagnosticianTest {
     }
 
     @Test
+    void aFormerAddressDoesNotHideTheCurrentOneOfAOneWayLink() {
+        for (String address : List.of("former:7000", "present:7000")) {
+            problems.add(new ConnectionProblem(Kind.DIAL_FAILED, Optional.of(NODES.get(2)), address, "refused"));
+        }
+
+        assertThat(diagnosis().causesOf("v2")).containsExactly(Cause.ONE_WAY);
+        assertThat(diagnosis().findings().get(0).evidence()).contains("former:7000", "present:7000");
+    }
+
+    @Test
     void aSaturatedLinkExplainsADelay() {
         peers.get(1).isSaturated = true;
         health = new Health.Stalled(new StallReport.ConsensusDelayed(List.of("v1"), "view 3", List.of()));

@@ -154,8 +154,12 @@ class RunbookIT extends Terminal {
         awaitCause("a", Cause.UNREACHABLE, "d");
         proxies.get("a").setBlocked(false);
 
-        Printed printed = awaitCause("a", Cause.ONE_WAY, "d");
-        assertThat(printed.evidence()).contains(proxies.get("d").address());
+        // The address that the copy of d has announced in an earlier case may fail first.
+        String address = proxies.get("d").address();
+        Printed printed = await().atMost(TIMEOUT)
+                .until(
+                        () -> awaitCause("a", Cause.ONE_WAY, "d"),
+                        problem -> problem.evidence().contains(address));
 
         assertThat(printed.remedy()).contains("The operator of d opens its peer port");
         proxies.get("d").setBlocked(false);
