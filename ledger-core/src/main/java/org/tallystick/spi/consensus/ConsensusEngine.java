@@ -21,13 +21,20 @@ public interface ConsensusEngine {
      */
     default void require(ValidatorSet validators, Parameters parameters) {}
 
+    /** Returns the faults that the engine tolerates; by default, Byzantine validators with less than a third of the power. */
+    default FaultModel faultModel() {
+        return FaultModel.BYZANTINE_THIRD;
+    }
+
     /**
      * Returns how many voting validators are needed for progress in the worst case; used for health checks. With
      * {@linkplain ValidatorSet#hasPowers weighted voting}, fewer suffice if they hold a
      * {@linkplain ValidatorSet#quorum quorum}.
      */
     default int requiredOnline(ValidatorSet validators) {
-        return validators.sufficientCount();
+        return validators.hasPowers()
+                ? validators.sufficientCount()
+                : faultModel().quorum(validators.size());
     }
 
     /**
@@ -68,6 +75,11 @@ public interface ConsensusEngine {
     /** Verifies evidence that {@link Effect.ReportEquivocation} reported on any node; by default rejects all. Stateless. */
     default EvidenceVerifier evidenceVerifier() {
         return EvidenceVerifier.NONE;
+    }
+
+    /** Returns the hooks for test tools; none by default. Stateless. */
+    default EngineInspector inspector() {
+        return EngineInspector.NONE;
     }
 
     /** A new protocol instance for one node. It does nothing until it handles {@link EngineEvent.Start}. */

@@ -6,7 +6,9 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineInspector;
 import org.tallystick.spi.consensus.EvidenceVerifier;
+import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.HeaderRule;
 
@@ -21,6 +23,16 @@ record WrappedEngine(ConsensusEngine engine, BiFunction<ConsensusProtocol, Engin
     @Override
     public void require(ValidatorSet validators, Parameters parameters) {
         engine.require(validators, parameters);
+    }
+
+    @Override
+    public FaultModel faultModel() {
+        return engine.faultModel();
+    }
+
+    @Override
+    public EngineInspector inspector() {
+        return engine.inspector();
     }
 
     @Override

@@ -1,0 +1,67 @@
+package org.tallystick.spi.consensus;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.tallystick.model.Bytes;
+
+/**
+ * Lets test tools read an engine's messages, forge them, and choose its leaders. A node never calls it. Each method is optional;
+ * the conformance test attacks an engine better with each one that it has.
+ *
+ * <p>Stateless and thread-safe. No method may block, or throw on a malformed message.
+ */
+public interface EngineInspector {
+
+    /** The inspector of an engine whose messages are opaque. */
+    EngineInspector NONE = new EngineInspector() {};
+
+    /**
+     * Decodes a message without verifying it.
+     *
+     * @param context that of any node in the message's epoch
+     * @return the items, with the main one first; empty if the message is malformed, and by default
+     */
+    default List<MessageItem> describe(EngineContext context, Bytes message) {
+        return List.of();
+    }
+
+    /**
+     * Returns whether an honest validator never signs one item after another. By default, that holds for two items of the same
+     * kind and view with different values.
+     *
+     * @param earlier an item that the validator sent
+     * @param later a different item with the same signer and view, which it first sent afterwards
+     */
+    default boolean conflicts(MessageItem earlier, MessageItem later) {
+        return earlier.kind().equals(later.kind()) && !earlier.value().equals(later.value());
+    }
+
+    /**
+     * Returns a well-formed variant of a message, as a Byzantine validator could send it: one field is changed slightly, or
+     * replaced by one of an earlier message, and the result is signed again (Winter et al., "Randomized Testing of Byzantine
+     * Fault Tolerant Algorithms", OOPSLA 2023).
+     *
+     * @param context that of the sender, with its voting key
+     * @param history messages that the sender has sent or received, oldest first
+     * @param random the only source of randomness
+     * @return empty if there is no such variant, and by default
+     */
+    default Optional<Bytes> mutate(EngineContext context, Bytes message, List<Bytes> history, RandomGenerator random) {
+        return Optional.empty();
+    }
+
+    /**
+     * Like {@link ConsensusEngine#create}, with another leader schedule (Bano et al., "Twins: BFT Systems Made Robust", OPODIS
+     * 2021).
+     *
+     * @param leaders returns the index of a view's leader, or empty for the engine's own choice; the same on all nodes
+     * @return empty if the engine has no leader schedule, and by default
+     */
+    default Optional<ConsensusProtocol> createWithLeaders(
+            EngineContext context, Function<ViewId, OptionalInt> leaders) {
+        return Optional.empty();
+    }
+}
