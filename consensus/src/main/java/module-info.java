@@ -5,4 +5,7 @@ module org.tallystick.consensus {
     exports org.tallystick.consensus.bft;
     exports org.tallystick.consensus.poa;
     exports org.tallystick.consensus.pow;
+    exports org.tallystick.consensus.registry;
+
+    uses org.tallystick.spi.consensus.ConsensusEngine;
 }

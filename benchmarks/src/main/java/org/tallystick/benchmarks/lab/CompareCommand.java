@@ -154,7 +154,7 @@ final class CompareCommand implements Callable<Integer> {
         if (sweep.runs().isEmpty() || threads < 0) {
             throw new IllegalArgumentException("no runs: --seeds is at least 1, and --threads not below 0");
         }
-        sweep.runs().forEach(Manifest::scenario);
+        sweep.runs().forEach(run -> run.scenario(Engines.named(run.engine())));
         for (Path other : merge) {
             if (!Files.isDirectory(other.resolve("runs"))) {
                 throw new IllegalArgumentException(other + " holds no results: it has no directory \"runs\"");

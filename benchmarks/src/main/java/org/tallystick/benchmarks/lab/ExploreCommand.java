@@ -10,14 +10,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.benchmarks.EngineJarOption;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
+import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.explore.Coverage;
 import org.tallystick.testkit.sim.explore.Explorer;
 import org.tallystick.testkit.sim.explore.Finding;
 import org.tallystick.testkit.sim.scenario.ScenarioText;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Simulates random scenarios for each engine, and reports coverage and failures. */
@@ -32,8 +35,11 @@ final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--engine",
             paramLabel = "ENGINE",
-            description = "One of bft, poa and pow. Default: all, sequentially.")
+            description = "The name of an engine. Default: all, sequentially.")
     private String engine;
+
+    @Mixin
+    private EngineJarOption engineJars;
 
     @Option(
             names = "--runs",
@@ -131,7 +137,8 @@ final class ExploreCommand implements Callable<Integer> {
     }
 
     private List<SimEngine> chosenEngines() {
-        List<SimEngine> named = engine == null ? Engines.all() : List.of(Engines.named(engine));
+        EngineRegistry registry = engineJars.registry();
+        List<SimEngine> named = engine == null ? Engines.all(registry) : List.of(Engines.named(engine, registry));
         if (!exceedsTolerance() && !stake) {
             return named;
         }
@@ -182,7 +189,8 @@ final class ExploreCommand implements Callable<Integer> {
             return "sh benchmarks/bench.sh lab explore --byzantine f+1 --runs 1 --engine "
                     + finding.original().shape().engine() + " --seed " + finding.seed();
         }
-        return "sh benchmarks/bench.sh lab simulate --scenario '" + ScenarioText.of(finding.minimal()) + "'";
+        return "sh benchmarks/bench.sh lab simulate --scenario '" + ScenarioText.of(finding.minimal()) + "'"
+                + engineJars.commandSuffix();
     }
 
     private static String line(Explorer.Report report) {

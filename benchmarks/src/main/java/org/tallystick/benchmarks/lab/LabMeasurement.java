@@ -28,17 +28,18 @@ final class LabMeasurement {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final Manifest manifest;
+    private final SimEngine engine;
     private final LabMeter meter;
     private final SimRun.Result result;
     private final long realNanos;
     private final long cpuNanos;
     private final Scenario scenario;
 
-    private LabMeasurement(Manifest manifest) {
+    private LabMeasurement(Manifest manifest, SimEngine engine) {
         this.manifest = manifest;
         meter = new LabMeter(manifest.load());
-        SimEngine engine = Engines.named(manifest.engine());
-        scenario = manifest.scenario();
+        this.engine = engine;
+        scenario = manifest.scenario(engine);
         long before = System.nanoTime();
         long processorBefore = THREADS.getCurrentThreadCpuTime();
         result = SimRun.run(scenario, SimCrypto.MOCK, new LedgerNodes(engine), null, meter);
@@ -46,9 +47,14 @@ final class LabMeasurement {
         cpuNanos = Math.max(1, THREADS.getCurrentThreadCpuTime() - processorBefore);
     }
 
-    /** Runs the simulation. */
+    /** Runs the simulation with an engine on the class path. */
     static LabMeasurement of(Manifest manifest) {
-        return new LabMeasurement(manifest);
+        return of(manifest, Engines.named(manifest.engine()));
+    }
+
+    /** Runs the simulation with the engine that the manifest names. */
+    static LabMeasurement of(Manifest manifest, SimEngine engine) {
+        return new LabMeasurement(manifest, engine);
     }
 
     boolean passed() {
@@ -91,7 +97,7 @@ final class LabMeasurement {
         all.put("receipt_p99_ms", round(meter.receipts().quantile(0.99) / NANOS_PER_MILLI));
         all.put("receipt_ms", receiptPercentiles());
         all.put("mean_delay_ms", round(delay));
-        int quorum = validators - Engines.named(manifest.engine()).maxFaulty(validators);
+        int quorum = validators - engine.maxFaulty(validators);
         double bound = new DelayBound(scenario.network(), validators, quorum).median() / NANOS_PER_MILLI;
         all.put("three_delay_bound_ms", round(bound));
         all.put("finality_p50_to_bound", bound == 0 ? 0 : round(p50 / bound));

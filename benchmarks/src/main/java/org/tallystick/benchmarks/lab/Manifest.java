@@ -89,8 +89,7 @@ record Manifest(
     }
 
     /** Builds the simulator scenario for this run. */
-    Scenario scenario() {
-        SimEngine sim = Engines.named(engine);
+    Scenario scenario(SimEngine sim) {
         FaultPlan plan = FaultPlan.parse(faults, sim, validators, durationNanos, seed);
         Parameters parameters = Scenario.parameters(
                         timeout(), Math.max(timeout(), MAX_BACK_OFF_MS), Parameters.DEFAULT.maxBlockTransactions())

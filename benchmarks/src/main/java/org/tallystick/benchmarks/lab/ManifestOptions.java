@@ -1,6 +1,9 @@
 package org.tallystick.benchmarks.lab;
 
 import org.tallystick.benchmarks.DurationParser;
+import org.tallystick.benchmarks.EngineJarOption;
+import org.tallystick.testkit.sim.SimEngine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command-line options for a {@link Manifest}. */
@@ -9,15 +12,17 @@ final class ManifestOptions {
             names = "--engine",
             paramLabel = "ENGINE",
             defaultValue = "bft",
-            description = "The consensus engine: bft, poa or pow. Default: ${DEFAULT-VALUE}.")
+            description = "The name of the consensus engine. Default: ${DEFAULT-VALUE}.")
     private String engine;
+
+    @Mixin
+    private EngineJarOption engineJars;
 
     @Option(
             names = "--validators",
             paramLabel = "N",
-            defaultValue = "4",
-            description = "Number of validators. Default: ${DEFAULT-VALUE}.")
-    private int validators;
+            description = "Number of validators. Default: 4, or as many as the engine needs to tolerate one fault.")
+    private Integer validators;
 
     @Option(
             names = "--network",
@@ -62,10 +67,21 @@ final class ManifestOptions {
             description = "Timeout of a view. Default: one that suits the network.")
     private int viewTimeout;
 
+    EngineJarOption engineJars() {
+        return engineJars;
+    }
+
+    /** Returns the selected engine. */
+    SimEngine engine() {
+        return Engines.named(engine, engineJars.registry());
+    }
+
     Manifest manifest() {
         return new Manifest(
                 engine,
-                validators,
+                validators != null
+                        ? validators
+                        : Math.max(4, engine().engine().faultModel().minValidators(1)),
                 network,
                 faults,
                 LoadSpec.parse(load),

@@ -51,19 +51,20 @@ final class SimulateCommand implements Callable<Integer> {
         }
         Manifest manifest = options.manifest();
         if (random) {
-            return replay(Scenario.random(manifest.seed(), Engines.named(manifest.engine())));
+            return replay(Scenario.random(manifest.seed(), options.engine()));
         }
         if (trace) {
             throw new IllegalArgumentException(
                     "--trace requires --scenario or --random; every run prints its scenario");
         }
-        LabMeasurement measurement = LabMeasurement.of(manifest);
+        LabMeasurement measurement = LabMeasurement.of(manifest, options.engine());
         report(measurement.metrics());
         return ExitStatus.of(measurement.passed());
     }
 
     private int replay(Scenario wanted) throws IOException {
-        LedgerNodes nodes = new LedgerNodes(Engines.named(wanted.shape().engine()));
+        LedgerNodes nodes = new LedgerNodes(
+                Engines.named(wanted.shape().engine(), options.engineJars().registry()));
         SimRun.Result result = SimRun.run(wanted, SimCrypto.MOCK, nodes, trace ? System.out::println : null);
         Map<String, Object> metrics = new LinkedHashMap<>();
         metrics.put("scenario", ScenarioText.of(wanted));

@@ -23,7 +23,7 @@ class FaultPlanTest {
                 1,
                 DURATION_NANOS,
                 0);
-        assertThat(ScenarioText.of(manifest.scenario()))
+        assertThat(ScenarioText.of(manifest.scenario(Engines.named("bft"))))
                 .endsWith("faults=loss=0.1@0+1000000000~2000000000:3#1227844342346046657"
                         + ";slow-disk=20@0+1000000000~1000000000:3#4533873174211652711");
     }

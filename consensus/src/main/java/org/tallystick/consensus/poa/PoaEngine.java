@@ -11,6 +11,7 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.HeaderRule;
 
@@ -45,6 +46,11 @@ public final class PoaEngine implements ConsensusEngine {
         if (validators.size() > PoaHeaderFields.MAX_AUTHORITIES) {
             throw new IllegalArgumentException("poa has at most 255 authorities, not " + validators.size());
         }
+    }
+
+    @Override
+    public FaultModel faultModel() {
+        return FaultModel.CRASH_MINORITY;
     }
 
     @Override

@@ -68,8 +68,8 @@ public final class PoaSimEngine implements SimEngine {
     }
 
     @Override
-    public int maxFaulty(int validators) {
-        return validators - PoaHeaderFields.span(validators);
+    public List<Integer> clusterSizes() {
+        return List.of(4, 4, 4, 5, 7);
     }
 
     @Override

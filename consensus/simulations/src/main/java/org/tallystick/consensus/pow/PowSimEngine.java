@@ -97,6 +97,11 @@ public final class PowSimEngine implements SimEngine {
     }
 
     @Override
+    public List<Integer> clusterSizes() {
+        return List.of(4, 4, 4, 5, 7);
+    }
+
+    @Override
     public boolean requiresConfinedFaults() {
         return true;
     }

@@ -17,6 +17,8 @@ import java.util.function.Predicate;
 final class BannedCalls extends ArchCondition<JavaClass> {
     private static final String NEW = "<init>";
     private static final List<String> CRYPTO = List.of("org.tallystick.crypto", "org.tallystick.internal.crypto");
+    private static final Set<String> PLUGIN_LOADERS =
+            Set.of("org.tallystick.internal.node.AttachmentModule", "org.tallystick.consensus.registry.EngineRegistry");
     private static final Predicate<JavaClass> NOWHERE = type -> false;
     private static final Predicate<JavaClass> SYSTEM_RUNTIME =
             type -> outermost(type).getName().startsWith("org.tallystick.internal.runtime.System");
@@ -114,7 +116,7 @@ final class BannedCalls extends ArchCondition<JavaClass> {
             ban("java.util.Collection", "parallelStream").instead(THREADS),
             ban("java.util.stream.BaseStream", "parallel").instead(THREADS),
             ban("java.util.ServiceLoader", "load", "loadInstalled")
-                    .in(type -> type.getName().equals("org.tallystick.internal.node.AttachmentModule"))
+                    .in(type -> PLUGIN_LOADERS.contains(type.getName()))
                     .instead(LOADING));
 
     BannedCalls() {

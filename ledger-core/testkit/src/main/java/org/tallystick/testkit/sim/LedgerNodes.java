@@ -34,6 +34,11 @@ public final class LedgerNodes implements SimNodes {
     private final Function<Parts, SyncLimits> syncLimits;
     private Contract<?> staking; // guarded by this
 
+    /** Creates nodes with an engine's {@linkplain SimEngine#of default adapter}. */
+    public LedgerNodes(ConsensusEngine engine) {
+        this(SimEngine.of(engine));
+    }
+
     /** Creates nodes with an engine, or with a Byzantine variant where the cluster specifies one. */
     public LedgerNodes(SimEngine engine) {
         this(engine, machine -> TOKENS);

@@ -7,6 +7,7 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 import org.tallystick.testkit.sim.byzantine.KeyOnly;
 import org.tallystick.testkit.sim.byzantine.Lying;
@@ -15,6 +16,20 @@ import org.tallystick.testkit.sim.byzantine.Withholding;
 
 /** Adapts a consensus engine to the simulator: the production class, its Byzantine variants, and its fault model. */
 public interface SimEngine {
+    /**
+     * Adapts any engine, following its {@linkplain ConsensusEngine#faultModel fault model}.
+     *
+     * <ul>
+     *   <li>A crash-fault engine gets no twins, no Byzantine behaviour but silence, and no fault that loses votes.
+     *   <li>Nondeterministic and slow calls need {@link ConsensusEngine#certifiesHonestExecution}.
+     *   <li>Governance changes need {@link ConsensusEngine#supportsReconfiguration}.
+     *   <li>Once all faults are healed, a block must follow within 3 (f + 1) maximum view timeouts.
+     * </ul>
+     */
+    static SimEngine of(ConsensusEngine engine) {
+        return new DefaultSimEngine(engine);
+    }
+
     /** The engine's name in the genesis. */
     String name();
 
@@ -110,6 +125,13 @@ public interface SimEngine {
 
     /** Returns the number of faulty validators that a set of this size tolerates. */
     default int maxFaulty(int validators) {
-        return (validators - 1) / 3;
+        return engine().faultModel().maxFaulty(validators);
+    }
+
+    /** Returns the validator counts from which random scenarios draw: mostly the smallest for f = 1, sometimes f = 2. */
+    default List<Integer> clusterSizes() {
+        FaultModel model = engine().faultModel();
+        int smallest = model.minValidators(1);
+        return List.of(smallest, smallest, smallest, smallest + 1, model.minValidators(2));
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.tallystick.model.Parameters;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimEngine;
@@ -54,8 +55,6 @@ public record Scenario(
     private static final int USUAL_MAX_FAULT_MS = 15_000;
 
     private static final int MAX_FAULT_MS = 200_000;
-
-    private static final int[] SIZES = {4, 4, 4, 5, 7};
 
     /** Copies the list. */
     public Scenario {
@@ -117,9 +116,14 @@ public record Scenario(
                 seed, other, network, accounts, lanes, pause, maliciousClient, heights, minDuration, faults, there);
     }
 
+    /** Generates a scenario for an engine's {@linkplain SimEngine#of default adapter}. */
+    public static Scenario random(long seed, ConsensusEngine engine) {
+        return random(seed, SimEngine.of(engine));
+    }
+
     /**
-     * Generates a scenario from the seed alone: 4, 5 or 7 validators, at most f of them faulty, at least 50 heights and at
-     * least 3 faults.
+     * Generates a scenario from the seed alone: one of the engine's {@linkplain SimEngine#clusterSizes cluster sizes}, at most
+     * f faulty validators, at least 50 heights and at least 3 faults.
      */
     public static Scenario random(long seed, SimEngine engine) {
         Scenario changed = withChanges(withFaults(seed, engine), engine, FaultType.Scope.VALIDATORS, 2);
@@ -211,9 +215,11 @@ public record Scenario(
 
     private static Scenario withFaults(long seed, SimEngine engine) {
         SplittableRandom random = randomSource(seed, 1);
-        int validators = SIZES[random.nextInt(SIZES.length)];
+        List<Integer> sizes = engine.clusterSizes();
+        int validators = sizes.get(random.nextInt(sizes.size()));
         int maxFaulty = engine.maxFaulty(validators);
-        int faulty = random.nextInt(5) < 2 ? 1 + random.nextInt(maxFaulty) : 0;
+        boolean mayBeFaulty = maxFaulty > 0 && !engine.byzantine().isEmpty();
+        int faulty = random.nextInt(5) < 2 && mayBeFaulty ? 1 + random.nextInt(maxFaulty) : 0;
         int twins = faulty > 0 && random.nextBoolean() && engine.toleratesTwins() ? faulty : 0;
         List<String> byzantine = new ArrayList<>();
         while (twins + byzantine.size() < faulty) {
@@ -277,7 +283,7 @@ public record Scenario(
         while (faults.size() < count) {
             FaultType type = types.get(random.nextInt(types.size()));
             int machine = random.nextInt(shape.validators() + shape.observers());
-            if (!engine.tolerates(type)) {
+            if (!engine.tolerates(type) || (maxFaulty == 0 && type.scope() == FaultType.Scope.CLOCK)) {
                 continue;
             }
             if (type.costsVotes()) {
@@ -287,7 +293,7 @@ public record Scenario(
                 }
                 mayBeLost--;
             }
-            if (engine.requiresConfinedFaults()) {
+            if (engine.requiresConfinedFaults() && maxFaulty > 0) {
                 int which = random.nextInt(maxFaulty); // the Byzantine validators, plus others up to the threshold
                 machine = which < shape.faulty() ? which : shape.validators() - 1 - (which - shape.faulty());
             } else if (type.scope() == FaultType.Scope.CLOCK) {
