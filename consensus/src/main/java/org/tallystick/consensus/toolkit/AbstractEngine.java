@@ -1,0 +1,134 @@
+package org.tallystick.consensus.toolkit;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.spi.consensus.ConsensusProtocol;
+import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineInspector;
+import org.tallystick.spi.consensus.FaultModel;
+import org.tallystick.spi.consensus.FinalityVerifier;
+import org.tallystick.spi.consensus.ViewId;
+
+/**
+ * The base class of an engine on the toolkit. A subclass declares its kinds of statement, its commit rule and its {@link
+ * ProtocolRules}. The validator set is fixed, and each validator has one vote. Subclasses must be stateless.
+ */
+public abstract class AbstractEngine implements ConsensusEngine {
+
+    private static final int MAX_KINDS = 256;
+
+    private final String name;
+    private final FaultModel faultModel;
+    private final List<String> kinds;
+
+    /**
+     * Creates an engine.
+     *
+     * @param name the name by which a genesis selects it
+     * @param kinds the 1 to 256 kinds of {@link VoteStatement}; their order is part of the wire format
+     */
+    protected AbstractEngine(String name, FaultModel faultModel, List<String> kinds) {
+        if (kinds.isEmpty() || kinds.size() > MAX_KINDS || Set.copyOf(kinds).size() < kinds.size()) {
+            throw new IllegalArgumentException("an engine has 1 to " + MAX_KINDS + " distinct kinds, not " + kinds);
+        }
+        this.name = Objects.requireNonNull(name, "name");
+        this.faultModel = Objects.requireNonNull(faultModel, "faultModel");
+        this.kinds = List.copyOf(kinds);
+    }
+
+    /** Creates the rules of one node. */
+    protected abstract ProtocolRules rules(Replica replica);
+
+    /**
+     * The commit rule: returns the block that a number of signatures on a statement makes final, which is the statement's block or
+     * its parent. Validators apply it to the votes that they collect, and light clients to certificates.
+     *
+     * @param signers the number of validators that have signed the statement; at least 1
+     * @param quorum the number of validators less those that may be faulty
+     */
+    protected abstract Optional<Hash> finalizedBlock(VoteStatement statement, int signers, int quorum);
+
+    /** Whether view numbers restart at each height, as Tendermint's rounds do; false by default. See {@link ViewId}. */
+    protected boolean viewsRestartAtEachHeight() {
+        return false;
+    }
+
+    /** Whether only {@link Replica#leader} may propose; true by default. Return false if the rules elect their leaders. */
+    protected boolean hasLeaderSchedule() {
+        return true;
+    }
+
+    /**
+     * Returns whether an honest validator never signs one statement after a different one of the same view; by default, if they
+     * are of one kind. The conformance test reports such a pair as a double vote.
+     */
+    protected boolean conflicts(VoteStatement earlier, VoteStatement later) {
+        return earlier.kind().equals(later.kind());
+    }
+
+    /** Returns the kinds of {@link VoteStatement}. */
+    public final List<String> kinds() {
+        return kinds;
+    }
+
+    @Override
+    public final String name() {
+        return name;
+    }
+
+    @Override
+    public final FaultModel faultModel() {
+        return faultModel;
+    }
+
+    @Override
+    public final boolean supportsReconfiguration() {
+        return false;
+    }
+
+    @Override
+    public void require(ValidatorSet validators, Parameters parameters) {
+        if (validators.hasPowers()) {
+            throw new IllegalArgumentException(
+                    name + " counts validators, not voting power; give every validator a power of 1");
+        }
+    }
+
+    @Override
+    public final FinalityVerifier finalityVerifier(Parameters parameters) {
+        return new ToolkitFinalityVerifier(this);
+    }
+
+    @Override
+    public final EngineInspector inspector() {
+        return new ToolkitInspector(this);
+    }
+
+    @Override
+    public final ConsensusProtocol create(EngineContext context) {
+        return new ToolkitProtocol(this, context, view -> OptionalInt.empty());
+    }
+
+    /** Returns the header fields of a block that is built in a view. */
+    static Bytes engineFields(ViewId view) {
+        return new CanonicalWriter(Long.BYTES).u64(view.number()).toBytes();
+    }
+
+    /** Returns the view in which a block was built; view 0 for the genesis block, and for malformed fields. */
+    final ViewId viewOf(BlockHeader header) {
+        Bytes fields = header.engineFields();
+        long number = fields.size() == Long.BYTES ? fields.toBuffer().getLong() : 0;
+        boolean isInRange = number >= 0 && number <= VoteStatement.MAX_NUMBER;
+        return new ViewId(viewsRestartAtEachHeight() ? header.height() : 0, isInRange ? number : 0);
+    }
+}

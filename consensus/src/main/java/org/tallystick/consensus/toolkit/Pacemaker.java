@@ -1,0 +1,110 @@
+package org.tallystick.consensus.toolkit;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.tallystick.model.Parameters;
+import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.consensus.ViewId;
+
+/**
+ * The current view and its timers. Not thread-safe.
+ *
+ * <p>A timer runs while the rules keep asking for it, and only while the ledger has work, so an idle ledger is silent. It lasts
+ * {@link Parameters#viewTimeoutMs}, and half of that more for each failed view, up to {@link Parameters#maxViewTimeoutMs}.
+ */
+public final class Pacemaker {
+
+    /** A chained protocol is this many views ahead of its last final block when nothing fails. */
+    private static final int PIPELINE_DEPTH = 2;
+
+    private final Parameters parameters;
+    private final Consumer<Effect> effects;
+    private final Map<String, Double> requested = new LinkedHashMap<>();
+    private final Map<String, Integer> running = new LinkedHashMap<>();
+    private final Set<String> expired = new HashSet<>();
+    private ViewId view = ViewId.of(0);
+    private long finalView;
+    private int timersStarted;
+
+    Pacemaker(Parameters parameters, Consumer<Effect> effects) {
+        this.parameters = parameters;
+        this.effects = effects;
+    }
+
+    /** Returns the current view. After a restart it is the latest view in which this validator has signed, or view 0. */
+    public ViewId view() {
+        return view;
+    }
+
+    /** Enters a view and cancels the timers, unless the current view is the same or later. */
+    public void enter(ViewId next) {
+        if (next.isAfter(view)) {
+            view = next;
+            requested.clear();
+            updateTimers(false);
+        }
+    }
+
+    /** Returns whether the current view's timer with this name has expired. The first call starts it. */
+    public boolean hasExpired(String timer) {
+        return hasExpired(timer, 1);
+    }
+
+    /** Like {@link #hasExpired(String)}, for a timer that lasts a positive multiple of the view timeout. */
+    public boolean hasExpired(String timer, double multiple) {
+        requested.putIfAbsent(timer, multiple);
+        return expired.contains(timer);
+    }
+
+    /** Returns the number of views since the last final block that should have produced another. */
+    long failedViews() {
+        return view.height() > 0 ? view.number() : Math.max(0, view.number() - finalView - PIPELINE_DEPTH);
+    }
+
+    void onFinalized(ViewId viewOfBlock) {
+        finalView = viewOfBlock.number();
+    }
+
+    /** Called before each pass over the rules. */
+    void forgetRequests() {
+        requested.clear();
+    }
+
+    /** Starts the timers that the last pass asked for, and cancels all others. */
+    void updateTimers(boolean mayRun) {
+        if (!mayRun) {
+            requested.clear();
+        }
+        expired.retainAll(requested.keySet());
+        running.entrySet().removeIf(timer -> {
+            boolean isObsolete = !requested.containsKey(timer.getKey());
+            if (isObsolete) {
+                effects.accept(new Effect.CancelTimer(timer.getValue()));
+            }
+            return isObsolete;
+        });
+        requested.forEach((timer, multiple) -> {
+            if (!expired.contains(timer) && !running.containsKey(timer)) {
+                int id = ToolkitTimers.ofRules(timersStarted++);
+                running.put(timer, id);
+                effects.accept(new Effect.SetTimer(id, Math.max(1, (long) (multiple * timeoutMillis()))));
+            }
+        });
+    }
+
+    private long timeoutMillis() {
+        return Math.min(parameters.maxViewTimeoutMs(), parameters.viewTimeoutMs() * (2 + failedViews()) / 2);
+    }
+
+    void onTimer(int id) {
+        running.forEach((timer, runningId) -> {
+            if (runningId == id) {
+                expired.add(timer);
+            }
+        });
+        running.values().remove(id);
+    }
+}

@@ -1,0 +1,106 @@
+package org.tallystick.consensus.toolkit;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Hash;
+import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.consensus.ProposedBlock;
+import org.tallystick.spi.consensus.ViewId;
+
+/**
+ * Answers the rules' questions about blocks, and obtains the blocks: one that the rules ask about is requested from peers if it is
+ * missing, and is executed after its ancestors. The rules run again when that is done. Not thread-safe.
+ */
+public final class PendingBlockFetcher {
+
+    /** A missing block is usually in flight, so the first request waits this long. */
+    private static final long FIRST_DELAY_MS = 100;
+
+    private static final long MAX_DELAY_MS = 1_000;
+
+    private final Replica replica;
+    private final PendingBlocks pendingBlocks;
+    private final BackoffTimer timer;
+    private int attempts;
+
+    PendingBlockFetcher(Replica replica, PendingBlocks pendingBlocks, Consumer<Effect> effects) {
+        this.replica = replica;
+        this.pendingBlocks = pendingBlocks;
+        this.timer = new BackoffTimer(ToolkitTimers.FETCH, FIRST_DELAY_MS, MAX_DELAY_MS, effects);
+    }
+
+    /**
+     * Returns whether a proposal may be voted for: its block is executed, has an acceptable timestamp, is not final yet, and
+     * matches the statement. That includes the view in which the block was built, unless views restart at each height.
+     */
+    public boolean isValid(VoteStatement proposal) {
+        if (!proposal.hasBlock() || !pendingBlocks.isValid(proposal.block())) {
+            return false;
+        }
+        BlockHeader header = pendingBlocks.find(proposal.block()).orElseThrow().header();
+        AbstractEngine engine = replica.engine();
+        ViewId builtIn = engine.viewOf(header);
+        return header.height() == proposal.height()
+                && header.parent().equals(proposal.parent())
+                && header.engineFields().equals(AbstractEngine.engineFields(builtIn))
+                && (engine.viewsRestartAtEachHeight()
+                        ? builtIn.height() == proposal.view().height() && !builtIn.isAfter(proposal.view())
+                        : builtIn.equals(proposal.view()))
+                && (!engine.hasLeaderSchedule()
+                        || header.proposer()
+                                .equals(replica.validator(replica.leader(builtIn))
+                                        .key()));
+    }
+
+    /** Returns whether a block is the last final one, or descends from it and is executed. Ignores its timestamp. */
+    public boolean isExecuted(Hash block) {
+        return pendingBlocks.isExecuted(block, false);
+    }
+
+    /** Called after the last pass over the rules. */
+    void update(boolean isActive) {
+        timer.update(isActive && (!pendingBlocks.missing().isEmpty() || pendingBlocks.needsRetry()));
+    }
+
+    /** Asks for each missing block: one validator that has voted for it or its descendant, and one other. */
+    void onTimer() {
+        timer.onFired();
+        attempts++;
+        pendingBlocks.retry();
+        pendingBlocks.missing().forEach((block, descendant) -> {
+            List<Integer> voters = replica.votes().all().stream()
+                    .filter(set -> set.statement().block().equals(descendant))
+                    .flatMap(set -> set.signers().stream())
+                    .filter(signer -> signer != replica.self())
+                    .distinct()
+                    .toList();
+            Set<Integer> peers = new TreeSet<>(Set.of(Math.floorMod(replica.self() + attempts, replica.size())));
+            if (!voters.isEmpty()) {
+                peers.add(voters.get(Math.floorMod(replica.self() + attempts, voters.size())));
+            }
+            peers.forEach(peer -> replica.transmit(peer, new ToolkitMessage.BlockRequest(block)));
+        });
+    }
+
+    void onRequest(int from, ToolkitMessage.BlockRequest request) {
+        pendingBlocks
+                .find(request.block())
+                .ifPresent(block -> replica.transmit(from, new ToolkitMessage.BlockResponse(block)));
+    }
+
+    /** Stores a requested block, and asks the same peer for its parent at once if that is missing too. */
+    void onResponse(int from, ProposedBlock block) {
+        if (pendingBlocks.missing().containsKey(block.hash())) {
+            pendingBlocks.add(block, replica.pacemaker().view());
+            pendingBlocks.forgetRequests();
+            Hash parent = block.header().parent();
+            if (block.header().height() > replica.head().height() + 1
+                    && pendingBlocks.find(parent).isEmpty()) {
+                replica.transmit(from, new ToolkitMessage.BlockRequest(parent));
+            }
+        }
+    }
+}
