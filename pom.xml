@@ -39,6 +39,7 @@
     <module>ledger-core/extensions/attachments/tests</module>
     <module>ledger-core/extensions/contracts</module>
     <module>consensus</module>
+    <module>consensus/research</module>
     <module>consensus/simulations</module>
     <module>storage</module>
     <module>p2p</module>
@@ -216,6 +217,11 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-consensus</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-research-engines</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -1,0 +1,41 @@
+package org.tallystick.consensus.research.jolteon;
+
+import java.util.Optional;
+import org.tallystick.consensus.toolkit.AbstractEngine;
+import org.tallystick.consensus.toolkit.ProtocolRules;
+import org.tallystick.consensus.toolkit.Replica;
+import org.tallystick.consensus.toolkit.VoteStatement;
+import org.tallystick.model.Hash;
+import org.tallystick.spi.consensus.FaultModel;
+
+/**
+ * The engine {@code jolteon}, a two-chain HotStuff: Gelashvili, Kokoris-Kogias, Sonnino, Spiegelman and Xiang, "Jolteon and Ditto",
+ * arXiv 2106.10362. For research only. Stateless.
+ */
+public final class JolteonEngine extends AbstractEngine {
+
+    /** Creates the engine. */
+    public JolteonEngine() {
+        super("jolteon", FaultModel.BYZANTINE_THIRD, JolteonRules.KINDS);
+    }
+
+    @Override
+    protected ProtocolRules rules(Replica replica) {
+        return new JolteonRules(replica);
+    }
+
+    /** Commit, the two-chain rule: a certified block makes its parent final if their rounds are consecutive. */
+    @Override
+    protected Optional<Hash> finalizedBlock(VoteStatement statement, int signers, int quorum) {
+        boolean isCertified = statement.kind().equals(JolteonRules.VOTE) && signers >= quorum;
+        boolean isConsecutive = statement.view().number() == statement.reference() + 1;
+        return isCertified && isConsecutive ? Optional.of(statement.parent()) : Optional.empty();
+    }
+
+    /** A validator stops voting in a round once it has timed out. */
+    @Override
+    protected boolean conflicts(VoteStatement earlier, VoteStatement later) {
+        return super.conflicts(earlier, later)
+                || (earlier.kind().equals(JolteonRules.TIMEOUT) && later.kind().equals(JolteonRules.VOTE));
+    }
+}

@@ -1,0 +1,2 @@
+/** Minimmit, as a baseline for research. Not for production. */
+package org.tallystick.consensus.research.minimmit;

@@ -1,0 +1,128 @@
+package org.tallystick.consensus.research.raft;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.consensus.toolkit.ProtocolRules;
+import org.tallystick.consensus.toolkit.Replica;
+import org.tallystick.consensus.toolkit.VoteSet;
+import org.tallystick.consensus.toolkit.VoteStatement;
+import org.tallystick.model.Hash;
+import org.tallystick.spi.consensus.ViewId;
+
+/**
+ * Figure 2 of the Raft paper, whose sections the comments cite. A view is a term, a block is a log entry, and its height is the
+ * index. The parent hash does the work of the consistency check, and fetching ancestors that of nextIndex. One entry is in flight at
+ * a time. There are no heartbeats: the election timer runs only while there is work, and restarts with each entry.
+ */
+final class RaftRules extends ProtocolRules {
+
+    /** Its height and reference are the index and term of the candidate's last entry. */
+    static final String REQUEST_VOTE = "request vote";
+
+    /** Its reference is the candidate. */
+    static final String VOTE = "vote";
+
+    static final String APPEND = "append";
+
+    /** The successful response to an append. */
+    static final String ACK = "ack";
+
+    /** The leader's commit index. */
+    static final String COMMIT = "commit";
+
+    static final List<String> KINDS = List.of(REQUEST_VOTE, VOTE, APPEND, ACK, COMMIT);
+
+    private static final Comparator<VoteStatement> BY_TERM_AND_INDEX =
+            Comparator.comparing(VoteStatement::view).thenComparingLong(VoteStatement::height);
+
+    /** Volatile state: the term that this server has won. */
+    private Optional<ViewId> leaderTerm = Optional.empty();
+
+    RaftRules(Replica replica) {
+        super(replica);
+    }
+
+    @Override
+    protected void apply() {
+        pacemaker.enter(replica.head().view());
+        votes.viewsDownTo(pacemaker.view()).forEach(pacemaker::enter); // 5.1: adopt any later term
+        ViewId term = pacemaker.view();
+        if (votes.of(voteFor(replica.self(), term)).size() >= quorum) {
+            leaderTerm = Optional.of(term);
+        }
+        if (leaderTerm.equals(Optional.of(term))) {
+            lead(term);
+            return;
+        }
+        if (!signed.has(VOTE, term)) {
+            grantVote(term);
+        }
+        appendEntries(term);
+        if (pacemaker.hasExpired("election after entry " + lastEntry().height(), 1 + replica.random(term))) {
+            startElection(term.next());
+        }
+    }
+
+    /** The log ends with the last entry that this server has acknowledged, or with the last committed one. */
+    private VoteStatement lastEntry() {
+        return signed.last(ACK, any -> true).orElse(replica.head());
+    }
+
+    private static VoteStatement voteFor(int candidate, ViewId term) {
+        return VoteStatement.of(VOTE, term).withReference(candidate);
+    }
+
+    /** 5.2: after a randomized timeout, start a term and vote for oneself. */
+    private void startElection(ViewId term) {
+        VoteStatement last = lastEntry();
+        replica.sign(voteFor(replica.self(), term));
+        replica.broadcast(new VoteStatement(
+                REQUEST_VOTE,
+                term,
+                last.height(),
+                Hash.ZERO,
+                Hash.ZERO,
+                last.view().number()));
+    }
+
+    /** 5.2 and 5.4.1: vote for the first candidate whose log is at least as up to date as this one. */
+    private void grantVote(ViewId term) {
+        VoteStatement last = lastEntry();
+        for (VoteSet request : votes.of(REQUEST_VOTE, term)) {
+            long lastLogTerm = request.statement().reference();
+            long lastLogIndex = request.statement().height();
+            if (lastLogTerm > last.view().number()
+                    || (lastLogTerm == last.view().number() && lastLogIndex >= last.height())) {
+                int candidate = request.signatures().firstKey();
+                replica.send(candidate, voteFor(candidate, term));
+                return;
+            }
+        }
+    }
+
+    /** 5.3: accept the newest entry of the current term. It replaces any conflicting entries, but never shortens a matching log. */
+    private void appendEntries(ViewId term) {
+        votes.of(APPEND, term).stream()
+                .max(Comparator.comparing(VoteSet::statement, BY_TERM_AND_INDEX))
+                .filter(append -> BY_TERM_AND_INDEX.compare(append.statement(), lastEntry()) > 0)
+                .filter(append -> blocks.isValid(append.statement()))
+                .ifPresent(append -> replica.send(
+                        append.signatures().firstKey(), append.statement().withKind(ACK)));
+    }
+
+    /** 5.3 and 5.4.2: commit an entry of this term once a majority has it, which commits all earlier ones. Then append the next. */
+    private void lead(ViewId term) {
+        VoteStatement last = lastEntry();
+        if (last.view().equals(term) && last.height() > replica.head().height()) {
+            if (votes.of(last).size() < quorum) {
+                return;
+            }
+            replica.sign(last.withKind(COMMIT)).ifPresent(replica::piggyback);
+        }
+        replica.build(last.block()).ifPresent(block -> {
+            replica.sign(VoteStatement.of(ACK, term, block));
+            replica.propose(VoteStatement.of(APPEND, term, block), List.of());
+        });
+    }
+}

@@ -1,0 +1,2 @@
+/** Tendermint, as a baseline for research. Not for production. */
+package org.tallystick.consensus.research.tendermint;
