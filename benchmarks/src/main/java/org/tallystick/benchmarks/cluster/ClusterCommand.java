@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import org.tallystick.benchmarks.EngineJarOption;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.cluster.node.ClusterEngine;
@@ -17,7 +18,9 @@ import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.ClusterSetup;
 import org.tallystick.benchmarks.cluster.node.Placement;
 import org.tallystick.benchmarks.cluster.workload.WorkloadOptions;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -60,14 +63,18 @@ public final class ClusterCommand implements Callable<Integer> {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "Nodes, all of them validators. Default: ${DEFAULT-VALUE}.")
-    private int nodes = 4;
+            description =
+                    "Nodes, all of them validators. Default: 4, or as many as the engine needs to tolerate a fault.")
+    private Integer nodes;
 
     @Option(
             names = "--engine",
             paramLabel = "ENGINE",
-            description = "The consensus engine: bft, poa or pow. Default: ${DEFAULT-VALUE}.")
-    private String engine = ClusterEngine.BFT.id();
+            description = "The name of the consensus engine. Default: ${DEFAULT-VALUE}.")
+    private String engine = BftEngine.NAME;
+
+    @Mixin
+    private EngineJarOption engineJars;
 
     @Option(
             names = "--network",
@@ -230,10 +237,12 @@ public final class ClusterCommand implements Callable<Integer> {
         boolean closed = rate == 0;
         int clientCount = closed && clients == 0 ? DEFAULT_CLIENTS : clients;
         try {
+            ConsensusEngine chosen = engineJars.registry().named(engine);
+            int nodeCount = nodes == null ? chosen.faultModel().defaultClusterSize() : nodes;
             return new ClusterOptions(
-                    ClusterEngine.named(engine),
+                    new ClusterEngine(chosen, engineJars.jars()),
                     isOpen(),
-                    nodes,
+                    nodeCount,
                     clientCount,
                     rate,
                     loads,
@@ -249,7 +258,7 @@ public final class ClusterCommand implements Callable<Integer> {
                     Optional.ofNullable(data),
                     Optional.ofNullable(json),
                     keep,
-                    hosts.placement(nodes, Optional.ofNullable(delay)),
+                    hosts.placement(nodeCount, Optional.ofNullable(delay)),
                     Boolean.getBoolean("tallystick.terminal"));
         } catch (IllegalArgumentException e) {
             throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);

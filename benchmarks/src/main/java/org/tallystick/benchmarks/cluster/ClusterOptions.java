@@ -10,6 +10,7 @@ import org.tallystick.benchmarks.cluster.node.OpenNetwork;
 import org.tallystick.benchmarks.cluster.node.Placement;
 import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
 import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.spi.consensus.FaultModel;
 
 /**
  * The validated options of the cluster command.
@@ -70,7 +71,7 @@ record ClusterOptions(
                 loads.isEmpty() || (clients > 0 && !chaos),
                 "--loads requires --clients and cannot be combined with --chaos");
         require(accounts >= 2 && accounts <= 100_000, "--accounts must be from 2 to 100000");
-        require(!open || engine == ClusterEngine.BFT, "--network open needs the engine bft");
+        require(!open || engine.isBft(), "--network open needs the engine bft");
         require(!open || accounts <= OpenNetwork.MAX_ACCOUNTS, "--network open takes at most 5000 accounts");
         require(accounts >= clients, "--accounts must be at least --clients");
         require(!warmup.isNegative() && warmup.toHours() < 24, "--warmup must be from 0s to 24h");
@@ -79,7 +80,11 @@ record ClusterOptions(
                 "--duration must be positive");
         require(!idle.isNegative() && idle.toHours() < 24, "--idle must be from 0s to 24h");
         require(!chaos || workload.reads() < 1, "--chaos needs some writes, so --reads below 1");
-        require(!chaos || nodes >= 4, "--chaos needs at least 4 nodes to tolerate a failure");
+        FaultModel model = engine.engine().faultModel();
+        require(
+                !chaos || model.maxFaulty(nodes) >= 1,
+                "--chaos needs at least " + model.minValidators(1) + " nodes for " + engine.name()
+                        + " to tolerate a failure (" + model + ")");
         require(
                 placement instanceof Placement.Loopback || (data.isEmpty() && !keep),
                 "--hosts and --delay cannot be combined with --data or --keep");

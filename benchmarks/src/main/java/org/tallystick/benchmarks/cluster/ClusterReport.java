@@ -11,7 +11,6 @@ import java.util.function.DoubleUnaryOperator;
 import org.tallystick.benchmarks.cluster.chaos.Chaos;
 import org.tallystick.benchmarks.cluster.chaos.Verdict;
 import org.tallystick.benchmarks.cluster.load.Meter;
-import org.tallystick.benchmarks.cluster.node.ClusterEngine;
 import org.tallystick.contract.staking.StakingRecords.Profile;
 import org.tallystick.contract.staking.StakingRecords.Summary;
 
@@ -53,12 +52,14 @@ record ClusterReport(
     Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("nodes", options.nodes());
-        fields.put("engine", options.engine().id());
+        fields.put("engine", options.engine().name());
         fields.putAll(options.workload().fields());
         fields.put("warmup_s", Measurement.round(options.warmup().toMillis() / 1000.0, 3));
         fields.putAll(measured.get(0).fields(limits, options.nodes()));
-        if (options.clients() == 1 && options.engine() == ClusterEngine.BFT) {
-            fields.put("path_bound_ms", limits.criticalPath(options.nodes() - (options.nodes() - 1) / 3));
+        if (options.clients() == 1 && options.engine().isBft()) {
+            fields.put(
+                    "path_bound_ms",
+                    limits.criticalPath(options.engine().engine().faultModel().quorum(options.nodes())));
         }
         if (!options.loads().isEmpty()) {
             fields.put("steps", steps());
@@ -248,7 +249,7 @@ record ClusterReport(
     private String heading(Measurement first, String detail) {
         return format(
                 "%s, %d nodes, %s, %s%.0f s, seed %d",
-                options.engine().id(), options.nodes(), first.load(), detail, first.seconds(), options.seed());
+                options.engine().name(), options.nodes(), first.load(), detail, first.seconds(), options.seed());
     }
 
     private static void latencyRow(List<String> lines, String name, DoubleUnaryOperator millisAtPercentile) {

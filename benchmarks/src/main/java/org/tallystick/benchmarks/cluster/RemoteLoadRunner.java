@@ -29,7 +29,7 @@ final class RemoteLoadRunner {
     private static final String RESULT_FOLLOWS = "-- result --";
     private static final String HOSTS_FILE = "hosts";
     private static final String RESULT_FILE = "result.json";
-    private static final Set<String> LOCAL_OPTIONS = Set.of("--load-on", "--hosts", "--json");
+    private static final Set<String> LOCAL_OPTIONS = Set.of("--load-on", "--hosts", "--json", "--engine-jar");
 
     private RemoteLoadRunner() {}
 
@@ -47,6 +47,12 @@ final class RemoteLoadRunner {
                 String lines = placement.hosts().stream().map(Host::line).collect(Collectors.joining("\n"));
                 session.upload(HOSTS_FILE, lines.getBytes(StandardCharsets.UTF_8));
                 args.add("--hosts=" + HOSTS_FILE);
+            }
+            List<Path> jars = options.engine().jars();
+            for (int i = 0; i < jars.size(); i++) {
+                String name = "engine" + i + ".jar";
+                session.upload(name, Files.readAllBytes(jars.get(i)));
+                args.add("--engine-jar=" + name);
             }
             try (HostSession.Program load = session.startJava(args)) {
                 return collect(load.process(), options.json(), out);

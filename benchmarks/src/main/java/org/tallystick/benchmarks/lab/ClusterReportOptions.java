@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.tallystick.benchmarks.DurationParser;
+import org.tallystick.benchmarks.EngineJarOption;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.cluster.workload.WorkloadKind;
 import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
@@ -113,17 +114,20 @@ final class ClusterReportOptions {
     }
 
     /** Generates the report. Returns 0 if it is complete, 1 if a check failed, and 3 if a cluster could not run. */
-    int generate(ClusterSweep.Runner runner, PrintStream progress) throws IOException, InterruptedException {
+    int generate(EngineJarOption engineJars, ClusterSweep.Runner runner, PrintStream progress)
+            throws IOException, InterruptedException {
         if (out == null) {
             throw new IllegalArgumentException("a report needs --out, the directory that it goes to");
         }
+        engines.forEach(engineJars.registry()::named); // fails now, and not after the other engines have run
         Files.createDirectories(out);
         ClusterSeries.Settings settings = new ClusterSeries.Settings(
                 clients,
                 or(loads, quick ? List.of(0.5, 1.0, 2.0) : List.of(0.25, 0.5, 0.75, 0.9, 1.0, 1.25, 1.5, 2.0)),
                 millis(or(warmup, quick ? "30s" : "40s")),
                 millis(or(duration, "4s")),
-                crypto.toLowerCase(Locale.ROOT));
+                crypto.toLowerCase(Locale.ROOT),
+                engineJars.arguments());
         List<ClusterSeries> all =
                 ClusterSweep.series(engines, or(nodes, quick ? List.of(4) : List.of(4, 7)), workloadSpecs());
         ClusterSweep sweep = new ClusterSweep(out, all, settings, runner, progress);

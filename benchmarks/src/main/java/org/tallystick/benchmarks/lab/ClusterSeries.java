@@ -25,8 +25,15 @@ record ClusterSeries(String engine, int nodes, WorkloadSpec workload) {
      * @param warmupMillis once, before the peak
      * @param durationMillis of the peak and of each load
      * @param crypto the signature provider
+     * @param engineOptions any {@code --engine-jar}
      */
-    record Settings(int clients, List<Double> loads, long warmupMillis, long durationMillis, String crypto) {
+    record Settings(
+            int clients,
+            List<Double> loads,
+            long warmupMillis,
+            long durationMillis,
+            String crypto,
+            List<String> engineOptions) {
         private String loads(String between) {
             return loads.stream().map(String::valueOf).collect(Collectors.joining(between));
         }
@@ -51,6 +58,7 @@ record ClusterSeries(String engine, int nodes, WorkloadSpec workload) {
     List<String> command(Settings settings) {
         List<String> command = new ArrayList<>(COMMAND);
         command.addAll(List.of("--engine", engine, "--nodes", "" + nodes));
+        command.addAll(settings.engineOptions());
         command.addAll(workload.arguments());
         command.addAll(List.of("--crypto", settings.crypto(), "--seed", "1"));
         command.addAll(List.of("--warmup", settings.warmupMillis() + "ms"));

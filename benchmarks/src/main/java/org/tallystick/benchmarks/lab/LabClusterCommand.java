@@ -51,8 +51,8 @@ final class LabClusterCommand implements Callable<Integer> {
             if (!hosts.arguments().isEmpty()) {
                 throw new IllegalArgumentException("--hosts and --load-on cannot be combined with --report");
             }
-            rejectOptionsOf("options", "", " cannot be combined with --report");
-            return report.generate(LabClusterCommand::run, System.out);
+            rejectOptionsOf("options", "--engine-jar", " cannot be combined with --report");
+            return report.generate(options.engineJars(), LabClusterCommand::run, System.out);
         }
         if (json == null) {
             throw new IllegalArgumentException("give --json FILE for one run, or --report --out DIR for a sweep");
@@ -69,7 +69,8 @@ final class LabClusterCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         Optional<String> warmup =
                 Optional.ofNullable(spec.commandLine().getParseResult().matchedOptionValue("--warmup", null));
-        RealRun run = new RealRun(manifest, hosts.arguments(), warmup);
+        RealRun run =
+                new RealRun(manifest, hosts.arguments(), options.engineJars().arguments(), warmup);
         Files.createDirectories(json.toAbsolutePath().getParent());
         RealRun.Result result = run.run(out, spec.commandLine().getErr());
         Json.write(json, result.metrics());

@@ -79,9 +79,7 @@ final class ManifestOptions {
     Manifest manifest() {
         return new Manifest(
                 engine,
-                validators != null
-                        ? validators
-                        : Math.max(4, engine().engine().faultModel().minValidators(1)),
+                validators != null ? validators : engine().engine().faultModel().defaultClusterSize(),
                 network,
                 faults,
                 LoadSpec.parse(load),

@@ -18,14 +18,16 @@ import org.tallystick.benchmarks.cluster.ClusterCommand;
  * Translates a manifest into a cluster command. Without hosts, any network other than loopback is emulated with namespaces.
  *
  * @param hostOptions {@code --hosts} and {@code --load-on}, if specified
+ * @param engineOptions any {@code --engine-jar}
  * @param warmup empty to use the cluster command's default
  */
-record RealRun(Manifest manifest, List<String> hostOptions, Optional<String> warmup) {
+record RealRun(Manifest manifest, List<String> hostOptions, List<String> engineOptions, Optional<String> warmup) {
     /** The cluster command's exit code, and the manifest followed by the metrics, if it ran. */
     record Result(int status, Map<String, Object> metrics) {}
 
     RealRun {
         hostOptions = List.copyOf(hostOptions);
+        engineOptions = List.copyOf(engineOptions);
         manifest.profile();
         String faults = manifest.faults();
         if (!faults.isEmpty() && (!faults.startsWith("crash") || faults.contains(","))) {
@@ -39,6 +41,7 @@ record RealRun(Manifest manifest, List<String> hostOptions, Optional<String> war
         if (!manifest.engine().equals("bft")) {
             options.addAll(List.of("--engine", manifest.engine()));
         }
+        options.addAll(engineOptions);
         int clients = manifest.load().clients();
         options.addAll(List.of("--clients", Integer.toString(clients)));
         options.addAll(List.of("--accounts", Integer.toString(Math.max(2, clients))));

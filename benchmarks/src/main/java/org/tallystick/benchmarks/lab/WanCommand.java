@@ -8,9 +8,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.tallystick.benchmarks.EngineJarOption;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
+import org.tallystick.testkit.sim.SimEngine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -27,6 +30,16 @@ import picocli.CommandLine.Spec;
 final class WanCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
+
+    @Option(
+            names = "--engine",
+            paramLabel = "ENGINE",
+            defaultValue = "bft",
+            description = "The name of the consensus engine. Default: ${DEFAULT-VALUE}.")
+    private String engine;
+
+    @Mixin
+    private EngineJarOption engineJars;
 
     @Option(
             names = "--validators",
@@ -82,6 +95,7 @@ final class WanCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
+        SimEngine chosen = Engines.named(engine, engineJars.registry());
         List<RealRun> runs = validators.stream().map(this::plan).toList();
         Files.createDirectories(directory);
         WanComparison comparison = new WanComparison();
@@ -90,7 +104,7 @@ final class WanCommand implements Callable<Integer> {
             if (real.status() != ExitStatus.PASSED) {
                 return real.status();
             }
-            LabMeasurement simulated = LabMeasurement.of(run.manifest());
+            LabMeasurement simulated = LabMeasurement.of(run.manifest(), chosen);
             if (!simulated.passed()) {
                 simulated.violations().forEach(out::println);
                 return ExitStatus.FAILED;
@@ -121,7 +135,7 @@ final class WanCommand implements Callable<Integer> {
 
     private RealRun plan(int count) {
         Manifest manifest =
-                new Manifest("bft", count, network, "", new LoadSpec(clients, 0, true), seed, duration.toNanos(), 0);
-        return new RealRun(manifest, List.of(), Optional.of(warmup.toMillis() + "ms"));
+                new Manifest(engine, count, network, "", new LoadSpec(clients, 0, true), seed, duration.toNanos(), 0);
+        return new RealRun(manifest, List.of(), engineJars.arguments(), Optional.of(warmup.toMillis() + "ms"));
     }
 }

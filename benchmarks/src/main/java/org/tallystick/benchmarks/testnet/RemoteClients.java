@@ -26,6 +26,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.spi.consensus.ConsensusEngine;
 
 /**
  * A closed loop through the remote client. There is one {@link RemoteLedger} for each gateway, and the clients are spread over them.
@@ -49,11 +50,13 @@ final class RemoteClients implements AutoCloseable {
     private volatile boolean isStopped;
 
     /** Connects, and returns when a first call is final. */
-    RemoteClients(Hash chainId, List<URI> gateways, int clients) {
+    RemoteClients(Hash chainId, ConsensusEngine engine, List<URI> gateways, int clients) {
         sent = new AtomicLongArray(clients);
         try {
-            gateways.forEach(gateway -> ledgers.add(
-                    RemoteLedger.builder(chainId).gateways(List.of(gateway)).connect()));
+            gateways.forEach(gateway -> ledgers.add(RemoteLedger.builder(chainId)
+                    .engine(engine)
+                    .gateways(List.of(gateway))
+                    .connect()));
             issuer = ledgers.get(0).account(newKey());
             asset = issuer.call(new Issue(SYMBOL, issuer.id(), ONE)).join().resultOrThrow();
         } catch (RuntimeException e) {

@@ -45,17 +45,16 @@ final class StandaloneNodes implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
 
     /** Writes the network into a directory that does not exist, and starts nothing. */
-    StandaloneNodes(Path cli, Path directory, int size, int basePort) throws IOException, InterruptedException {
+    StandaloneNodes(Path cli, Path directory, int size, int basePort, List<String> engineOptions)
+            throws IOException, InterruptedException {
         this.cli = cli;
         this.directory = directory;
         this.size = size;
         this.basePort = basePort;
-        Process writer = new ProcessBuilder(
-                        cli.toString(),
-                        "testnet",
-                        directory.toString(),
-                        "--validators=" + size,
-                        "--base-port=" + basePort)
+        List<String> command = new ArrayList<>(List.of(
+                cli.toString(), "testnet", directory.toString(), "--validators=" + size, "--base-port=" + basePort));
+        command.addAll(engineOptions);
+        Process writer = new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();

@@ -1,15 +1,18 @@
 package org.tallystick.benchmarks.testnet;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.tallystick.benchmarks.Checkout;
+import org.tallystick.benchmarks.EngineJarOption;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.cluster.counters.BlockCosts;
@@ -17,7 +20,10 @@ import org.tallystick.benchmarks.cluster.counters.NodeCounters;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -43,8 +49,20 @@ public final class TestnetBenchCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Validators. Default: ${DEFAULT-VALUE}.")
-    private int nodeCount = 4;
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Validators. Default: 4, or as many as the engine needs to tolerate a fault.")
+    private Integer nodeCount;
+
+    @Option(
+            names = "--engine",
+            paramLabel = "ENGINE",
+            description = "The name of the consensus engine. Default: ${DEFAULT-VALUE}.")
+    private String engineName = BftEngine.NAME;
+
+    @Mixin
+    private EngineJarOption engineJars;
 
     @Option(
             names = "--clients",
@@ -78,6 +96,8 @@ public final class TestnetBenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        ConsensusEngine engine = engine();
+        nodeCount = nodeCount == null ? engine.faultModel().defaultClusterSize() : nodeCount;
         require(nodeCount >= 1 && nodeCount <= MAX_NODES, "--nodes must be from 1 to " + MAX_NODES + ".");
         require(clientCount >= 1 && clientCount <= MAX_CLIENTS, "--clients must be from 1 to " + MAX_CLIENTS + ".");
         require(duration.toSeconds() >= 1, "--duration must be at least 1s.");
@@ -88,9 +108,9 @@ public final class TestnetBenchCommand implements Callable<Integer> {
         Path program =
                 cli == null ? Checkout.root().resolve("ledger-core/server/cli/tallystick") : cli.toAbsolutePath();
         try (TemporaryDirectory directory = new TemporaryDirectory();
-                StandaloneNodes nodes =
-                        new StandaloneNodes(program, directory.path().resolve("testnet"), nodeCount, basePort)) {
-            TestnetReport report = run(nodes);
+                StandaloneNodes nodes = new StandaloneNodes(
+                        program, directory.path().resolve("testnet"), nodeCount, basePort, engineOptions(engine))) {
+            TestnetReport report = run(nodes, engine);
             report.lines().forEach(spec.commandLine().getOut()::println);
             if (json != null) {
                 Map<String, Object> fields = report.fields();
@@ -102,18 +122,44 @@ public final class TestnetBenchCommand implements Callable<Integer> {
         }
     }
 
+    private ConsensusEngine engine() {
+        try {
+            return engineJars.registry().named(engineName);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+        }
+    }
+
+    /** The CLI has only the built-in engines, so it also gets the jar of a plug-in on this class path. */
+    private List<String> engineOptions(ConsensusEngine engine) {
+        List<String> options = new ArrayList<>(List.of("--engine=" + engine.name()));
+        options.addAll(engineJars.arguments());
+        Path jar = jarOf(engine.getClass());
+        if (!jar.equals(jarOf(BftEngine.class))
+                && Files.isRegularFile(jar)
+                && !engineJars.jars().contains(jar)) {
+            options.add("--engine-jar=" + jar);
+        }
+        return options;
+    }
+
+    private static Path jarOf(Class<?> type) {
+        return Path.of(URI.create(
+                type.getProtectionDomain().getCodeSource().getLocation().toString()));
+    }
+
     private void require(boolean condition, String message) {
         if (!condition) {
             throw new ParameterException(spec.commandLine(), message);
         }
     }
 
-    private TestnetReport run(StandaloneNodes nodes) throws IOException, InterruptedException {
+    private TestnetReport run(StandaloneNodes nodes, ConsensusEngine engine) throws IOException, InterruptedException {
         spec.commandLine().getErr().println("starting " + nodeCount + " nodes");
         long start = System.nanoTime();
         nodes.start();
         try (RemoteClients clients =
-                new RemoteClients(GenesisCodec.chainId(nodes.genesis()), nodes.gateways(), clientCount)) {
+                new RemoteClients(GenesisCodec.chainId(nodes.genesis()), engine, nodes.gateways(), clientCount)) {
             Duration firstFinal = Duration.ofNanos(System.nanoTime() - start);
             nodes.counters(); // the first request for metrics loads classes
             clients.start();

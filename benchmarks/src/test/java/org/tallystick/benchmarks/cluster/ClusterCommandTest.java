@@ -39,6 +39,16 @@ class ClusterCommandTest {
         assertThat(err.toString()).contains("at least 4 nodes");
     }
 
+    @Test
+    void theEngineIsLookedUpAndDecidesHowManyNodesChaosNeeds() {
+        assertThat(execute("--engine", "paxos")).isEqualTo(2);
+        assertThat(execute("--engine-jar", "absent.jar")).isEqualTo(2);
+        assertThat(execute("--engine", "poa", "--nodes", "2", "--chaos")).isEqualTo(2);
+
+        assertThat(err.toString())
+                .contains("known are [bft, poa, pow", "absent.jar is not a file", "at least 3 nodes for poa");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

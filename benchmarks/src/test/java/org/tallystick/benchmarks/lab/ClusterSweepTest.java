@@ -15,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.benchmarks.EngineJarOption;
 import org.tallystick.benchmarks.Json;
 import picocli.CommandLine;
 
@@ -104,7 +105,8 @@ class ClusterSweepTest {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--report", "--out", directory.toString()));
         new CommandLine(host).parseArgs(all.toArray(String[]::new));
-        return host.options.generate(this::run, new PrintStream(printed, true, StandardCharsets.UTF_8));
+        return host.options.generate(
+                new EngineJarOption(), this::run, new PrintStream(printed, true, StandardCharsets.UTF_8));
     }
 
     /** What has the options. */

@@ -11,6 +11,7 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.HeaderRule;
 
@@ -49,6 +50,12 @@ public final class PowEngine implements ConsensusEngine {
             throw new IllegalArgumentException("pow has no voting power; give every validator the power 1, or use bft");
         }
         PowSettings.of(parameters);
+    }
+
+    /** Fewer than half of the miners may be Byzantine, provided that all have the same hash power; the guarantee is probabilistic. */
+    @Override
+    public FaultModel faultModel() {
+        return new FaultModel(2, /* isByzantine= */ true);
     }
 
     @Override

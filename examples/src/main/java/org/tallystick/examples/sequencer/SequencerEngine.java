@@ -23,6 +23,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
+import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.SigningPosition;
@@ -47,6 +48,12 @@ public final class SequencerEngine implements ConsensusEngine {
     @Override
     public String name() {
         return NAME;
+    }
+
+    /** No validator may be Byzantine. Any may crash, but there is no progress until the sequencer is back. */
+    @Override
+    public FaultModel faultModel() {
+        return FaultModel.CRASH_MINORITY;
     }
 
     /** The sequencer. */

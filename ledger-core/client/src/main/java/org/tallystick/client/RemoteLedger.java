@@ -32,9 +32,6 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.api.Subscription;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.consensus.bft.BftEngine;
-import org.tallystick.consensus.poa.PoaEngine;
-import org.tallystick.consensus.pow.PowEngine;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
@@ -263,8 +260,7 @@ public final class RemoteLedger implements LedgerClient {
         private final Set<URI> gateways = new LinkedHashSet<>();
         private final List<RecordContract> contracts = new ArrayList<>();
         private final List<Hash> recoveries = new ArrayList<>();
-        private final List<ConsensusEngine> engines =
-                new ArrayList<>(List.of(new BftEngine(), new PoaEngine(), new PowEngine()));
+        private final List<ConsensusEngine> engines = new ArrayList<>();
         private Optional<ClientSettings.ReaderKeys> reader = Optional.empty();
         private Optional<SSLContext> tls = Optional.empty();
         private Optional<Checkpoint> checkpoint = Optional.empty();
@@ -349,7 +345,7 @@ public final class RemoteLedger implements LedgerClient {
             return this;
         }
 
-        /** Adds the consensus engine whose certificates the client verifies, if it is not one of the built-in ones. */
+        /** Adds the consensus engine whose certificates the client verifies, unless it is built in or a plug-in on the class path. */
         public Builder engine(ConsensusEngine engine) {
             engines.add(0, Objects.requireNonNull(engine, "engine"));
             return this;

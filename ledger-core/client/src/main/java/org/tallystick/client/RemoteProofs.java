@@ -12,6 +12,7 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofRequest.Subject;
 import org.tallystick.api.ProofResult;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -58,6 +59,7 @@ final class RemoteProofs {
         return settings.engines().stream()
                 .filter(engine -> engine.name().equals(genesis.engine()))
                 .findFirst()
+                .or(() -> EngineRegistry.load().find(genesis.engine()))
                 .orElseThrow(() -> new LedgerException("the ledger has the consensus engine " + genesis.engine()
                         + "; to verify its proofs, pass it to RemoteLedger.Builder.engine"));
     }

@@ -18,6 +18,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.Transport;
 
@@ -141,7 +142,8 @@ public record NodeConfig(
     void check(NodeId self) {
         if (!engine.name().equals(genesis.engine())) {
             throw new LedgerException("this ledger runs the consensus engine " + genesis.engine()
-                    + ", but the node was given " + engine.name());
+                    + ", but the node was given " + engine.name()
+                    + "; pass that engine to the builder, or name its jar in the setting engine-jars");
         }
         if (!genesis.admits(self) && genesis.governance().isEmpty()) {
             throw new LedgerException("this ledger does not admit node " + self
@@ -162,6 +164,23 @@ public record NodeConfig(
             ContractResolver.requireRunnable(genesis, contracts);
         } catch (IllegalArgumentException e) {
             throw new LedgerException(e.getMessage(), e);
+        }
+        checkFaultModel();
+    }
+
+    /** The built-in contracts for governance and members, and all sums of voting power, use the quorum of n ≥ 3f + 1. */
+    private void checkFaultModel() {
+        FaultModel model = engine.faultModel();
+        if (model.equals(FaultModel.BYZANTINE_THIRD)) {
+            return;
+        }
+        String subject = "the engine " + engine.name() + " has the fault model \"" + model + "\", but ";
+        String needs = " needs \"" + FaultModel.BYZANTINE_THIRD + "\"; ";
+        if (engine.supportsReconfiguration()) {
+            throw new LedgerException(
+                    subject + "reconfiguration" + needs + "return false from supportsReconfiguration()");
+        } else if (genesis.validators().hasPowers()) {
+            throw new LedgerException(subject + "weighted voting" + needs + "give every validator the power 1");
         }
     }
 }

@@ -21,7 +21,11 @@ public interface ConsensusEngine {
      */
     default void require(ValidatorSet validators, Parameters parameters) {}
 
-    /** Returns the faults that the engine tolerates; by default, Byzantine validators with less than a third of the power. */
+    /**
+     * Returns the faults that the engine tolerates; by default, Byzantine validators with less than a third of the power. With
+     * another model, a node does not open if the engine {@linkplain #supportsReconfiguration supports reconfiguration} or the
+     * validators have unequal powers.
+     */
     default FaultModel faultModel() {
         return FaultModel.BYZANTINE_THIRD;
     }

@@ -52,6 +52,11 @@ public record FaultModel(int ratio, boolean isByzantine) {
         return ratio * faults + 1;
     }
 
+    /** Returns the default size of a test cluster: the smallest that tolerates one fault, and at least 4. */
+    public int defaultClusterSize() {
+        return Math.max(4, minValidators(1));
+    }
+
     /** Returns the model as papers state it, such as {@code Byzantine, n ≥ 3f + 1}. */
     @Override
     public String toString() {

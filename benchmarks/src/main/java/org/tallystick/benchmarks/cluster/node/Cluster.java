@@ -16,10 +16,12 @@ import org.tallystick.benchmarks.cluster.control.NodeReport;
 import org.tallystick.benchmarks.cluster.counters.NodeCounters;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.spi.consensus.FaultModel;
 
 /** The load generator's view of a {@link LocalCluster} whose nodes are processes: their links, reports and CPU time. */
 public final class Cluster implements AutoCloseable {
     private final LocalCluster local;
+    private final FaultModel faultModel;
     private final List<NodeHandle> nodes;
 
     /** Empty if the nodes are children of this process. */
@@ -29,6 +31,7 @@ public final class Cluster implements AutoCloseable {
     public Cluster(ClusterSetup setup, NodeOptions options, Placement placement, NodeLink.Listener listener)
             throws IOException {
         this.local = setup.cluster();
+        this.faultModel = setup.faultModel();
         try {
             this.hosted = placement instanceof Placement.Loopback
                     ? Optional.empty()
@@ -64,9 +67,9 @@ public final class Cluster implements AutoCloseable {
         return nodes;
     }
 
-    /** Returns the quorum size. */
+    /** Returns the quorum size under the engine's fault model. */
     public int quorum() {
-        return nodes.size() - (nodes.size() - 1) / 3;
+        return faultModel.quorum(nodes.size());
     }
 
     public void start() throws IOException {

@@ -1,6 +1,7 @@
 package org.tallystick.benchmarks.cluster.node;
 
-import java.util.Locale;
+import java.nio.file.Path;
+import java.util.List;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.consensus.poa.PoaEngine;
 import org.tallystick.consensus.poa.PoaSettings;
@@ -9,50 +10,42 @@ import org.tallystick.consensus.pow.PowSettings;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.ConsensusEngine;
 
-/** The consensus engines of a cluster, with settings for nodes that share one machine. */
-public enum ClusterEngine {
-    /** Immediate finality; tolerates f Byzantine validators out of 3f + 1. */
-    BFT,
-    /** Round-robin proof of authority. The backup delay is long enough for a busy machine. */
-    POA,
-    /** Throttled proof of work: final after six confirmations of about half a second each. */
-    POW;
-
+/**
+ * The consensus engine of a cluster.
+ *
+ * @param engine any engine of the registry
+ * @param jars the jars that the node processes need to find it
+ */
+public record ClusterEngine(ConsensusEngine engine, List<Path> jars) {
+    /** The backup delay is long enough for a busy machine. */
     private static final PoaSettings POA_SETTINGS = new PoaSettings(10, 500);
+
+    /** Final after six confirmations of about half a second each. */
     private static final PowSettings POW_SETTINGS = PowSettings.of(6, 500, 30_000, 200_000);
 
-    /** Looks up an engine by the name used in a genesis or on the command line. */
-    public static ClusterEngine named(String name) {
-        for (ClusterEngine engine : values()) {
-            if (engine.id().equals(name)) {
-                return engine;
-            }
-        }
-        throw new IllegalArgumentException("--engine must be one of bft, poa and pow, not " + name);
+    /** Copies the list. */
+    public ClusterEngine {
+        jars = List.copyOf(jars);
     }
 
-    /** The engine's name in the genesis. */
-    public String id() {
-        return name().toLowerCase(Locale.ROOT);
+    /** Returns the engine's name in the genesis. */
+    public String name() {
+        return engine.name();
     }
 
-    /** Creates the engine. */
-    ConsensusEngine create() {
-        return switch (this) {
-            case BFT -> new BftEngine();
-            case POA -> new PoaEngine();
-            case POW -> new PowEngine();
-        };
+    /** Returns whether this is the built-in engine {@code bft}. */
+    public boolean isBft() {
+        return name().equals(BftEngine.NAME);
     }
 
-    /** Adds the engine's settings to the default parameters. */
+    /** Adds the settings of a built-in engine for nodes that share one machine. */
     Parameters adjust(Parameters defaults) {
-        return switch (this) {
-            case BFT -> defaults;
-            case POA ->
+        return switch (name()) {
+            case PoaEngine.NAME ->
                 defaults.toBuilder().engineSettings(POA_SETTINGS.encode()).build();
-            case POW ->
+            case PowEngine.NAME ->
                 defaults.toBuilder().engineSettings(POW_SETTINGS.encode()).build();
+            default -> defaults;
         };
     }
 }

@@ -14,10 +14,12 @@ import org.tallystick.benchmarks.cluster.control.ControlChannel;
 import org.tallystick.benchmarks.cluster.control.ControlHandler;
 import org.tallystick.benchmarks.cluster.control.NodeSocket;
 import org.tallystick.benchmarks.cluster.counters.MeteredStorage;
+import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.node.internal.EngineJarFiles;
 import org.tallystick.projection.SqlProjection;
 
 /**
@@ -49,9 +51,11 @@ public final class ClusterNode {
                 HostedNode.prepare(Path.of(args[0]));
             }
             LocalCluster cluster = LocalCluster.attach(Path.of(args[0]));
+            EngineRegistry engines = EngineRegistry.load(EngineJarFiles.in(Path.of(args[0])));
             int index = Integer.parseInt(args[1]);
             MeteredStorage storage = new MeteredStorage(cluster.storage(index));
             Ledger ledger = builder(cluster, index, SignatureProvider.valueOf(args[2]), Integer.parseInt(args[3]))
+                    .engine(engines.named(cluster.genesis().engine()))
                     .storage(storage)
                     .open();
             // Also covers Ctrl-C, which a terminal sends to the whole foreground process group.

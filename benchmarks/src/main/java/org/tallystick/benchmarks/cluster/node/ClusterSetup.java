@@ -20,6 +20,8 @@ import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.Parameters;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.node.internal.EngineJarFiles;
+import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.support.AtomicFiles;
 
 /**
@@ -38,15 +40,22 @@ public final class ClusterSetup {
 
     private final Path directory;
     private final LocalCluster cluster;
+    private final FaultModel faultModel;
     private final int accounts;
     private final int explorerPort;
     private final Optional<OpenNetwork> open;
 
     private ClusterSetup(
-            Path directory, LocalCluster cluster, int accounts, int explorerPort, Optional<OpenNetwork> open) {
+            Path directory,
+            LocalCluster cluster,
+            FaultModel faultModel,
+            int accounts,
+            int explorerPort,
+            Optional<OpenNetwork> open) {
         this.open = open;
         this.directory = directory;
         this.cluster = cluster;
+        this.faultModel = faultModel;
         this.accounts = accounts;
         this.explorerPort = explorerPort;
     }
@@ -79,8 +88,9 @@ public final class ClusterSetup {
             Optional<OpenNetwork> open =
                     isNew && isOpen ? Optional.of(OpenNetwork.create(directory)) : OpenNetwork.in(directory);
             UnpackedLibraries.unpack(libraries(directory));
+            EngineJarFiles.replace(directory, engine.jars());
             int allAccounts = raiseAccountCount(directory, accounts);
-            boolean governed = isOpen || (withExplorer && engine == ClusterEngine.BFT);
+            boolean governed = isOpen || (withExplorer && engine.engine().supportsReconfiguration());
             LocalCluster cluster = createCluster(
                     directory,
                     engine,
@@ -91,7 +101,8 @@ public final class ClusterSetup {
                             .nonMembers(nodes - OpenNetwork.genesisValidators(nodes))
                             .genesis(genesis -> network.amend(genesis, nodes, allAccounts))));
             int explorerPort = withExplorer ? cluster.reservePort(DEFAULT_EXPLORER_PORT) : ClusterNode.NO_EXPLORER;
-            ClusterSetup setup = new ClusterSetup(directory, cluster, allAccounts, explorerPort, open);
+            ClusterSetup setup =
+                    new ClusterSetup(directory, cluster, engine.engine().faultModel(), allAccounts, explorerPort, open);
             if (isNew) {
                 setup.exportKeys(governed);
             }
@@ -118,7 +129,7 @@ public final class ClusterSetup {
                         + " nodes; give --nodes " + earlier.size());
             }
             String runs = earlier.genesis().engine();
-            if (!runs.equals(engine.id())) {
+            if (!runs.equals(engine.name())) {
                 throw new ClusterException(
                         "the cluster in " + directory + " runs the engine " + runs + "; give --engine " + runs);
             }
@@ -166,7 +177,7 @@ public final class ClusterSetup {
                 .validators(nodes)
                 .names(numbered("node", nodes))
                 .governors(numbered("Governor ", governed ? GOVERNORS : 0))
-                .engine(engine.create())
+                .engine(engine.engine())
                 .builtInContracts(TokenContract.ID)
                 .genesis(genesis -> genesis.parameters(engine.adjust(PARAMETERS)));
         if (governed) {
@@ -222,6 +233,10 @@ public final class ClusterSetup {
     /** The ledger and its nodes. */
     public LocalCluster cluster() {
         return cluster;
+    }
+
+    FaultModel faultModel() {
+        return faultModel;
     }
 
     Path directory() {

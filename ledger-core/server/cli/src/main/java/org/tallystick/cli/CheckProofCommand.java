@@ -28,7 +28,6 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
-import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
@@ -119,6 +118,9 @@ final class CheckProofCommand {
     @Mixin
     private WitnessOptions witnesses;
 
+    @Mixin
+    private EnginePluginOption engineJars;
+
     /**
      * Help exits with 0, like a valid proof. The sender chooses the proof's file name, so a name such as {@code -h.proof} must
      * not be parsed as a help option.
@@ -149,7 +151,7 @@ final class CheckProofCommand {
 
     private int check(TallystickCli program) throws IOException {
         Genesis genesis = GenesisFile.load(genesisFile);
-        LightClient client = lightClient(genesis, Optional.ofNullable(checkpointFile), recoveries);
+        LightClient client = lightClient(genesis, engineJars, Optional.ofNullable(checkpointFile), recoveries);
         if (trustingDays != null) {
             client = client.movedTo(withPeriod(genesis, client.trusted()));
         }
@@ -201,7 +203,8 @@ final class CheckProofCommand {
 
         ProofSchemas schemas = new ProofSchemas(genesis);
         Optional<String> warning = addSidecarSchemas(client, schemas);
-        List<String> report = new ArrayList<>(new ProofReport(genesis, client.trusted(), verified, schemas).lines());
+        List<String> report = new ArrayList<>(
+                new ProofReport(genesis, engineOf(genesis, engineJars), client.trusted(), verified, schemas).lines());
         warning.ifPresent(report::add);
         return conclude(program, verified, ProofVerdict.of(verified), anchor, report);
     }
@@ -219,7 +222,8 @@ final class CheckProofCommand {
         Optional<AnchorVerdict> anchor = verifyAnchor(proven.ledger(), proven.anchor());
 
         NotaryReport notary = new NotaryReport(proven, NotaryCommands.hash(documents));
-        ProofReport ofLedger = new ProofReport(genesis, client.trusted(), proven.ledger(), new ProofSchemas(genesis));
+        ProofReport ofLedger = new ProofReport(
+                genesis, engineOf(genesis, engineJars), client.trusted(), proven.ledger(), new ProofSchemas(genesis));
         List<String> report = new ArrayList<>(ofLedger.linesAbout(notary.lines()));
         boolean isWitnessed = anchor.orElse(null) instanceof AnchorVerdict.Witnessed;
         return conclude(program, proven.ledger(), notary.verdict(isWitnessed), anchor, report);
@@ -300,14 +304,22 @@ final class CheckProofCommand {
     }
 
     /** A client that trusts the genesis, or a later checkpoint of that ledger. */
-    static LightClient lightClient(Genesis genesis, Optional<Path> checkpointFile, List<Hash> recoveries)
+    static LightClient lightClient(
+            Genesis genesis, EnginePluginOption engineJars, Optional<Path> checkpointFile, List<Hash> recoveries)
             throws IOException {
-        ConsensusEngine engine = BuiltInEngines.named(genesis.engine())
-                .orElseThrow(() -> new LedgerException("The ledger " + SafeText.quote(genesis.network())
-                        + " runs the engine " + genesis.engine() + ", whose certificates the CLI cannot read."));
+        ConsensusEngine engine = engineOf(genesis, engineJars);
         Checkpoint trusted =
                 checkpointFile.isPresent() ? loadCheckpoint(genesis, checkpointFile.get()) : Checkpoint.of(genesis);
         return LightClient.at(trusted, engine::finalityVerifier).acceptingRecoveries(recoveries);
+    }
+
+    private static ConsensusEngine engineOf(Genesis genesis, EnginePluginOption engineJars) {
+        return engineJars
+                .registry()
+                .find(genesis.engine())
+                .orElseThrow(() -> new LedgerException("The ledger " + SafeText.quote(genesis.network())
+                        + " runs the engine " + genesis.engine() + ", whose certificates the CLI cannot read."
+                        + " Name its jar with --engine-jar."));
     }
 
     private static Checkpoint loadCheckpoint(Genesis genesis, Path checkpointFile) throws IOException {

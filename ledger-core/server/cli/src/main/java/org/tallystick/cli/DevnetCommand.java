@@ -19,6 +19,7 @@ import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,18 +42,26 @@ final class DevnetCommand implements Local {
     /** The option with which {@code run} passes on a loss code. */
     static final String DECLARE_LOSS = "--declare-loss";
 
-    private static final int DEFAULT_NODES = 4;
-
     /** One each for the control socket, the start, the jar and the load. */
     private static final int THREADS = 4;
 
     private static final long SHUTDOWN_SECONDS = 5;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Validators of a new network, 1 to 16. Default: 4.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description =
+                    "Validators of a new network, 1 to 16. Default: 4, or as many as the engine needs to tolerate a fault.")
     private Integer nodeCount;
 
-    @Option(names = "--engine", paramLabel = "NAME", description = "bft, poa or pow, for a new network. Default: bft.")
+    @Option(
+            names = "--engine",
+            paramLabel = "NAME",
+            description = "bft, poa, pow or a plug-in, for a new network. Default: bft.")
     private String engine;
+
+    @Mixin
+    private EnginePluginOption engineJars;
 
     @Option(names = "--jar", paramLabel = "JAR", description = "Release its contracts, and again whenever it changes.")
     private Path jar;
@@ -84,6 +93,10 @@ final class DevnetCommand implements Local {
                 create(directory);
             } else {
                 requireSameNetwork(directory);
+                if (!engineJars.jars().isEmpty()) {
+                    engineJars.named(directory.genesis().engine());
+                    directory.replaceEngineJars(engineJars.jars());
+                }
                 directory.resume();
             }
             events.accept((isNew ? "Starting" : "Resuming") + " a development network in " + directory.path());
@@ -114,9 +127,11 @@ final class DevnetCommand implements Local {
             throw Exit.USAGE.because("--nodes is from 1 to " + DevnetDirectory.MAX_NODES + ", not " + nodeCount);
         } else if (jar != null && !Files.isRegularFile(jar)) {
             throw Exit.USAGE.because("there is no file " + jar + "; build your contracts, and name their jar");
-        } else if (engine != null) {
-            TestNetworkWriter.requireEngine(engine);
+        } else if (engine != null
+                && !program.directory().map(DevnetDirectory::hasNetworkIn).orElse(false)) {
+            engineJars.named(engine); // an existing network has its own jars
         }
+        engineJars.registry();
         if (jar == null) {
             jarOptions.packageAll(List.of()); // rejects --only and --set
         }
@@ -124,13 +139,15 @@ final class DevnetCommand implements Local {
 
     /** Without governors nothing can be released, so the genesis has the jar's contracts. */
     private void create(DevnetDirectory directory) throws IOException {
-        String chosen = engine == null ? BftEngine.NAME : engine;
-        List<ContractRef> contracts = jar == null || TestNetworkWriter.hasGovernors(chosen)
+        ConsensusEngine chosen = engineJars.named(engine == null ? BftEngine.NAME : engine);
+        List<ContractRef> contracts = jar == null || chosen.supportsReconfiguration()
                 ? List.of()
                 : jarOptions.packageAll(List.of(jar)).stream()
                         .map(ContractRef::of)
                         .toList();
-        directory.create(nodeCount == null ? DEFAULT_NODES : nodeCount, chosen, contracts);
+        int defaultCount =
+                Math.min(DevnetDirectory.MAX_NODES, chosen.faultModel().defaultClusterSize());
+        directory.create(nodeCount == null ? defaultCount : nodeCount, chosen, engineJars.jars(), contracts);
     }
 
     private void requireSameNetwork(DevnetDirectory directory) throws IOException {

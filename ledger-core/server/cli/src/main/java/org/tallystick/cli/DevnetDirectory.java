@@ -33,7 +33,9 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
 import org.tallystick.node.cluster.PortReservations;
+import org.tallystick.node.internal.EngineJarFiles;
 import org.tallystick.node.internal.MemberCard;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 
 /**
@@ -181,6 +183,10 @@ final class DevnetDirectory implements AutoCloseable {
     }
 
     boolean hasNetwork() {
+        return hasNetworkIn(path);
+    }
+
+    static boolean hasNetworkIn(Path path) {
         return Files.exists(path.resolve(TestNetworkWriter.GENESIS_FILE));
     }
 
@@ -227,7 +233,8 @@ final class DevnetDirectory implements AutoCloseable {
     }
 
     /** Writes an open network: any node may connect, and any account may call. */
-    void create(int validators, String engine, List<ContractRef> contracts) throws IOException {
+    void create(int validators, ConsensusEngine engine, List<Path> engineJars, List<ContractRef> contracts)
+            throws IOException {
         deleteUnfinishedNetwork();
         String passphrase = RandomPassphrases.generate();
         writeText(path.resolve(Setting.PASSPHRASE_FILE.preset()), passphrase);
@@ -240,7 +247,7 @@ final class DevnetDirectory implements AutoCloseable {
         for (int number = 1; number <= validators; number++) {
             addresses.put(NODE_PREFIX + number, LOOPBACK + ports.reserve());
         }
-        writer().engine(engine)
+        writer().engine(engine, engineJars)
                 .genesis(Genesis.Builder::openNetwork)
                 .genesis(genesis -> contracts.forEach(genesis::contract))
                 .write(addresses.keySet().stream()
@@ -296,6 +303,19 @@ final class DevnetDirectory implements AutoCloseable {
     /** Writes a key unencrypted, in the form that the block explorer imports. */
     private void export(String name, PrivateKey key) throws IOException {
         writeText(path.resolve(ACCOUNTS_DIRECTORY).resolve(name + ".pem"), key.toPem(SecretAccess.granted()));
+    }
+
+    /** Gives the stopped nodes new versions of the engine jars with which the network was created. */
+    void replaceEngineJars(List<Path> jars) throws IOException {
+        int present = EngineJarFiles.in(path).size();
+        if (jars.size() != present) {
+            throw Exit.USAGE.because("the network in " + path + " was created with " + present
+                    + " engine jars; leave out --engine-jar, or name a new directory");
+        }
+        EngineJarFiles.replace(path, jars);
+        for (String node : nodeNames()) {
+            EngineJarFiles.replace(path.resolve(node), EngineJarFiles.in(path));
+        }
     }
 
     /** Reserves the nodes' ports. A port that is in use by now is replaced in all settings files. */

@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.consensus.pow.PowEngine;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.node.internal.EngineJarFiles;
 
 /** What a devnet prints when it is ready, and the check that the printed commands work. */
 final class DevnetInstructions {
@@ -67,6 +69,12 @@ final class DevnetInstructions {
         return !summary.engine().equals(PowEngine.NAME);
     }
 
+    private String engineJarOptions() {
+        return EngineJarFiles.namesIn(summary.directory()).stream()
+                .map(jar -> " " + EnginePluginOption.NAME + " " + jar)
+                .collect(Collectors.joining());
+    }
+
     private List<Step> valueSteps() {
         String kv = CLI + " -d " + nodes().get(0) + " kv ";
         List<Step> steps = new ArrayList<>();
@@ -75,7 +83,9 @@ final class DevnetInstructions {
         if (hasProofs()) {
             steps.add(new Step(kv + "prove demo greeting " + PROOF_FILE, "contains the proof"));
             steps.add(new Step(
-                    CLI + " check-proof " + PROOF_FILE + " --genesis " + TestNetworkWriter.GENESIS_FILE, "text=hello"));
+                    CLI + " check-proof " + PROOF_FILE + " --genesis " + TestNetworkWriter.GENESIS_FILE
+                            + engineJarOptions(),
+                    "text=hello"));
         }
         explorer()
                 .ifPresent(address -> steps.add(new Step(

@@ -89,8 +89,13 @@ final class NetworkJoiner {
             JoiningConsent.give(settings.file(JoiningConsent.FILE));
         }
         String advice = shared.map(NetworkJoiner::sharedAccountWarning)
-                .orElseGet(() -> advice(genesis, isValidator && isGovernor, hasNewKeys));
-        return Reply.ok(NetworkSetupCommands.summary(genesis) + peersLine(stored, genesis, isValidator) + advice)
+                .orElseGet(() -> advice(
+                        genesis,
+                        isValidator && (isGovernor || genesis.governance().isEmpty()),
+                        hasNewKeys));
+        return Reply.ok(NetworkSetupCommands.summary(genesis, settings.engines())
+                        + peersLine(stored, genesis, isValidator)
+                        + advice)
                 .with("validator", isValidator && shared.isEmpty())
                 .with("governor", isGovernor && shared.isEmpty())
                 .with("peers", stored);

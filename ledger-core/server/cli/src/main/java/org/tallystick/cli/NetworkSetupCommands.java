@@ -20,6 +20,8 @@ import org.tallystick.cli.TallystickCli.Local;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
@@ -37,12 +39,15 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
 import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.signers.DeviceSigner;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -201,6 +206,15 @@ final class NetworkSetupCommands {
         @CommandLine.Mixin
         private EconomyOptions economyOptions;
 
+        @Option(
+                names = "--engine",
+                paramLabel = "NAME",
+                description = "bft, poa, pow or a plug-in. One with fixed validators gets no governors. Default: bft.")
+        private String engine = BftEngine.NAME;
+
+        @CommandLine.Mixin
+        private EnginePluginOption engineJars;
+
         @Option(names = "--any-account", description = "Let accounts make calls without being admitted.")
         private boolean anyAccount;
 
@@ -213,7 +227,10 @@ final class NetworkSetupCommands {
 
         @Override
         public Reply run(TallystickCli program) throws IOException {
-            Genesis.Builder builder = program.settings().genesisBuilderWithApplication(network, List.of());
+            engineJars.applyTo(program);
+            NodeSettings settings = program.settings();
+            ConsensusEngine chosen = chosenEngine(settings.engines());
+            Genesis.Builder builder = settings.genesisBuilderWithApplication(network, engine, List.of());
             jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(builder::contract);
             List<Governor> governors = new ArrayList<>();
             List<MemberCard> cards = new ArrayList<>();
@@ -232,9 +249,14 @@ final class NetworkSetupCommands {
             if (!anyAccount && economy.isEmpty()) {
                 builder = builder.closedNetwork();
             }
-            Genesis genesis = builder.parameters(withTimeZone(timeZone))
-                    .governance(new Governance(governors, deciding, recovering))
-                    .build();
+            if (chosen.supportsReconfiguration()) {
+                builder.governance(new Governance(governors, deciding, recovering));
+            } else if (!anyAccount || economy.isPresent() || threshold != null) {
+                throw Exit.USAGE.because("a ledger with the engine " + engine + " has no governors; add --any-account,"
+                        + " and leave out --threshold and the options for fees and stake");
+            }
+            Genesis genesis = builder.parameters(withTimeZone(timeZone)).build();
+            chosen.require(genesis.validators(), genesis.parameters());
             GenesisFile.Content content = new GenesisFile.Content(
                     genesis,
                     cards.stream()
@@ -248,10 +270,14 @@ final class NetworkSetupCommands {
             GenesisFile.save(out, content);
             Reply reply = own.isPresent()
                     ? joinOwnNode(own.get(), content, cards)
-                    : notJoined(genesis, "There is no node here, so none has joined.");
+                    : notJoined(settings, genesis, "There is no node here, so none has joined.");
             Hash id = GenesisCodec.chainId(genesis);
             String next = "\nSend " + out + " to all members, and confirm its chain id over a separate channel:\n" + id;
             return new Reply(Exit.OK, reply.text() + next, reply.json()).with("id", id);
+        }
+
+        private ConsensusEngine chosenEngine(EngineRegistry engines) {
+            return engines.find(engine).orElseGet(() -> engineJars.named(engine));
         }
 
         /** A genesis with which the node has never run is replaced, so that the coordinator can correct a mistake. */
@@ -262,18 +288,19 @@ final class NetworkSetupCommands {
             if (cards.stream()
                     .noneMatch(card -> card.validator().equals(own.validator())
                             && card.governor().equals(own.governor()))) {
-                return notJoined(genesis, "Your card is NOT in it, or was changed, so this node has not joined.");
+                return notJoined(
+                        settings, genesis, "Your card is NOT in it, or was changed, so this node has not joined.");
             } else if (NetworkJoiner.hasOtherLedger(settings, genesis)) {
                 if (NetworkJoiner.hasRun(settings)) {
-                    return notJoined(genesis, "This node stays in the other ledger in which it has run.");
+                    return notJoined(settings, genesis, "This node stays in the other ledger in which it has run.");
                 }
                 Files.delete(settings.path(Setting.GENESIS));
             }
             return new NetworkJoiner().join(settings, content).with("joined", true);
         }
 
-        private static Reply notJoined(Genesis genesis, String reason) {
-            return Reply.ok(summary(genesis) + reason).with("joined", false);
+        private static Reply notJoined(NodeSettings settings, Genesis genesis, String reason) {
+            return Reply.ok(summary(genesis, settings.engines()) + reason).with("joined", false);
         }
     }
 
@@ -294,7 +321,7 @@ final class NetworkSetupCommands {
     }
 
     /** Summarises a genesis for review by a founding member. Each line ends with a line break. */
-    static String summary(Genesis genesis) {
+    static String summary(Genesis genesis, EngineRegistry engines) {
         String validators =
                 commaSeparated(genesis.validators().validators().stream().map(Validator::name));
         String contracts = commaSeparated(
@@ -303,12 +330,24 @@ final class NetworkSetupCommands {
                 .flatMap(contract -> contract.code().stream())
                 .map(version -> "Code:       " + CodeCommands.line(version) + "\n")
                 .collect(Collectors.joining());
-        return "Validators: " + validators + "; " + genesis.validators().toleratedCount() + " may fail\n"
+        return "Validators: " + validators + "; " + tolerance(genesis, engines) + "\n"
                 + genesis.governance().map(NetworkSetupCommands::governorsLine).orElse("")
                 + genesis.economy().map(EconomyOptions::summary).orElse("")
                 + GenesisPrivileges.of(genesis)
                 + "Time zone:  " + describeZone(genesis.parameters().timeZone()) + "\n"
                 + "Contracts:  " + contracts + "\n" + code;
+    }
+
+    private static String tolerance(Genesis genesis, EngineRegistry engines) {
+        ValidatorSet validators = genesis.validators();
+        String engine =
+                genesis.engine().equals(BftEngine.NAME) ? "" : "\nEngine:     " + SafeText.quote(genesis.engine());
+        return engines.find(genesis.engine())
+                .map(known -> validators.hasPowers()
+                        ? validators.toleratedCount()
+                        : known.faultModel().maxFaulty(validators.size()))
+                .map(count -> count + " may fail" + engine)
+                .orElse("an unknown number may fail" + engine + "; name its jar in the setting engine-jars");
     }
 
     private static String describeZone(String rule) {

@@ -19,9 +19,9 @@ import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
-import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.proof.LightClient;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -67,6 +67,9 @@ final class PollVoteCommand implements Local {
             paramLabel = "ID",
             description = "Follow the recovery with this id, as confirmed by the current governors.")
     private List<Hash> recoveries = new ArrayList<>();
+
+    @Mixin
+    private EnginePluginOption engineJars;
 
     @Parameters(index = "0", paramLabel = "POLL", description = "The poll's id.")
     private String poll;
@@ -123,10 +126,11 @@ final class PollVoteCommand implements Local {
 
     private LightClient lightClient() throws IOException {
         Genesis genesis = RelayVoter.genesis(gateways, chainId);
-        if (BuiltInEngines.named(genesis.engine()).isEmpty()) {
-            throw Exit.USAGE.because("the CLI cannot read the certificates of that ledger");
+        if (engineJars.registry().find(genesis.engine()).isEmpty()) {
+            throw Exit.USAGE.because(
+                    "the CLI cannot read the certificates of that ledger; name its engine's jar with --engine-jar");
         }
-        return CheckProofCommand.lightClient(genesis, Optional.ofNullable(checkpoint), recoveries);
+        return CheckProofCommand.lightClient(genesis, engineJars, Optional.ofNullable(checkpoint), recoveries);
     }
 
     private Reply show(RelayVoter voter, Overview overview, String code) throws IOException {

@@ -32,19 +32,27 @@ import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.spi.consensus.ConsensusEngine;
 
 /** Human-readable report of a valid proof. The caller escapes each line before printing it. */
 final class ProofReport {
     private final Genesis genesis;
+    private final ConsensusEngine engine;
     private final Checkpoint trusted;
     private final VerificationResult.Verified verified;
     private final ProofSchemas schemas;
     private final List<String> lines = new ArrayList<>();
 
-    ProofReport(Genesis genesis, Checkpoint trusted, VerificationResult.Verified verified, ProofSchemas schemas) {
+    ProofReport(
+            Genesis genesis,
+            ConsensusEngine engine,
+            Checkpoint trusted,
+            VerificationResult.Verified verified,
+            ProofSchemas schemas) {
         this.schemas = schemas;
         this.trusted = trusted;
         this.genesis = genesis;
+        this.engine = engine;
         this.verified = verified;
     }
 
@@ -258,7 +266,7 @@ final class ProofReport {
         long power = set.powerOf(i -> verified.attestors().contains(set.get(i)));
         String needed = set.hasPowers()
                 ? "with a power of " + power + " of " + set.totalPower() + "; " + set.quorum() + " is needed"
-                : set.quorum() + " are needed";
+                : engine.requiredOnline(set) + " are needed";
         if (verified.attestors().isEmpty()) {
             lines.add("Attested by the rule of the engine " + genesis.engine() + ", whose proofs name no validators.");
         } else {

@@ -36,6 +36,7 @@ import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.Scheduler;
 import org.tallystick.support.ThrottledLogger;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Opens the node and serves CLI commands until a signal or a fatal error stops it. */
@@ -51,8 +52,12 @@ final class RunCommand implements Local {
     @Option(names = "--train", paramLabel = "SECONDS", hidden = true)
     private int trainingSeconds;
 
+    @Mixin
+    private EnginePluginOption engineJars;
+
     @Override
     public Reply run(TallystickCli program) throws Exception {
+        engineJars.applyTo(program);
         Optional<Path> devnet = isSupervised ? Optional.empty() : DevnetDirectory.devnetOf(program.home());
         if (devnet.isPresent() && DevnetDirectory.isRunning(devnet.get())) {
             return startInDevnet(program, devnet.get());

@@ -9,6 +9,7 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -138,6 +139,7 @@ public final class TallystickCli {
     private final long startNanos = System.nanoTime();
     private final CallerFiles files;
     private final Map<String, String> environment;
+    private final Map<String, String> settingOverrides = new HashMap<>();
     private final PrintWriter out;
     private final PrintWriter err;
     private final List<NodeSettings> opened = new ArrayList<>(); // closed when the command ends
@@ -561,9 +563,16 @@ public final class TallystickCli {
         return settings;
     }
 
+    /** Overrides a setting for this command, as its environment variable would. */
+    void overrideSetting(Setting setting, String value) {
+        settingOverrides.put(setting.variable(), value);
+    }
+
     /** Reads the settings file in the node's directory; environment variables take precedence. */
     private NodeSettings hostSettings() throws IOException {
-        NodeSettings settings = NodeSettings.load(home(), environment);
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.putAll(settingOverrides);
+        NodeSettings settings = NodeSettings.load(home(), variables);
         opened.add(settings);
         return settings;
     }

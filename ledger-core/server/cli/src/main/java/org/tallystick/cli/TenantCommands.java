@@ -100,7 +100,8 @@ final class TenantCommands {
             } else {
                 running.host().add(name, genesis, settings, backup);
             }
-            return Reply.ok(NetworkSetupCommands.summary(genesis) + name + " was added.")
+            return Reply.ok(NetworkSetupCommands.summary(
+                                    genesis, running.settings().engines()) + name + " was added.")
                     .with("id", id);
         }
     }

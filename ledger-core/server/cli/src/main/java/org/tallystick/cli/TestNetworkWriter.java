@@ -31,8 +31,9 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.Parameters;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.node.internal.BuiltInEngines;
+import org.tallystick.node.internal.EngineJarFiles;
 import org.tallystick.node.internal.MemberCard;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 
 /**
@@ -40,9 +41,6 @@ import org.tallystick.support.AtomicFiles;
  * {@code join} would produce. It starts nothing, and ignores the environment. Not thread-safe.
  */
 final class TestNetworkWriter {
-    /** The names that {@link #engine} accepts. */
-    static final List<String> ENGINES = List.of(BftEngine.NAME, PoaEngine.NAME, PowEngine.NAME);
-
     /** The name of the genesis file, in the network's directory and in each node's. */
     static final String GENESIS_FILE = Setting.GENESIS.preset();
 
@@ -54,7 +52,8 @@ final class TestNetworkWriter {
 
     private final Path directory;
     private final String network;
-    private String engine = BftEngine.NAME;
+    private ConsensusEngine engine = new BftEngine();
+    private List<Path> engineJars = List.of();
     private Consumer<Genesis.Builder> genesisChanges = builder -> {};
     private Optional<String> sharedPassphrase = Optional.empty();
 
@@ -77,17 +76,15 @@ final class TestNetworkWriter {
         this.network = network;
     }
 
-    /** Sets the consensus engine. Default: {@code bft}. The others cannot change their validators, and get no governors. */
-    TestNetworkWriter engine(String name) {
-        requireEngine(name);
-        engine = name;
+    /**
+     * Sets the consensus engine. Default: {@code bft}. An engine that cannot change its validators gets no governors.
+     *
+     * @param jars copied into the network's directory and each node's
+     */
+    TestNetworkWriter engine(ConsensusEngine chosen, List<Path> jars) {
+        engine = chosen;
+        engineJars = List.copyOf(jars);
         return this;
-    }
-
-    static void requireEngine(String name) {
-        if (!ENGINES.contains(name)) {
-            throw Exit.USAGE.because("--engine is one of " + String.join(", ", ENGINES) + ", not " + name);
-        }
     }
 
     /** Adds a genesis customiser. By default only the listed nodes may connect, and any account may call. */
@@ -102,17 +99,13 @@ final class TestNetworkWriter {
         return this;
     }
 
-    /** Whether a network with this engine has governors. */
-    static boolean hasGovernors(String engine) {
-        return BuiltInEngines.named(engine).orElseThrow().supportsReconfiguration();
-    }
-
     /** Writes the nodes, and the network's own genesis file last. The nodes' directories must not exist. */
     Genesis write(List<Node> nodes) throws IOException {
         nodes.forEach(this::requireAbsent);
         if (!Files.isDirectory(directory)) {
             AtomicFiles.createOwnerOnlyDirectory(directory);
         }
+        EngineJarFiles.replace(directory, engineJars);
         Genesis.Builder builder = genesisBuilder(nodes.get(0));
         List<Governor> governors = new ArrayList<>();
         for (Node node : nodes) {
@@ -124,7 +117,7 @@ final class TestNetworkWriter {
                 builder.node(card.validator().node());
             }
         }
-        if (hasGovernors(engine)) {
+        if (engine.supportsReconfiguration()) {
             governors.sort(Comparator.comparing(Governor::account));
             int majority = governors.size() / 2 + 1;
             builder.governance(new Governance(governors, majority, majority));
@@ -140,23 +133,26 @@ final class TestNetworkWriter {
 
     private Genesis.Builder genesisBuilder(Node first) {
         Parameters.Builder parameters = Parameters.DEFAULT.toBuilder();
-        if (engine.equals(PoaEngine.NAME)) {
+        if (engine.name().equals(PoaEngine.NAME)) {
             parameters.engineSettings(POA_SETTINGS.encode());
-        } else if (engine.equals(PowEngine.NAME)) {
+        } else if (engine.name().equals(PowEngine.NAME)) {
             parameters.engineSettings(POW_SETTINGS.encode());
         }
         try (NodeSettings settings = settingsOf(first)) {
-            return NodeSettings.genesisBuilder(network, engine, settings.withConfiguredContracts(List.of()))
+            return NodeSettings.genesisBuilder(network, engine.name(), settings.withConfiguredContracts(List.of()))
                     .parameters(parameters.build());
         }
     }
 
-    /** Writes one node's directory, with the network's genesis if that exists already. The card is written last. */
+    /** Writes one node's directory, with the network's engine jars, and its genesis if that exists. The card is written last. */
     MemberCard writeNode(Node node) throws IOException {
         requireAbsent(node);
         try (NodeSettings settings = settingsOf(node)) {
             AtomicFiles.createOwnerOnlyDirectory(settings.path(Setting.DIRECTORY));
-            writeText(settings.file(TallystickCli.FILE), SettingsTemplate.of(settings, node.settings()));
+            EngineJarFiles.replace(settings.path(Setting.DIRECTORY), EngineJarFiles.in(directory));
+            Map<Setting, String> values = new HashMap<>(node.settings());
+            values.put(Setting.ENGINE_JARS, String.join(",", EngineJarFiles.namesIn(directory)));
+            writeText(settings.file(TallystickCli.FILE), SettingsTemplate.of(settings, values));
             if (Files.exists(directory.resolve(GENESIS_FILE))) {
                 AtomicFileWriter.write(
                         settings.file(GENESIS_FILE), Files.readAllBytes(directory.resolve(GENESIS_FILE)));

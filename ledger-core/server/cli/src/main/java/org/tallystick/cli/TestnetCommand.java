@@ -18,6 +18,7 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,14 +34,20 @@ final class TestnetCommand implements Local {
     @Option(names = "--for", paramLabel = "PLATFORM", description = "processes, compose or helm. Default: processes.")
     private Platform platform = Platform.PROCESSES;
 
-    @Option(names = "--validators", paramLabel = "N", description = "Default: 4.")
-    private int validators = 4;
+    @Option(
+            names = "--validators",
+            paramLabel = "N",
+            description = "Default: 4, or as many as the engine needs to tolerate a fault.")
+    private Integer validators;
 
     @Option(names = "--observers", paramLabel = "N", description = "Nodes that do not vote. Default: 0.")
     private int observers;
 
-    @Option(names = "--engine", paramLabel = "NAME", description = "bft, poa or pow. Default: bft.")
+    @Option(names = "--engine", paramLabel = "NAME", description = "bft, poa, pow or a plug-in. Default: bft.")
     private String engine = BftEngine.NAME;
+
+    @Mixin
+    private EnginePluginOption engineJars;
 
     @Option(names = "--closed", description = "Let only admitted accounts make calls. Default: any account.")
     private boolean closed;
@@ -83,10 +90,12 @@ final class TestnetCommand implements Local {
     @Override
     public Reply run(TallystickCli program) throws IOException, GeneralSecurityException {
         validate();
+        ConsensusEngine chosen = engineJars.named(engine);
+        int count = validators == null ? chosen.faultModel().defaultClusterSize() : validators;
         TestnetLayout layout =
-                new TestnetLayout(name, platform, validators, observers, hosts, basePort == null ? 8700 : basePort);
+                new TestnetLayout(name, platform, count, observers, hosts, basePort == null ? 8700 : basePort);
         TestnetFiles files = new TestnetFiles(directory, layout, image == null ? "tallystick" : image);
-        TestNetworkWriter writer = newWriter();
+        TestNetworkWriter writer = newWriter(chosen);
         boolean existed = Files.exists(directory);
         DirectoryOwner.makePrivate(directory);
         try {
@@ -106,6 +115,8 @@ final class TestnetCommand implements Local {
             throw Exit.USAGE.because("--hosts applies only to --for processes; leave it out");
         } else if (image != null && platform == Platform.PROCESSES) {
             throw Exit.USAGE.because("--image applies only to containers; add --for compose or --for helm");
+        } else if (!engineJars.jars().isEmpty() && platform != Platform.PROCESSES) {
+            throw Exit.USAGE.because("--engine-jar applies only to --for processes; leave out --for");
         } else if (basePort != null && platform == Platform.HELM) {
             throw Exit.USAGE.because("--base-port does not apply to pods, whose ports are fixed; leave it out");
         } else if (Files.exists(directory)
@@ -115,9 +126,9 @@ final class TestnetCommand implements Local {
         }
     }
 
-    private TestNetworkWriter newWriter() throws IOException {
-        TestNetworkWriter writer = new TestNetworkWriter(directory, name).engine(engine);
-        if (closed && !TestNetworkWriter.hasGovernors(engine)) {
+    private TestNetworkWriter newWriter(ConsensusEngine chosen) throws IOException {
+        TestNetworkWriter writer = new TestNetworkWriter(directory, name).engine(chosen, engineJars.jars());
+        if (closed && !chosen.supportsReconfiguration()) {
             throw Exit.USAGE.because("--closed needs governors, which " + engine + " lacks; use --engine bft");
         } else if (closed) {
             writer.genesis(Genesis.Builder::closedNetwork);
@@ -146,7 +157,8 @@ final class TestnetCommand implements Local {
                 .map(node ->
                         object("name", node.name(), "validator", node.isValidator(), "gateway", layout.gatewayOf(node)))
                 .toList();
-        return Reply.ok(NetworkSetupCommands.summary(genesis) + "Chain id:   " + id + "\n\n" + instructions)
+        return Reply.ok(NetworkSetupCommands.summary(genesis, engineJars.registry()) + "Chain id:   " + id + "\n\n"
+                        + instructions)
                 .with("id", id)
                 .with("nodes", nodes);
     }

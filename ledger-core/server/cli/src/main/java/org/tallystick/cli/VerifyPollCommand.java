@@ -19,6 +19,7 @@ import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -81,6 +82,9 @@ final class VerifyPollCommand {
         private List<Hash> recoveries = new ArrayList<>();
     }
 
+    @Mixin
+    private EnginePluginOption engineJars;
+
     /** Prints what the record shows or why it is rejected, and returns the exit code. */
     int run(TallystickCli program) {
         try {
@@ -98,7 +102,10 @@ final class VerifyPollCommand {
     /** Checks the proof first: it takes milliseconds, whereas the record may take minutes. */
     private int verifyWithProof(TallystickCli program) throws IOException {
         LightClient client = CheckProofCommand.lightClient(
-                GenesisFile.load(ledger.genesis), Optional.ofNullable(ledger.checkpoint), ledger.recoveries);
+                GenesisFile.load(ledger.genesis),
+                engineJars,
+                Optional.ofNullable(ledger.checkpoint),
+                ledger.recoveries);
         VerificationResult result = client.verify(CheckProofCommand.read(ledger.proof));
         if (result instanceof VerificationResult.Rejected rejected) {
             return reject(program, "PROOF", ledger.proof + " proves nothing: " + rejected.message());

@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.cli.DevnetInstructions.Step;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -28,7 +29,7 @@ class DevnetCommandTest extends Terminal {
     @Test
     void invalidOptionsAreRejectedBeforeAnythingIsWritten() {
         assertUsageError("net", "devnet --nodes 0", "--nodes is from 1 to 16");
-        assertUsageError("net", "devnet --engine raft", "bft, poa, pow");
+        assertUsageError("net", "devnet --engine paxos", "bft, poa, pow");
         assertUsageError("net", "devnet --jar missing.jar", "there is no file");
         assertUsageError("net", "devnet --only Counter", "not taken from a jar");
         assertUsageError("net", "devnet stop node1", "not a devnet's directory");
@@ -220,7 +221,7 @@ class DevnetCommandTest extends Terminal {
 
     private void createNetwork() throws IOException {
         try (DevnetDirectory net = lock()) {
-            net.create(2, "bft", List.of());
+            net.create(2, new BftEngine(), List.of(), List.of());
             assertThat(type("net", "devnet").exit()).isEqualTo(Exit.IN_USE);
         }
     }

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.Ledger;
+import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Notebook;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.LocalCluster;
-import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.support.AtomicFiles;
 
@@ -61,7 +61,7 @@ class ForkCommandIT {
         try (LocalCluster cluster = LocalCluster.in(directory)
                 .validators(1)
                 .observers(1)
-                .engine(BuiltInEngines.named(engine).orElseThrow())
+                .engine(EngineRegistry.load().named(engine))
                 .contract(new Notebook())
                 .found()
                 .startAll()) {

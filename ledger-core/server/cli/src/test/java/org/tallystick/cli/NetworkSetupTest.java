@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,18 @@ import org.tallystick.node.internal.MemberCard;
 class NetworkSetupTest extends Terminal {
     private Map<String, String> settingsOf(String node) throws IOException {
         return SettingsFile.read(directory.resolve(node));
+    }
+
+    @Test
+    void anEngineWithFixedValidatorsGetsNoGovernorsAndItsOwnFaultThreshold() {
+        List.of("a", "b", "c").forEach(name -> ok(name, "init " + name));
+        String found = "found towns a/card.json b/card.json c/card.json --engine ";
+
+        assertThat(type("a", found + "paxos").err()).contains("bft, poa, pow", "--engine-jar");
+        assertThat(type("a", found + "poa").err()).contains("has no governors; add --any-account");
+        assertThat(ok("a", found + "poa --any-account"))
+                .contains("1 may fail", "Engine:", "Your card is in it")
+                .doesNotContain("Governors");
     }
 
     @Test

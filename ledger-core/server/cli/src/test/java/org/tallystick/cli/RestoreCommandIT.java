@@ -15,13 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.consensus.pow.PowSettings;
+import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.node.Notebook;
 import org.tallystick.node.cluster.LocalCluster;
-import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.support.AtomicFiles;
 
 /** The command {@code restore} with the certificates of each engine. */
@@ -45,7 +45,7 @@ class RestoreCommandIT {
                 engine.equals("pow") ? PowSettings.of(2, 10, 10_000, 100).encode() : Bytes.EMPTY;
         try (LocalCluster cluster = LocalCluster.in(directory)
                 .validators(1)
-                .engine(BuiltInEngines.named(engine).orElseThrow())
+                .engine(EngineRegistry.load().named(engine))
                 .genesis(genesis -> genesis.parameters(
                         Parameters.DEFAULT.toBuilder().engineSettings(settings).build()))
                 .contract(new Notebook())

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.cli.TestNetworkWriter.Node;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.pow.PowEngine;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governor;
 import org.tallystick.node.NodeSettings;
@@ -46,8 +47,9 @@ class TestNetworkWriterTest {
 
     @Test
     void anEngineThatCannotChangeItsValidatorsGetsNoGovernors() throws IOException {
-        Genesis genesis =
-                new TestNetworkWriter(directory, "towns").engine("pow").write(List.of(ASSEN));
+        Genesis genesis = new TestNetworkWriter(directory, "towns")
+                .engine(new PowEngine(), List.of())
+                .write(List.of(ASSEN));
 
         assertThat(genesis.engine()).isEqualTo("pow");
         assertThat(genesis.governance()).isEmpty();

@@ -58,7 +58,9 @@ class TestnetCommandTest extends Terminal {
         Map.ofEntries(
                         Map.entry("--validators 0", "--validators from 1"),
                         Map.entry("--validators 2147483647 --observers 1", "at most 99"),
-                        Map.entry("--engine raft", "--engine is one of"),
+                        Map.entry("--engine paxos", "--engine is one of"),
+                        Map.entry("--engine-jar absent.jar", "absent.jar is not a file"),
+                        Map.entry("--engine-jar a.jar --for helm", "only to --for processes"),
                         Map.entry("--engine pow --closed", "use --engine bft"),
                         Map.entry("--base-port 65500", "--base-port from 1024"),
                         Map.entry("--name Trial", "--name"),

@@ -27,6 +27,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
@@ -51,7 +52,6 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
-import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
@@ -95,6 +95,7 @@ public final class NodeSettings implements AutoCloseable {
     private final NodeKeys keys = new NodeKeys(this);
     private volatile Optional<char[]> passphrase = Optional.empty(); // replaces the passphrase file
     private LoadedApplication application; // guarded by this
+    private EngineRegistry engines; // guarded by this
 
     /**
      * Creates settings from a copy of the given values, with the extensions on the class path.
@@ -179,6 +180,17 @@ public final class NodeSettings implements AutoCloseable {
     /** Returns the application selected by {@link Setting#APPLICATION}. The first call loads it and validates its setting names. */
     public Optional<NodeApplication> application() {
         return loadedApplication().map(LoadedApplication::application);
+    }
+
+    /** Returns the engines on the class path and in {@link Setting#ENGINE_JARS}. The first call loads them; tenants share them. */
+    public synchronized EngineRegistry engines() {
+        if (host.isPresent()) {
+            return host.get().engines();
+        } else if (engines == null) {
+            List<Path> jars = each(Setting.ENGINE_JARS, this::file);
+            engines = read(Setting.ENGINE_JARS, text -> EngineRegistry.load(jars));
+        }
+        return engines;
     }
 
     /** The settings and keys of {@link #application()}. */
@@ -308,7 +320,8 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Like {@link #read}, for each item of a list that is separated by commas or spaces. */
     public <T> List<T> each(Setting setting, Function<String, T> reader) {
-        String separator = setting.equals(Setting.HOLD_FOR) ? "\\s*,\\s*" : "[,\\s]+"; // names can contain spaces
+        boolean allowsSpaces = setting.equals(Setting.HOLD_FOR) || setting.equals(Setting.ENGINE_JARS);
+        String separator = allowsSpaces ? "\\s*,\\s*" : "[,\\s]+";
         return read(
                 setting,
                 text -> Stream.of(text.split(separator))
@@ -460,7 +473,12 @@ public final class NodeSettings implements AutoCloseable {
 
     /** As {@link #genesisBuilder}, with what {@link #application()} and the extensions add. */
     public Genesis.Builder genesisBuilderWithApplication(String network, List<Contract<?>> contracts) {
-        Genesis.Builder genesis = genesisBuilder(network, withConfiguredContracts(contracts));
+        return genesisBuilderWithApplication(network, BftEngine.NAME, contracts);
+    }
+
+    /** As {@link #genesisBuilderWithApplication(String, List)}, with the engine of the given name. */
+    public Genesis.Builder genesisBuilderWithApplication(String network, String engine, List<Contract<?>> contracts) {
+        Genesis.Builder genesis = genesisBuilder(network, engine, withConfiguredContracts(contracts));
         application().ifPresent(loaded -> loaded.amendGenesis(genesis));
         return genesis;
     }
@@ -552,7 +570,8 @@ public final class NodeSettings implements AutoCloseable {
         return node.genesis(genesis)
                 .identity(identity())
                 .attachments(disk.attachments(), vaults.apply(file(TenantFiles.VAULT)))
-                .engine(BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new));
+                // the caller may still set an unknown engine; otherwise open() reports the mismatch
+                .engine(engines().find(genesis.engine()).orElseGet(BftEngine::new));
     }
 
     private static SignatureProvider signatureProvider(String name) {
@@ -620,13 +639,16 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /**
-     * Restores a backup into empty storage, verified with the ledger's built-in engine and the settings {@code checkpoint} and
+     * Restores a backup into empty storage, verified with the ledger's engine and the settings {@code checkpoint} and
      * {@code recoveries}. Blocks.
      *
      * @return the height of the backup's last block
      */
     public long restore(Path backup, Storage target, Genesis genesis) {
-        ConsensusEngine engine = BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new);
+        ConsensusEngine engine = engines()
+                .find(genesis.engine())
+                .orElseThrow(() -> wrong(
+                        Setting.ENGINE_JARS, "the ledger runs the engine " + genesis.engine() + "; name its jar"));
         Checkpoint trusted = text(Setting.CHECKPOINT).isEmpty() ? Checkpoint.of(genesis) : checkpoint();
         return LedgerStores.restore(
                 backup, target, genesis, engine, trusted, Set.copyOf(each(Setting.RECOVERIES, Hash::fromHex)));

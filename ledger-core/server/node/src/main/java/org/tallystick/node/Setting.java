@@ -47,6 +47,13 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
             Trait.NOT_INHERITED);
     public static final Setting APPLICATION = builtIn(
             "application", "", "The name of an application on the class path that runs in this node; none if empty");
+    public static final Setting ENGINE_JARS = builtIn(
+            "engine-jars",
+            "",
+            "Comma-separated jars with further consensus engines; the genesis selects the engine",
+            Trait.LIST,
+            Trait.HOST_LEVEL,
+            Trait.CLI_ONLY);
     public static final Setting GENESIS =
             builtIn("genesis", "genesis.json", "The genesis file", Trait.HOST_LEVEL, Trait.NOT_INHERITED);
     public static final Setting KEYS =

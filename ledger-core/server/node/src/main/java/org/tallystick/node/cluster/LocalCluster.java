@@ -24,6 +24,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.attachments.AttachmentsContract;
@@ -36,7 +37,6 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Validator;
 import org.tallystick.node.Setting;
-import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.KeyVault;
@@ -85,7 +85,7 @@ public final class LocalCluster implements AutoCloseable {
         this.genesis = GenesisFile.load(directory.resolve(ClusterPlan.GENESIS_FILE));
         this.engine = Optional.of(builder.plan.engine)
                 .filter(chosen -> chosen.name().equals(genesis.engine()))
-                .or(() -> BuiltInEngines.named(genesis.engine()));
+                .or(() -> EngineRegistry.load().find(genesis.engine()));
         this.contracts = List.copyOf(builder.contracts);
         this.hasSeparateOperators = builder.hasSeparateOperators;
         this.timeout = builder.timeout;
@@ -150,7 +150,8 @@ public final class LocalCluster implements AutoCloseable {
 
     /**
      * Starts a node in a separate process and returns immediately, stopping it first if it is running. The node logs to
-     * {@code node.log} in its directory. It requires a built-in engine, and accepts all code that the governors release.
+     * {@code node.log} in its directory. It requires an engine that {@link EngineRegistry#load()} finds, and accepts all
+     * code that the governors release.
      */
     public ChildJvm spawn(int index) {
         stop(index);
