@@ -48,6 +48,7 @@ class DocumentsTest {
             "start/certificates.md",
             "start/polls.md",
             "extend/background-tasks.md",
+            "extend/writing-an-engine.md",
             "run/accounts.md",
             "run/roles.md",
             "run/governance.md",
