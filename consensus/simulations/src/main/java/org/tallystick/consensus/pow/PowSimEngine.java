@@ -28,6 +28,10 @@ public final class PowSimEngine implements SimEngine {
     private static final PowSettings DEEP = PowSettings.of(20, 400, 20_000, 4 * 80);
 
     private static final PowMining RATE = new PowMining(2, 10);
+
+    /** A block interval of this many network delays keeps forks far shorter than the confirmation depth. */
+    private static final int DELAYS_PER_INTERVAL = 4;
+
     private static final Set<String> BEARABLE = Set.of(
             "nondeterministic-call",
             "slow-call",
@@ -84,6 +88,16 @@ public final class PowSimEngine implements SimEngine {
     @Override
     public Bytes settings() {
         return SETTINGS.encode();
+    }
+
+    /** Sets the difficulty for the miners' combined hash rate, and lengthens the block interval on a slow network. */
+    @Override
+    public Bytes settingsFor(int validators, long maxDelayNanos) {
+        int intervalMs = (int) Math.max(SETTINGS.intervalMs(), DELAYS_PER_INTERVAL * maxDelayNanos / 1_000_000);
+        long attempts = (long) validators * RATE.batchSize() * intervalMs / RATE.pauseMs();
+        int halfLifeMs = SETTINGS.halfLifeMs() / SETTINGS.intervalMs() * intervalMs;
+        return PowSettings.of(SETTINGS.depth(), intervalMs, halfLifeMs, attempts)
+                .encode();
     }
 
     @Override

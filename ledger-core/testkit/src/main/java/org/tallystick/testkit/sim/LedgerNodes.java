@@ -69,7 +69,9 @@ public final class LedgerNodes implements SimNodes {
 
     /** Opens a node that may store attachments. */
     Ledger open(Parts parts, Optional<CustodianSetup> custodian) {
-        List<Contract<?>> contracts = new ArrayList<>(List.of(tokens.apply(parts.machine()), governance));
+        CostDecorators charged = new CostDecorators(parts.runtime());
+        List<Contract<?>> contracts =
+                new ArrayList<>(List.of(charged.contract(tokens.apply(parts.machine())), governance));
         SimContracts.additional().stream()
                 .filter(contract -> parts.genesis().lists(contract.id()))
                 .forEach(contracts::add);
@@ -84,12 +86,12 @@ public final class LedgerNodes implements SimNodes {
                 new NodeConfig(
                         parts.genesis(),
                         parts.nodeKey(),
-                        parts.voteKeys(),
+                        parts.voteKeys().stream().map(charged::signer).toList(),
                         parts.storage(),
                         parts.transport(),
                         engineOf(parts),
                         contracts,
-                        parts.crypto().verifier(),
+                        charged.verifier(parts.crypto().verifier()),
                         MempoolLimits.DEFAULT,
                         syncLimits.apply(parts).with(parts.checkpoint()),
                         (name, uncaught) -> {

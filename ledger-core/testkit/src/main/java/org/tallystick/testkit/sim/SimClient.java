@@ -146,6 +146,9 @@ public final class SimClient {
         attempt = 0;
         startedAt = cluster.scheduler().now();
         fastRetriesUntil = startedAt + FAST_RETRY_PERIOD;
+        if (cluster.probe() != null) {
+            cluster.probe().submitted(startedAt);
+        }
         attempt();
     }
 

@@ -79,6 +79,7 @@ public final class SimCluster {
     private long maxSteps = 20_000_000;
     private long nextHealthCheck;
     private SimProbe probe;
+    private SimCosts costs = SimCosts.NONE;
     private SimGovernors governors;
     private final long governorsSeed;
 
@@ -225,6 +226,7 @@ public final class SimCluster {
         }
         SimRuntime life = new SimRuntime(
                 number, scheduler, machine.clock(), random.nextLong(), trace, (node, fault) -> taskFailed(node, fault));
+        life.setCosts(costs);
         machine.start(life);
         life.enter(SimTrace.Kind.START, machine.startCount(), () -> machine.opened(life, open(machine, life)));
         if (machine.isUp()
@@ -289,6 +291,11 @@ public final class SimCluster {
     public void setProbe(SimProbe listener) {
         probe = listener;
         checks.setProbe(listener);
+    }
+
+    /** Sets the processor costs of nodes that start from now on; by default there are none. */
+    public void setCosts(SimCosts processorCosts) {
+        costs = processorCosts;
     }
 
     /** The probe, or null. */

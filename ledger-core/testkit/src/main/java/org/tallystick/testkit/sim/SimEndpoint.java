@@ -35,6 +35,7 @@ final class SimEndpoint implements Network {
     private final Map<Hash, Seen> seen = lru();
     private long everSeen;
     private boolean closed;
+    private long receivingUntil;
 
     /** A received item, which only a repeated announcement brings again, or a requested item, which is requested again on timeout. */
     private static final class Seen {
@@ -231,7 +232,7 @@ final class SimEndpoint implements Network {
     void message(SimEndpoint from, MessageKind kind, byte[] payload, long what) {
         runtime.enter(SimTrace.Kind.MESSAGE, what, () -> {
             if (!closed && connected[from.slot] != null) {
-                listener.onMessage(from.self, kind, payload);
+                receive(payload, () -> listener.onMessage(from.self, kind, payload));
             }
         });
     }
@@ -248,7 +249,7 @@ final class SimEndpoint implements Network {
     void relayed(SimEndpoint relay, byte[] payload, long what) {
         runtime.enter(SimTrace.Kind.MESSAGE, what, () -> {
             if (!closed && connected[relay.slot] != null) {
-                listener.onRelayed(relay.self, payload);
+                receive(payload, () -> listener.onRelayed(relay.self, payload));
             }
         });
     }
@@ -257,9 +258,19 @@ final class SimEndpoint implements Network {
         runtime.enter(SimTrace.Kind.GOSSIP, what, () -> {
             if (!closed && connected[from.slot] != null) {
                 see(id, Long.MAX_VALUE).knownBy.set(from.slot);
-                listener.onGossip(from.self, topic, id, payload);
+                receive(payload, () -> listener.onGossip(from.self, topic, id, payload));
             }
         });
+    }
+
+    /** With processor costs, one thread receives all messages, so they keep their order. */
+    private void receive(byte[] payload, Runnable delivery) {
+        if (!runtime.costs().isFree()) {
+            runtime.spend(Math.max(0, receivingUntil - runtime.now()));
+            runtime.occupyCore(runtime.costs().ofReceiving(payload.length));
+        }
+        delivery.run();
+        receivingUntil = runtime.now();
     }
 
     /** Whether the node requests an announced item. */

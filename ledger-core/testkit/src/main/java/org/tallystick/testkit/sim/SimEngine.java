@@ -44,6 +44,15 @@ public interface SimEngine {
         return Bytes.EMPTY;
     }
 
+    /**
+     * Returns the settings for a measurement; by default, {@link #settings()}.
+     *
+     * @param maxDelayNanos the longest one-way delay between two validators
+     */
+    default Bytes settingsFor(int validators, long maxDelayNanos) {
+        return settings();
+    }
+
     /** Returns the settings for random scenarios, in which faulty validators must have a negligible probability of success. */
     default Bytes settingsUnderFaults() {
         return settings();

@@ -30,6 +30,7 @@ public final class SimNetwork {
     private static final long MIN_OBSOLETE = 1_000_000_000L;
     private static final int BAN_AFTER = 10;
     private static final long BAN = 30_000_000_000L;
+    private static final int ANNOUNCEMENT_LANE = 6;
     static final int OVERHEAD = 90; // TCP, IP and TLS overhead in bytes
 
     private final SimScheduler scheduler;
@@ -47,8 +48,8 @@ public final class SimNetwork {
     private final long[] bulkFree;
     private final SimUplink[] uplinks;
     private long bytesPerSecond;
-    private long messages;
-    private long bytes;
+    private final long[] messages = new long[TrafficKind.values().length];
+    private final long[] bytes = new long[messages.length];
     private byte[] earlier = new byte[0];
     private long lastBanEnds;
 
@@ -136,12 +137,22 @@ public final class SimNetwork {
 
     /** The number of messages and gossip items sent so far by all nodes. */
     public long messages() {
-        return messages;
+        return Arrays.stream(messages).sum();
+    }
+
+    /** The number of messages of one kind that all nodes have sent so far over established connections. */
+    public long messages(TrafficKind kind) {
+        return messages[kind.ordinal()];
     }
 
     /** The total size of all messages and gossip items, excluding transport overhead. */
     public long bytes() {
-        return bytes;
+        return Arrays.stream(bytes).sum();
+    }
+
+    /** The total size of the messages of one kind, excluding transport overhead. */
+    public long bytes(TrafficKind kind) {
+        return bytes[kind.ordinal()];
     }
 
     /** Limits each machine's uplink, in bytes per second; 0 for no limit. Consensus messages have priority. */
@@ -307,7 +318,7 @@ public final class SimNetwork {
         boolean lies = kind != MessageKind.CONSENSUS && links[from.slot()][to].corruptsSync();
         byte[] content = lies ? corrupt(payload) : payload;
         long what = trace.digestOf(content);
-        return transmit(kind.ordinal(), 0, content.length, queueing, new Packet(from, to) {
+        return transmit(kind.ordinal(), 0, content.length, queueing, new Packet(from, to, TrafficKind.of(kind)) {
             @Override
             boolean isSurelyIgnored(long time) {
                 return false;
@@ -323,7 +334,7 @@ public final class SimNetwork {
     /** A report affects only the diagnosis. It draws no random numbers, so that it does not change the course of a run. */
     private boolean sendReport(SimEndpoint from, int to, byte[] payload) {
         SimLink link = links[from.slot()][to];
-        Packet packet = new Packet(from, to) {
+        Packet packet = new Packet(from, to, TrafficKind.STATUS) {
             @Override
             boolean isSurelyIgnored(long time) {
                 return false;
@@ -356,7 +367,7 @@ public final class SimNetwork {
                         0,
                         payload.length,
                         Queueing.of(MessageKind.CONSENSUS),
-                        new Packet(from, relay) {
+                        new Packet(from, relay, TrafficKind.CONSENSUS) {
                             @Override
                             boolean isSurelyIgnored(long time) {
                                 return false;
@@ -378,7 +389,7 @@ public final class SimNetwork {
                 0,
                 payload.length,
                 Queueing.of(MessageKind.SYNC_RESPONSE),
-                new Packet(relay, to) {
+                new Packet(relay, to, TrafficKind.CONSENSUS) {
                     @Override
                     boolean isSurelyIgnored(long time) {
                         return false;
@@ -393,20 +404,30 @@ public final class SimNetwork {
 
     /** Announces an item to a peer, which may request it. */
     void announce(SimEndpoint from, int to, Topic topic, Hash id, byte[] payload, boolean isRepeated) {
-        transmit(6, 0, Hash.SIZE, Queueing.of(MessageKind.STATUS), new Packet(from, to) {
-            @Override
-            boolean isSurelyIgnored(long time) {
-                return !isRepeated && receiver().surelyIgnores(id, time);
-            }
+        transmit(
+                ANNOUNCEMENT_LANE,
+                0,
+                Hash.SIZE,
+                Queueing.of(MessageKind.STATUS),
+                new Packet(from, to, TrafficKind.of(topic)) {
+                    @Override
+                    long sendingCost() {
+                        return 0;
+                    }
 
-            @Override
-            void arrive() {
-                // the request adds a one-way delay, which is simulated only if the peer wants the item
-                if (receiver().announced(from, topic, id, isRepeated)) {
-                    deliver(from, to, 1, topic, id, payload);
-                }
-            }
-        });
+                    @Override
+                    boolean isSurelyIgnored(long time) {
+                        return !isRepeated && receiver().surelyIgnores(id, time);
+                    }
+
+                    @Override
+                    void arrive() {
+                        // the request adds a one-way delay, which is simulated only if the peer wants the item
+                        if (receiver().announced(from, topic, id, isRepeated)) {
+                            deliver(from, to, 1, topic, id, payload);
+                        }
+                    }
+                });
     }
 
     /** Delivers an item to a peer; it is sent after {@code trips} one-way delays. */
@@ -419,7 +440,7 @@ public final class SimNetwork {
         long droppableAt = scheduler.now() + MIN_OBSOLETE;
         Queueing queueing =
                 new Queueing(priority, id, () -> scheduler.now() > droppableAt && from.isObsolete(topic, id));
-        transmit(4 + topic.ordinal(), trips, content.length, queueing, new Packet(from, to) {
+        transmit(4 + topic.ordinal(), trips, content.length, queueing, new Packet(from, to, TrafficKind.of(topic)) {
             @Override
             boolean isSurelyIgnored(long time) {
                 return false;
@@ -460,9 +481,9 @@ public final class SimNetwork {
             trace.record(scheduler.now(), from.slot(), SimTrace.Kind.LOST, to);
             return true;
         }
-        messages++;
-        bytes += size;
-        long ready = from.runtime().now();
+        messages[packet.kind.ordinal()]++;
+        bytes[packet.kind.ordinal()] += size;
+        long ready = from.runtime().occupyCore(packet.sendingCost());
         if (uplinks[from.slot()].isActive()) {
             Runnable onSent = () -> {
                 if (packet.isConnected()) {
@@ -537,11 +558,13 @@ public final class SimNetwork {
     private abstract class Packet implements Runnable {
         private final SimEndpoint from;
         private final int to;
+        private final TrafficKind kind;
         private final Pair pair;
         private final int generation;
         private long departure;
 
-        Packet(SimEndpoint from, int to) {
+        Packet(SimEndpoint from, int to, TrafficKind kind) {
+            this.kind = kind;
             this.from = from;
             this.to = to;
             pair = pairs[from.slot()][to];
@@ -551,6 +574,11 @@ public final class SimNetwork {
         /** The node on the destination machine; always present while the connection is up. */
         SimEndpoint receiver() {
             return endpoints[to];
+        }
+
+        /** The sender's processor time, in nanoseconds. */
+        long sendingCost() {
+            return from.runtime().costs().message();
         }
 
         /** Whether delivery at the given time would have no effect, so there is no need to wait for it. */

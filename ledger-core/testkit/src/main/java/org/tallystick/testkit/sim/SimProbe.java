@@ -7,6 +7,9 @@ import org.tallystick.spi.consensus.EngineEvent;
 
 /** Observes the engine events, effects and commits of honest nodes, for measurements. */
 public interface SimProbe {
+    /** Called once before the nodes of a scenario start. */
+    default void starting(SimCluster cluster) {}
+
     /** Called before an engine handles an event. */
     default void event(int machine, long now, EngineEvent event) {}
 
@@ -15,6 +18,9 @@ public interface SimProbe {
 
     /** Called when an honest node has persisted a block. */
     default void committed(int machine, long now, BlockHeader header, Hash hash) {}
+
+    /** A client submits a transaction for the first time. */
+    default void submitted(long now) {}
 
     /** A client has received a receipt, {@code nanos} after first submitting the transaction. */
     default void settled(long now, long nanos) {}

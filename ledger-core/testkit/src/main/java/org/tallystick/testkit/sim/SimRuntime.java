@@ -18,7 +18,6 @@ public final class SimRuntime implements NodeRuntime {
     private static final long HANDOFF_NANOS = 8_000;
     private static final long PARALLEL = 60_000;
     private static final long TIMER_LATE = 300_000;
-    private static final int PARALLELISM = 2;
     private static final long SAMPLE_NANOS = 10_000_000;
 
     private final int node;
@@ -39,6 +38,9 @@ public final class SimRuntime implements NodeRuntime {
     private long pausedUntil;
     private LongPredicate supervisor; // null outside a supervised task
     private boolean abandoned;
+    private SimCosts costs = SimCosts.NONE;
+    private SimProcessor processor; // null without costs
+    private boolean isInTask;
 
     /**
      * Creates the runtime of a new incarnation.
@@ -86,6 +88,28 @@ public final class SimRuntime implements NodeRuntime {
     /** Adds simulated execution time to the current task. */
     public void spend(long nanos) {
         spent += nanos;
+    }
+
+    /** Sets the processor costs; call before the first task. */
+    void setCosts(SimCosts processorCosts) {
+        costs = processorCosts;
+        processor = costs.isFree() ? null : new SimProcessor(costs.cores());
+    }
+
+    SimCosts costs() {
+        return costs;
+    }
+
+    /** Occupies a core, and returns when the work is complete. The current task, if it is this node's, continues then. */
+    long occupyCore(long nanos) {
+        if (processor == null || nanos == 0) {
+            return now();
+        }
+        long end = processor.work(scheduler.now(), now(), nanos);
+        if (isInTask) {
+            spent = end - scheduler.now();
+        }
+        return end;
     }
 
     /** Like {@link #spend}, but throws an Error that unwinds a {@linkplain #supervise supervised} task once it is abandoned. */
@@ -161,7 +185,7 @@ public final class SimRuntime implements NodeRuntime {
 
     @Override
     public int parallelism() {
-        return PARALLELISM;
+        return costs.cores();
     }
 
     @Override
@@ -187,6 +211,10 @@ public final class SimRuntime implements NodeRuntime {
         }
         trace.record(scheduler.now(), node, kind, what);
         spent = 0;
+        isInTask = true;
+        if (processor != null) {
+            processor.startTask();
+        }
         try {
             task.run();
         } catch (Throwable e) {
@@ -196,6 +224,7 @@ public final class SimRuntime implements NodeRuntime {
             }
         } finally {
             spent = 0;
+            isInTask = false;
         }
     }
 
@@ -222,7 +251,8 @@ public final class SimRuntime implements NodeRuntime {
         public void execute(Runnable task) {
             scheduler.requireOwner();
             Objects.requireNonNull(task, "task");
-            if (spent >= SAMPLE_NANOS) { // until the caller's work ends, this executor is free for other tasks
+            // Until the caller's work ends, this executor is free for other tasks.
+            if (spent >= SAMPLE_NANOS || (processor != null && spent > 0)) {
                 scheduler.put(now(), () -> enqueue(task));
             } else {
                 enqueue(task);

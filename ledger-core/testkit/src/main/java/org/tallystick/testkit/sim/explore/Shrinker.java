@@ -151,7 +151,8 @@ final class Shrinker {
                 best.heights(),
                 best.minDuration(),
                 best.faults(),
-                best.outage());
+                best.outage(),
+                best.costs());
     }
 
     private boolean shortenFaults() {

@@ -10,6 +10,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.SimCluster;
+import org.tallystick.testkit.sim.SimCosts;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimFault;
 import org.tallystick.testkit.sim.SimLatency;
@@ -32,6 +33,7 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
  * @param minDuration the minimum duration of the workload, in nanoseconds
  * @param faults ordered by height
  * @param outage an optional outage after the faults
+ * @param costs the processor costs of every machine
  */
 public record Scenario(
         long seed,
@@ -44,7 +46,8 @@ public record Scenario(
         long heights,
         long minDuration,
         List<SimFault> faults,
-        Optional<SimOutage> outage) {
+        Optional<SimOutage> outage,
+        SimCosts costs) {
     /** The minimum height of a random scenario. */
     public static final int MIN_HEIGHTS = 50;
 
@@ -61,7 +64,7 @@ public record Scenario(
         faults = List.copyOf(faults);
     }
 
-    /** A scenario without an outage. */
+    /** A scenario without an outage or processor costs. */
     public Scenario(
             long seed,
             SimCluster.Shape shape,
@@ -84,19 +87,59 @@ public record Scenario(
                 heights,
                 minDuration,
                 faults,
-                Optional.empty());
+                Optional.empty(),
+                SimCosts.NONE);
     }
 
     /** Returns a copy with other faults. */
     public Scenario with(List<SimFault> others) {
         return new Scenario(
-                seed, shape, network, accounts, lanes, pause, maliciousClient, heights, minDuration, others, outage);
+                seed,
+                shape,
+                network,
+                accounts,
+                lanes,
+                pause,
+                maliciousClient,
+                heights,
+                minDuration,
+                others,
+                outage,
+                costs);
     }
 
     /** Returns a copy with another outage, or none. */
     public Scenario with(Optional<SimOutage> other) {
         return new Scenario(
-                seed, shape, network, accounts, lanes, pause, maliciousClient, heights, minDuration, faults, other);
+                seed,
+                shape,
+                network,
+                accounts,
+                lanes,
+                pause,
+                maliciousClient,
+                heights,
+                minDuration,
+                faults,
+                other,
+                costs);
+    }
+
+    /** Returns a copy with other processor costs. */
+    public Scenario with(SimCosts other) {
+        return new Scenario(
+                seed,
+                shape,
+                network,
+                accounts,
+                lanes,
+                pause,
+                maliciousClient,
+                heights,
+                minDuration,
+                faults,
+                outage,
+                other);
     }
 
     /** How many validators are faulty, have lost their votes, or are dead when an outage ends. */
@@ -113,7 +156,18 @@ public record Scenario(
     public Scenario with(SimCluster.Shape other) {
         Optional<SimOutage> there = outage.map(each -> each.among(other.validators()));
         return new Scenario(
-                seed, other, network, accounts, lanes, pause, maliciousClient, heights, minDuration, faults, there);
+                seed,
+                other,
+                network,
+                accounts,
+                lanes,
+                pause,
+                maliciousClient,
+                heights,
+                minDuration,
+                faults,
+                there,
+                costs);
     }
 
     /** Generates a scenario for an engine's {@linkplain SimEngine#of default adapter}. */

@@ -11,6 +11,7 @@ import java.util.StringJoiner;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
 import org.tallystick.testkit.sim.SimCluster;
+import org.tallystick.testkit.sim.SimCosts;
 import org.tallystick.testkit.sim.SimFault;
 import org.tallystick.testkit.sim.SimLatency;
 import org.tallystick.testkit.sim.SimOutage;
@@ -21,7 +22,7 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
 /**
  * Formats a scenario as one line of space-separated {@code name=value} pairs, so that a run can be reproduced from its output.
  * A fault is {@code name[=number]@height+delay~duration:machine#seed}, in nanoseconds; faults are separated by semicolons.
- * Every name must appear exactly once, in any order; only {@code outage} may be omitted, if there is none.
+ * Every name must appear exactly once, in any order; only {@code outage} and {@code costs} may be omitted, if there are none.
  */
 public final class ScenarioText {
     private final Map<String, String> fields = new LinkedHashMap<>();
@@ -54,7 +55,10 @@ public final class ScenarioText {
                 + " pause=" + scenario.pause() + " rogue=" + scenario.maliciousClient() + " heights="
                 + scenario.heights()
                 + " lasting=" + scenario.minDuration() + " faults=" + faults
-                + scenario.outage().map(outage -> " outage=" + outage.text()).orElse("");
+                + scenario.outage().map(outage -> " outage=" + outage.text()).orElse("")
+                + (scenario.costs().equals(SimCosts.NONE)
+                        ? ""
+                        : " costs=" + scenario.costs().text());
     }
 
     /**
@@ -92,7 +96,10 @@ public final class ScenarioText {
                 read.longNumber("heights"),
                 read.longNumber("lasting"),
                 faults(read.take("faults"), shape),
-                outage);
+                outage,
+                Optional.ofNullable(read.fields.remove("costs"))
+                        .map(SimCosts::parse)
+                        .orElse(SimCosts.NONE));
         if (!read.fields.isEmpty()) {
             throw new IllegalArgumentException("unknown scenario fields: " + read.fields.keySet());
         }

@@ -98,6 +98,7 @@ public final class SimRun {
         if (scenario.minDuration() > 0) {
             cluster.setMaxSteps(Long.MAX_VALUE); // bounded by time instead
         }
+        cluster.setCosts(scenario.costs());
         cluster.network().setUplink(scenario.network().bytesPerSecond());
         faults = new SimFaultInjector(cluster, scenario.faults(), scenario.network(), random.nextLong());
         this.nodes = nodes;
@@ -131,6 +132,18 @@ public final class SimRun {
                 cluster.trace().events(),
                 cluster.trace().hash(),
                 run.recovery);
+    }
+
+    /**
+     * Starts the nodes and clients of a scenario, and schedules its faults of height 0. The caller then advances the cluster's time.
+     * Safety is checked at every step, but there is no recovery phase and no final audit.
+     */
+    public static SimCluster start(Scenario scenario, SimCrypto crypto, SimNodes nodes, SimProbe probe) {
+        SimRun run = new SimRun(scenario, crypto, nodes);
+        run.cluster.setProbe(probe);
+        run.startLoad();
+        run.faults.poll();
+        return run.cluster;
     }
 
     /**
@@ -235,9 +248,16 @@ public final class SimRun {
         return timeout;
     }
 
-    private boolean grow() {
+    private void startLoad() {
+        if (cluster.probe() != null) {
+            cluster.probe().starting(cluster);
+        }
         faults.start();
         workload.start();
+    }
+
+    private boolean grow() {
+        startLoad();
         boolean grown = cluster.runUntil(this::hasGrown, growthTimeout());
         if (cluster.probe() != null) {
             cluster.probe().workloadFinished(cluster);
