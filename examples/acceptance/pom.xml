@@ -49,7 +49,7 @@
       <artifactId>tallystick-client</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only for the testnet benchmark. JMH and the rest would end up on the class path of the nodes under test. -->
+    <!-- Only for the testnet benchmark and OutsideEngineIT. JMH and the rest would end up on the class path of the nodes under test. -->
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-benchmarks</artifactId>
@@ -60,6 +60,16 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-simulations</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>

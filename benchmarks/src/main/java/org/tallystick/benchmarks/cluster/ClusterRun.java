@@ -202,6 +202,7 @@ final class ClusterRun implements AutoCloseable {
         }
         Optional<Summary> staking = settleStake(problems);
         progress.phase("checking every node", 0);
+        awaitTrailingBlocks(problems);
         List<NodeView> nodes =
                 cluster.nodes().stream().map(ControlRequests::viewOf).toList();
         Verdict verdict = new ClusterCheck(nodes, history, replay, startHeight).run(cluster.height(), problems);
@@ -222,6 +223,18 @@ final class ClusterRun implements AutoCloseable {
                 staking,
                 placement,
                 history.notes());
+    }
+
+    /** Engines other than {@code bft} may finalize empty blocks after the last transaction, and the check needs a fixed head. */
+    private void awaitTrailingBlocks(List<String> problems) throws InterruptedException {
+        if (options.engine().isBft()) {
+            return;
+        }
+        try {
+            cluster.awaitStableHead(CATCH_UP_TIMEOUT);
+        } catch (ClusterException e) {
+            problems.add(e.getMessage());
+        }
     }
 
     private OptionalDouble idlePercent() throws InterruptedException {

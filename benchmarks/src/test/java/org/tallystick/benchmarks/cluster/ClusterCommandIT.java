@@ -220,6 +220,18 @@ class ClusterCommandIT {
     }
 
     @Test
+    @Timeout(300)
+    void aCrashFaultEngineLosesNothingWhenOneOfThreeNodesIsKilled() throws Exception {
+        JsonNode result =
+                run("--engine raft --nodes 3 --chaos --clients 4 --accounts 10 --warmup 0s --duration 3s --seed 1"
+                        .split(" ", -1));
+
+        assertThat(result.get("engine").asString()).isEqualTo("raft");
+        assertThat(result.get("kills").asInt()).isPositive();
+        assertGood(result);
+    }
+
+    @Test
     @Timeout(400)
     void onAnOpenNetworkANewcomerIsElectedAndTheFeesAreShared() throws Exception {
         JsonNode result = run(

@@ -111,6 +111,21 @@ public final class Cluster implements AutoCloseable {
         });
     }
 
+    /** Waits until all nodes have the same chain head, and no block has followed within the maximum view timeout. */
+    public void awaitStableHead(Duration timeout) throws InterruptedException, ClusterException {
+        long end = System.nanoTime() + timeout.toNanos();
+        long before;
+        do {
+            if (System.nanoTime() > end) {
+                throw new ClusterException("the engine still finalizes blocks " + timeout.toSeconds()
+                        + " s after the last transaction; it must stop proposing when idle");
+            }
+            before = height();
+            TimeUnit.MILLISECONDS.sleep(local.genesis().parameters().maxViewTimeoutMs());
+            awaitSameHead(timeout);
+        } while (height() != before);
+    }
+
     private void await(Duration timeout, String what, BooleanSupplier condition)
             throws InterruptedException, ClusterException {
         long end = System.nanoTime() + timeout.toNanos();
