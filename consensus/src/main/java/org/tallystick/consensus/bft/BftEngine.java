@@ -4,6 +4,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineInspector;
 import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
@@ -46,6 +47,11 @@ public final class BftEngine implements ConsensusEngine {
     @Override
     public EvidenceVerifier evidenceVerifier() {
         return new BftEvidence();
+    }
+
+    @Override
+    public EngineInspector inspector() {
+        return new BftInspector();
     }
 
     @Override

@@ -3,7 +3,9 @@ package org.tallystick.consensus.bft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -12,6 +14,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
+import org.tallystick.spi.consensus.ViewId;
 import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.VoteJournal;
 
@@ -21,6 +24,7 @@ import org.tallystick.spi.storage.VoteJournal;
  */
 final class BftProtocol implements ConsensusProtocol {
     private final EngineContext context;
+    private final Function<ViewId, OptionalInt> leaderOverride; // null, except in test tools
     private final FutureMessageBuffer early = new FutureMessageBuffer();
     private List<VoteJournal.Entry> laterRecords = List.of();
     private EpochProtocol epoch;
@@ -33,8 +37,13 @@ final class BftProtocol implements ConsensusProtocol {
     private boolean isKeyUnused; // until the first epoch in which this node is a validator
 
     BftProtocol(EngineContext context) {
+        this(context, null);
+    }
+
+    BftProtocol(EngineContext context, Function<ViewId, OptionalInt> leaderOverride) {
+        this.leaderOverride = leaderOverride;
         this.context = context;
-        epoch = new EpochProtocol(context, this::nextRequest);
+        epoch = new EpochProtocol(context, this::nextRequest, leaderOverride);
     }
 
     private long nextRequest() {
@@ -86,7 +95,7 @@ final class BftProtocol implements ConsensusProtocol {
         }
         List<VoteJournal.Entry> records = laterRecords;
         EpochProtocol previous = epoch;
-        epoch = new EpochProtocol(context.in(last.epochInfo().config()), this::nextRequest);
+        epoch = new EpochProtocol(context.in(last.epochInfo().config()), this::nextRequest, leaderOverride);
         epoch.continueFrom(previous);
         EngineEvent.Start start = new EngineEvent.Start(
                 last.head(),

@@ -2,6 +2,8 @@ package org.tallystick.consensus.bft;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.Function;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.Bytes;
@@ -10,6 +12,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.ViewId;
 
 /** An epoch's validator set, this node's index in it, and vote signing. Immutable. */
 final class Committee {
@@ -21,9 +24,15 @@ final class Committee {
     private final long quorum;
     private final long maxFaulty;
     private final LeaderSchedule leaders;
+    private final Function<ViewId, OptionalInt> leaderOverride; // null, except in test tools
     private final Map<NodeId, Integer> byNode = new HashMap<>(); // looked up, never iterated
 
     Committee(EngineContext context) {
+        this(context, null);
+    }
+
+    Committee(EngineContext context, Function<ViewId, OptionalInt> leaderOverride) {
+        this.leaderOverride = leaderOverride;
         chainId = context.chainId();
         validators = context.validators();
         signer = context.signer().orElse(null);
@@ -83,6 +92,12 @@ final class Committee {
     }
 
     int leader(long view) {
+        if (leaderOverride != null && view >= 0) {
+            OptionalInt chosen = leaderOverride.apply(ViewId.of(view));
+            if (chosen.isPresent()) {
+                return chosen.getAsInt();
+            }
+        }
         return leaders.leader(view);
     }
 

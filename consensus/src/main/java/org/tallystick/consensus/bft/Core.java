@@ -1,8 +1,11 @@
 package org.tallystick.consensus.bft;
 
+import java.util.OptionalInt;
+import java.util.function.Function;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineStatus.Role;
+import org.tallystick.spi.consensus.ViewId;
 
 /** The shared state of a protocol instance. Not thread-safe. */
 final class Core {
@@ -17,8 +20,8 @@ final class Core {
     private int readyTransactions;
     private boolean startConfirmed;
 
-    Core(EngineContext context) {
-        committee = new Committee(context);
+    Core(EngineContext context, Function<ViewId, OptionalInt> leaderOverride) {
+        committee = new Committee(context, leaderOverride);
         parameters = context.parameters();
         codec = new MessageCodec(context.chainId(), committee.epoch(), committee.size());
         out = new BftEffects(committee, codec);

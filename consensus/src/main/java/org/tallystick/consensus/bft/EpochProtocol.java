@@ -2,7 +2,9 @@ package org.tallystick.consensus.bft;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.BlockHeader;
@@ -13,6 +15,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
+import org.tallystick.spi.consensus.ViewId;
 
 /**
  * The BFT state machine of a validator or observer for one epoch: Simplex (Chan and Pass, TCC 2023).
@@ -49,9 +52,9 @@ final class EpochProtocol {
      *
      * @param requests supplies request ids; shared by all epochs, so that a response never matches another epoch's request
      */
-    EpochProtocol(EngineContext context, LongSupplier requests) {
+    EpochProtocol(EngineContext context, LongSupplier requests, Function<ViewId, OptionalInt> leaderOverride) {
         self = context.self();
-        core = new Core(context);
+        core = new Core(context, leaderOverride);
         signatureChecks = new BftSignatureChecks(core.committee(), core.out(), requests);
         equivocationDetector = new BftEquivocationDetector(core.committee(), core.codec(), core.out());
         ParentRule parents = new ParentRule(core);

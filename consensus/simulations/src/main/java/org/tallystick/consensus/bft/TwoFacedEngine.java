@@ -3,7 +3,9 @@ package org.tallystick.consensus.bft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
@@ -12,9 +14,11 @@ import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
+import org.tallystick.spi.consensus.EngineInspector;
 import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.consensus.FinalityVerifier;
+import org.tallystick.spi.consensus.ViewId;
 
 /**
  * The engine for one of two machines that share a voting key (Bano and others, "Twins", 2020). It runs the real protocol but
@@ -45,7 +49,24 @@ public final class TwoFacedEngine implements ConsensusEngine {
 
     @Override
     public ConsensusProtocol create(EngineContext context) {
-        ConsensusProtocol protocol = engine.create(context);
+        return censored(engine.create(context), context);
+    }
+
+    /** Only chooses leaders; messages are those of {@link BftEngine#inspector}. */
+    @Override
+    public EngineInspector inspector() {
+        return new EngineInspector() {
+            @Override
+            public Optional<ConsensusProtocol> createWithLeaders(
+                    EngineContext context, Function<ViewId, OptionalInt> leaders) {
+                return engine.inspector()
+                        .createWithLeaders(context, leaders)
+                        .map(protocol -> censored(protocol, context));
+            }
+        };
+    }
+
+    private static ConsensusProtocol censored(ConsensusProtocol protocol, EngineContext context) {
         return new ConsensusProtocol() {
             private Committee committee = new Committee(context);
             private MessageCodec codec = codecOf(committee);
