@@ -17,6 +17,7 @@ module org.tallystick.testkit {
     exports org.tallystick.testkit.node;
     exports org.tallystick.testkit.sim;
     exports org.tallystick.testkit.sim.byzantine;
+    exports org.tallystick.testkit.sim.conform;
     exports org.tallystick.testkit.sim.explore;
     exports org.tallystick.testkit.sim.fault;
     exports org.tallystick.testkit.sim.scenario;

@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             SimulateCommand.class,
             ExploreCommand.class,
+            ConformCommand.class,
             AttachmentsCommand.class,
             WanCommand.class,
             CompareCommand.class,

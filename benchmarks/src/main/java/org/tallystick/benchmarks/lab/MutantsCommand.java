@@ -3,6 +3,8 @@ package org.tallystick.benchmarks.lab;
 import static org.tallystick.benchmarks.Output.printLine;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,6 +34,12 @@ public final class MutantsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    @Option(
+            names = "--conform",
+            description = "Search for the safety bugs of the engines with the attacks of lab conform, and draw each"
+                    + " failure in benchmarks/target/conform. Ignores --core-minutes.")
+    private boolean conform;
+
     @Option(names = "--only", paramLabel = "TEXT", description = "Search only for the bugs whose names contain TEXT.")
     private String only = "";
 
@@ -54,10 +62,11 @@ public final class MutantsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, ReflectiveOperationException {
-        List<String> bugs = MutantHunt.names().stream()
-                .dropWhile(name -> !name.contains(from))
-                .filter(name -> name.contains(only))
-                .toList();
+        List<String> bugs = (conform ? MutantHunt.conformanceNames() : MutantHunt.names())
+                .stream()
+                        .dropWhile(name -> !name.contains(from))
+                        .filter(name -> name.contains(only))
+                        .toList();
         if (bugs.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "No bug matches --only and --from.");
         }
@@ -79,6 +88,12 @@ public final class MutantsCommand implements Callable<Integer> {
             String foundAs = result.violation().map(MutantsCommand::asCell).orElse("**not found**");
             double seconds = result.processorTime().toMillis() / 1e3;
             printLine("| %s | %d | %.1f | %s |", bug, result.runs(), seconds, foundAs);
+            if (result.diagram().isPresent()) {
+                Path directory = Files.createDirectories(Checkout.target("conform"));
+                Files.writeString(
+                        directory.resolve(bug.replaceAll("\\W+", "-") + ".svg"),
+                        result.diagram().get());
+            }
             return result.violation().isPresent();
         } catch (IllegalStateException noLongerFitsTheCode) {
             printLine("| %s | | | %s |", bug, noLongerFitsTheCode.getMessage());

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.testkit.sim.conform.Conformance;
 
 /**
  * Searches for seeded bugs with the simulator. {@code bench.sh mutants} searches for all of them.
@@ -25,8 +26,9 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
      * @param runs the scenarios that were played
      * @param processorTime what they took
      * @param violation what the simulator's checks reported; empty if they missed the bug
+     * @param diagram the conformance test's sequence diagram of the violation, as an SVG document
      */
-    public record Result(long runs, Duration processorTime, Optional<String> violation) {}
+    public record Result(long runs, Duration processorTime, Optional<String> violation, Optional<String> diagram) {}
 
     /** All seeded bugs. */
     static List<Mutant> all() {
@@ -36,12 +38,21 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
         all.addAll(AttachmentMutants.ALL);
         all.addAll(StakeMutants.COUNTING_HEADS);
         all.addAll(StakeMutants.HIDING_CULPRITS);
+        all.addAll(ConformanceMutants.ALL);
         return all;
     }
 
-    /** The names of all seeded bugs. */
+    /** The names of the seeded bugs that the simulator must find. */
     public static List<String> names() {
-        return all().stream().map(Mutant::name).toList();
+        return all().stream()
+                .filter(mutant -> !ConformanceMutants.ALL.contains(mutant))
+                .map(Mutant::name)
+                .toList();
+    }
+
+    /** The names of the seeded bugs that the conformance test must find within its default number of attacks and time limit. */
+    public static List<String> conformanceNames() {
+        return ConformanceMutants.ALL.stream().map(Mutant::name).toList();
     }
 
     /** The root of the checkout in which the working directory lies. */
@@ -54,7 +65,7 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
     }
 
     /**
-     * Compiles the bug with one of the {@link #names()} into a copy of the classes, and lets a {@link Hunt} run on them.
+     * Compiles the bug with one of the {@link #names()} or {@link #conformanceNames()} into a copy of the classes, and searches them.
      *
      * @throws IllegalStateException if the bug no longer fits the sources
      */
@@ -63,6 +74,9 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
                 .filter(candidate -> candidate.name().equals(name))
                 .findFirst()
                 .orElseThrow();
+        if (ConformanceMutants.ALL.contains(mutant)) {
+            return resultOf(attack(mutant));
+        }
         Class<?> hunter = AttachmentMutants.ALL.contains(mutant) ? AttachmentHunt.class : Hunt.class;
         if (EngineMutants.FIRST_START.contains(mutant)) {
             hunter = FirstStartHunt.class;
@@ -71,8 +85,26 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
         Map<?, ?> found =
                 (Map<?, ?>) hunt.getMethod(StakeMutants.huntFor(mutant), long.class, long.class, long.class, int.class)
                         .invoke(null, firstSeed, maxRuns, maxProcessorTime.toNanos(), threads);
+        return resultOf(found);
+    }
+
+    private Map<?, ?> attack(Mutant mutant) throws IOException, ReflectiveOperationException {
+        ClassLoader loader = MutantLoader.of(mutant.sources(root));
+        return (Map<?, ?>) loader.loadClass(ConformanceHunt.class.getName())
+                .getMethod("hunt", String.class, long.class, long.class, int.class)
+                .invoke(
+                        null,
+                        ConformanceMutants.engineOf(mutant),
+                        firstSeed,
+                        Math.min(maxRuns, Conformance.DEFAULT_RUNS),
+                        threads);
+    }
+
+    private static Result resultOf(Map<?, ?> found) {
         return new Result(
-                (Long) found.get("runs"), Duration.ofMillis((Long) found.get("millis")), Optional.ofNullable((String)
-                        found.get("violation")));
+                (Long) found.get("runs"),
+                Duration.ofMillis((Long) found.get("millis")),
+                Optional.ofNullable((String) found.get("violation")),
+                Optional.ofNullable((String) found.get("diagram")));
     }
 }

@@ -1,0 +1,163 @@
+package org.tallystick.consensus.mutants;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.tallystick.consensus.mutants.Mutant.Edit;
+
+/** Safety bugs that the conformance test must find. Each name starts with that of its engine and a colon. */
+final class ConformanceMutants {
+
+    private static final String RESEARCH = "consensus/research/src/main/java/org/tallystick/consensus/research/";
+    private static final String TENDERMINT = RESEARCH + "tendermint/TendermintRules.java";
+    private static final String JOLTEON = RESEARCH + "jolteon/JolteonRules.java";
+    private static final String JOLTEON_ENGINE = RESEARCH + "jolteon/JolteonEngine.java";
+    private static final String RAFT = RESEARCH + "raft/RaftRules.java";
+    private static final String MINIMMIT = RESEARCH + "minimmit/MinimmitRules.java";
+    private static final String TOOLKIT = "consensus/src/main/java/org/tallystick/consensus/toolkit/";
+
+    private static final Edit[] VOTES_NOT_DURABLE = {
+        new Edit(
+                TOOLKIT + "DurableVoteState.java",
+                "effects.accept(new Effect.Persist(nextPosition, codec.encode(message)));",
+                ""),
+        new Edit(TOOLKIT + "DurableVoteState.java", "lostUpTo = isComplete ? SigningPosition.NONE : watermark;", "")
+    };
+
+    /** The bugs of {@link EngineMutants} that the attacks must find as well. */
+    private static final Set<String> OF_BFT = Set.of(
+            "a quorum one too small",
+            "f + 1 votes make a nullification",
+            "finalize after nullify",
+            "own votes forgotten in a restart",
+            "views between parent and block not nullified");
+
+    private static final List<Mutant> OF_REFERENCE_ENGINES = List.of(
+            of(
+                    "tendermint: locking rule removed",
+                    TENDERMINT,
+                    "boolean isAllowed = lock.isEmpty()",
+                    "boolean isAllowed = true"),
+            of(
+                    "tendermint: a lock lasts one round only",
+                    TENDERMINT,
+                    "lock.get().view().number() <= validRound",
+                    "lock.get().view().number() < round.number() - 1 || lock.get().view().number() <= validRound"),
+            of(
+                    "tendermint: unlock condition reversed",
+                    TENDERMINT,
+                    "lock.get().view().number() <= validRound",
+                    "lock.get().view().number() >= validRound"),
+            of(
+                    "tendermint: a nil precommit releases the lock",
+                    TENDERMINT,
+                    "precommit -> precommit.hasBlock() && precommit.view().height() == height);",
+                    "precommit -> precommit.view().height() == height).filter(VoteStatement::hasBlock);"),
+            of(
+                    "tendermint: f + 1 prevotes make a polka",
+                    TENDERMINT,
+                    "votes.certificate(PREVOTE, round, quorum)",
+                    "votes.certificate(PREVOTE, round, f + 1)"),
+            of(
+                    "tendermint: prevotes decide",
+                    RESEARCH + "tendermint/TendermintEngine.java",
+                    "equals(TendermintRules.PRECOMMIT)",
+                    "equals(TendermintRules.PREVOTE)"),
+            of(
+                    "tendermint: precommit after a nil precommit",
+                    TENDERMINT,
+                    "} else if (!signed.has(PRECOMMIT, round)) {",
+                    "} else if (!signed.has(PRECOMMIT, round) || votes.certificate(PREVOTE, round, quorum).isPresent()) {"),
+            Mutant.of("tendermint: own votes forgotten in a restart", VOTES_NOT_DURABLE),
+            of("jolteon: locking rule removed", JOLTEON, "&& mayExtend(round, qcRound)", ""),
+            of("jolteon: highest QC of a TC ignored", JOLTEON, "&& timeout.reference() <= maxQcRound", ""),
+            of(
+                    "jolteon: one-chain commit",
+                    JOLTEON_ENGINE,
+                    "isCertified && isConsecutive ? Optional.of(statement.parent())",
+                    "isCertified ? Optional.of(statement.block())"),
+            of(
+                    "jolteon: commit without consecutive rounds",
+                    JOLTEON_ENGINE,
+                    "isCertified && isConsecutive ?",
+                    "isCertified ?"),
+            of(
+                    "jolteon: timeouts omit the highest QC",
+                    JOLTEON,
+                    "VoteStatement.of(TIMEOUT, round).withReference(qcHigh.view().number()), qcHigh);",
+                    "VoteStatement.of(TIMEOUT, round));"),
+            of(
+                    "jolteon: vote after a timeout",
+                    JOLTEON,
+                    "!signed.has(VOTE, round) && !signed.has(TIMEOUT, round)",
+                    "!signed.has(VOTE, round)"),
+            Mutant.of(
+                    "jolteon: a vote for every proposal",
+                    new Edit(
+                            JOLTEON,
+                            "!signed.has(VOTE, round) && !signed.has(TIMEOUT, round)",
+                            "!signed.has(TIMEOUT, round)"),
+                    new Edit(JOLTEON, "proposal.withKind(VOTE)); return;", "proposal.withKind(VOTE));")),
+            of("raft: no up-to-date check", RAFT, "if (lastLogTerm > last.view().number()", "if (true"),
+            of("raft: up-to-date check ignores the index", RAFT, "&& lastLogIndex >= last.height()", ""),
+            of(
+                    "raft: up-to-date check ignores the term",
+                    RAFT,
+                    "if (lastLogTerm > last.view().number() || (lastLogTerm == last.view().number() && lastLogIndex >= last.height()))",
+                    "if (lastLogIndex >= last.height())"),
+            of(
+                    "raft: a minority commits",
+                    RAFT,
+                    "votes.of(last).size() < quorum",
+                    "votes.of(last).size() < quorum - 1"),
+            of(
+                    "raft: entries of a stale term accepted",
+                    RAFT,
+                    "votes.of(APPEND, term).stream()",
+                    "votes.viewsDownTo(ViewId.of(0)).stream().flatMap(any -> votes.of(APPEND, any).stream())"),
+            of("raft: two votes in a term", RAFT, "if (!signed.has(VOTE, term)) {", "if (true) {"),
+            Mutant.of("raft: log and vote forgotten in a restart", VOTES_NOT_DURABLE),
+            of(
+                    "minimmit: an M-notarization finalizes",
+                    RESEARCH + "minimmit/MinimmitEngine.java",
+                    "signers >= quorum",
+                    "signers > quorum / 2"),
+            of(
+                    "minimmit: views skipped without nullification",
+                    MINIMMIT,
+                    "&& areNullifiedBetween(parentView, view)",
+                    ""),
+            of(
+                    "minimmit: a timeout nullifies after a vote",
+                    MINIMMIT,
+                    "isUndecided(view) && pacemaker.hasExpired(NULLIFY)",
+                    "pacemaker.hasExpired(NULLIFY)"),
+            of("minimmit: f + 1 messages end a view", MINIMMIT, "m = 2 * f + 1;", "m = f + 1;"),
+            of(
+                    "minimmit: vote after nullify",
+                    MINIMMIT,
+                    "notarization.isPresent() && isUndecided(view)",
+                    "notarization.isPresent() && !signed.has(VOTE, view)"),
+            of(
+                    "minimmit: a second vote for a notarized block",
+                    MINIMMIT,
+                    "notarization.isPresent() && isUndecided(view)",
+                    "notarization.isPresent() && !signed.has(NULLIFY, view)"));
+
+    static final List<Mutant> ALL = Stream.concat(
+                    OF_REFERENCE_ENGINES.stream(),
+                    EngineMutants.ALL.stream()
+                            .filter(mutant -> OF_BFT.contains(mutant.name()))
+                            .map(mutant -> new Mutant("bft: " + mutant.name(), mutant.edits())))
+            .toList();
+
+    private ConformanceMutants() {}
+
+    static String engineOf(Mutant mutant) {
+        return mutant.name().substring(0, mutant.name().indexOf(':'));
+    }
+
+    private static Mutant of(String name, String file, String original, String replacement) {
+        return Mutant.of(name, new Edit(file, original, replacement));
+    }
+}

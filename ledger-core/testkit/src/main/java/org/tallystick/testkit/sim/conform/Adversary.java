@@ -1,0 +1,288 @@
+package org.tallystick.testkit.sim.conform;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.tallystick.spi.consensus.ViewId;
+
+/**
+ * Chooses the faults of one attack, step by step. A step is a view. For an engine without a leader schedule, whose views are long or
+ * unknown, a step ends with each new view, block or stall. The adversary knows no protocol: it sees only the kinds and views of
+ * messages, and the nodes' final heights. Not thread-safe.
+ */
+final class Adversary {
+
+    /** The delay of a message that is withheld until the cluster stalls. */
+    static final long WITHHELD = Long.MAX_VALUE;
+
+    /** Delays the messages from some nodes to others; both are bit sets of node indexes. */
+    private record Filter(int senders, int receivers, boolean isSymmetric, long delayMillis) {
+
+        static final Filter NONE = new Filter(0, 0, false, 0);
+
+        boolean matches(AttackNode from, AttackNode to) {
+            return (contains(senders, from) && contains(receivers, to))
+                    || (isSymmetric && contains(senders, to) && contains(receivers, from));
+        }
+    }
+
+    /** The faults of one kind of message in one step. */
+    private record KindFaults(
+            String key, Filter filter, int mutatedFor, int crashing, AttackNode.CrashPoint crashPoint, long jitter) {}
+
+    /** The faults of one step. A calm step has no network faults. */
+    private record StepFaults(Filter partition, boolean isCalm, Map<String, KindFaults> byKind) {}
+
+    private final AttackFaults faults;
+    private final List<AttackNode> nodes;
+    private final int validators;
+    private final int quorum;
+    private final int everyone;
+
+    // Swarm testing (Groce et al., ISSTA 2012): each attack has its own mix of faults.
+    private final double partitionRate;
+    private final double filterRate;
+    private final double mutationRate;
+    private final double crashRate;
+    private final double isolationRate;
+    private final double byzantineLeaderRate;
+    private final boolean withholdsRetransmissions;
+    private final boolean isCalmDuringIsolation;
+
+    private final Map<String, StepFaults> steps = new HashMap<>();
+    private final Map<Long, Boolean> isolatesAt = new HashMap<>();
+    private final Set<String> crashes = new HashSet<>();
+    private Filter lastPartition = Filter.NONE;
+
+    Adversary(AttackFaults faults, List<AttackNode> nodes, int validators, int quorum) {
+        this.faults = faults;
+        this.nodes = nodes;
+        this.validators = validators;
+        this.quorum = quorum;
+        everyone = (1 << nodes.size()) - 1;
+        RandomGenerator random = faults.random("mix");
+        partitionRate = oneOf(random, 0.2, 0.5, 0.8);
+        filterRate = oneOf(random, 0.1, 0.3, 0.5);
+        mutationRate = oneOf(random, 0, 0.1, 0.2, 0.3);
+        crashRate = oneOf(random, 0, 0, 0, 0.1, 0.3);
+        isolationRate = oneOf(random, 0.3, 0.7, 1);
+        byzantineLeaderRate = oneOf(random, 0, 0.25, 0.4);
+        withholdsRetransmissions = random.nextInt(10) > 0;
+        isCalmDuringIsolation = random.nextInt(5) > 0;
+    }
+
+    private static double oneOf(RandomGenerator random, double... values) {
+        return values[random.nextInt(values.length)];
+    }
+
+    /** Returns the number of steps that have begun. */
+    int steps() {
+        return steps.size();
+    }
+
+    OptionalInt leader(ViewId view) {
+        String key = "leader of view " + view;
+        RandomGenerator random = faults.random(key);
+        List<AttackNode> byzantine =
+                nodes.stream().filter(node -> !node.isHonest()).toList();
+        int leader = random.nextDouble() < byzantineLeaderRate && !byzantine.isEmpty()
+                ? byzantine.get(random.nextInt(byzantine.size())).validator()
+                : random.nextInt(validators);
+        return faults.inject(key, () -> "view " + view + ": v" + leader + " leads")
+                ? OptionalInt.of(leader)
+                : OptionalInt.empty();
+    }
+
+    /** Returns the latency of a link, from 2 ms to {@link Attack#MAX_LATENCY_MS}; it varies with the step and the kind. */
+    long latency(AttackMessage message, AttackNode to) {
+        if (message.step().isEmpty()) {
+            return 2;
+        }
+        int link = message.sender().index() * nodes.size() + to.index();
+        return new SplittableRandom(faultsOf(message).jitter() + link).nextLong(2, Attack.MAX_LATENCY_MS + 1);
+    }
+
+    /** Returns the time that partitions and filters add to a message's latency, or {@link #WITHHELD}. */
+    long delay(AttackMessage message, AttackNode to) {
+        if (message.step().isEmpty()) {
+            boolean isWithheld = withholdsRetransmissions
+                    && message.isRetransmissionRequest()
+                    && faults.inject("retransmissions", () -> "requests for retransmission are withheld");
+            return isWithheld ? WITHHELD : 0;
+        }
+        String step = message.step().get();
+        Filter partition = faultsOf(step).partition();
+        if (partition.matches(message.sender(), to)
+                && faults.inject("partition in " + step, () -> step + ": " + describe("messages", partition))) {
+            return partition.delayMillis();
+        }
+        KindFaults kind = faultsOf(message);
+        boolean isFiltered = kind.filter().matches(message.sender(), to)
+                && faults.inject(
+                        "filter of " + kind.key(),
+                        () -> step + ": " + describe(message.kind() + " messages", kind.filter()));
+        return isFiltered ? kind.filter().delayMillis() : 0;
+    }
+
+    /**
+     * Returns whether a node is cut off because it has finalized a block, while a quorum has not. That quorum then has to reach the
+     * same decision without it, which is the purpose of locks and view changes.
+     */
+    boolean isIsolated(AttackNode node) {
+        long height = node.decidedHeight();
+        int behind = 0;
+        for (AttackNode other : nodes) {
+            behind |= other.decidedHeight() < height ? 1 << other.validator() : 0;
+        }
+        return Integer.bitCount(behind) >= quorum && isolatesAt.computeIfAbsent(height, this::drawIsolation);
+    }
+
+    private boolean drawIsolation(long height) {
+        String key = "isolation at height " + height;
+        return faults.random(key).nextDouble() < isolationRate
+                && faults.inject(key, () -> "height " + height + ": the first node to finalize is cut off");
+    }
+
+    /** Returns the randomness for a mutation of a Byzantine node's message, if any receiver is to get one. */
+    Optional<RandomGenerator> mutation(AttackMessage message) {
+        if (message.sender().isHonest()
+                || message.step().isEmpty()
+                || faultsOf(message).mutatedFor() == 0) {
+            return Optional.empty();
+        }
+        KindFaults kind = faultsOf(message);
+        String key = "mutation of " + kind.key();
+        boolean isInjected = faults.inject(
+                key,
+                () -> message.step().get() + ": Byzantine " + message.kind() + " messages to "
+                        + describe(kind.mutatedFor()) + " are mutated");
+        return isInjected ? Optional.of(faults.random(key + message.sender().index())) : Optional.empty();
+    }
+
+    boolean getsMutation(AttackMessage message, AttackNode to) {
+        return contains(faultsOf(message).mutatedFor(), to);
+    }
+
+    /** Returns when the sender of a message crashes, if it does. */
+    Optional<AttackNode.CrashPoint> crashPoint(AttackMessage message) {
+        AttackNode sender = message.sender();
+        if (!sender.isHonest()
+                || message.step().isEmpty()
+                || !contains(faultsOf(message).crashing(), sender)) {
+            return Optional.empty();
+        }
+        KindFaults kind = faultsOf(message);
+        String key = "crash of " + sender.name() + " at " + kind.key();
+        boolean isInjected = crashes.add(key)
+                && faults.inject(
+                        key,
+                        () -> message.step().get() + ": " + sender.name() + " crashes " + kind.crashPoint().text
+                                + " its " + message.kind());
+        return isInjected ? Optional.of(kind.crashPoint()) : Optional.empty();
+    }
+
+    private StepFaults faultsOf(String step) {
+        return steps.computeIfAbsent(step, this::drawStep);
+    }
+
+    private KindFaults faultsOf(AttackMessage message) {
+        String step = message.step().orElseThrow();
+        StepFaults stepFaults = faultsOf(step);
+        return stepFaults
+                .byKind()
+                .computeIfAbsent(
+                        message.kind(),
+                        kind -> drawKind(kind + " in " + step, stepFaults.isCalm(), message.hasBlock()));
+    }
+
+    /** A partition often lasts for several steps. */
+    private StepFaults drawStep(String step) {
+        RandomGenerator random = faults.random(step);
+        boolean isCalm = isCalmDuringIsolation && nodes.stream().anyMatch(this::isIsolated);
+        if (random.nextInt(4) > 0) {
+            int side = drawSide(random);
+            boolean isSymmetric = random.nextInt(3) > 0;
+            int senders = random.nextBoolean() ? side : everyone & ~side;
+            lastPartition = random.nextDouble() < partitionRate
+                    ? new Filter(senders, everyone & ~senders, isSymmetric, drawDelay(random))
+                    : Filter.NONE;
+        }
+        return new StepFaults(isCalm ? Filter.NONE : lastPartition, isCalm, new HashMap<>());
+    }
+
+    /** Messages with a block are mutated more often, since they matter most and are few. */
+    private KindFaults drawKind(String key, boolean isCalm, boolean hasBlock) {
+        RandomGenerator random = faults.random(key);
+        int side = drawSide(random);
+        long delay = drawDelay(random);
+        Filter filter = switch (random.nextInt(5)) {
+            case 0 -> new Filter(side, everyone, false, delay);
+            case 1 -> new Filter(everyone, side, false, delay);
+            default -> new Filter(everyone, everyone & ~drawNode(random), false, delay);
+        };
+        boolean isFiltered = random.nextDouble() < filterRate && !isCalm;
+        int mutatedFor = random.nextInt(3) > 0 ? everyone : random.nextInt(everyone + 1);
+        boolean isMutated = random.nextDouble() < mutationRate * (hasBlock ? 3 : 1);
+        int crashing = random.nextInt(4) > 0 ? drawNode(random) : random.nextInt(everyone + 1);
+        boolean crashesNodes = random.nextDouble() < crashRate;
+        AttackNode.CrashPoint point = AttackNode.CrashPoint.values()[Math.min(2, random.nextInt(6))];
+        return new KindFaults(
+                key,
+                isFiltered ? filter : Filter.NONE,
+                isMutated ? mutatedFor : 0,
+                crashesNodes ? crashing : 0,
+                point,
+                random.nextLong());
+    }
+
+    /** Returns one side of a partition: usually as many validators as may be faulty, and one of each pair of twins. */
+    private int drawSide(RandomGenerator random) {
+        int side = 0;
+        int size = random.nextInt(4) > 0 ? validators - quorum : 1 + random.nextInt(validators / 2);
+        while (Integer.bitCount(side) < size) {
+            side |= 1 << random.nextInt(validators);
+        }
+        for (AttackNode twin : nodes.subList(validators, nodes.size())) {
+            side |= contains(side, nodes.get(twin.validator())) ? 0 : 1 << twin.index();
+        }
+        return side;
+    }
+
+    private int drawNode(RandomGenerator random) {
+        return 1 << random.nextInt(nodes.size());
+    }
+
+    private static long drawDelay(RandomGenerator random) {
+        long delay = random.nextLong(Attack.MAX_LATENCY_MS, 3L * Attack.VIEW_TIMEOUT_MS);
+        return random.nextInt(4) == 0 ? delay : WITHHELD;
+    }
+
+    private static boolean contains(int set, AttackNode node) {
+        return (set >> node.index() & 1) != 0;
+    }
+
+    private String describe(String messages, Filter filter) {
+        return messages
+                + (filter.isSymmetric() ? " between " : " from ")
+                + describe(filter.senders())
+                + (filter.isSymmetric() ? " and " : " to ")
+                + describe(filter.receivers())
+                + (filter.delayMillis() == WITHHELD ? " are withheld" : " are " + filter.delayMillis() + " ms late");
+    }
+
+    private String describe(int set) {
+        return set == everyone
+                ? "all"
+                : nodes.stream()
+                        .filter(node -> contains(set, node))
+                        .map(AttackNode::name)
+                        .collect(Collectors.joining(", ", "{", "}"));
+    }
+}

@@ -1,0 +1,369 @@
+package org.tallystick.testkit.sim.conform;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
+import org.tallystick.spi.consensus.EngineInspector;
+import org.tallystick.spi.consensus.FaultModel;
+import org.tallystick.spi.consensus.MessageItem;
+import org.tallystick.spi.consensus.ProposedBlock;
+import org.tallystick.spi.consensus.ViewId;
+import org.tallystick.testkit.SimCrypto;
+import org.tallystick.testkit.sim.SimEngine;
+
+/**
+ * One short attack on a cluster of protocol instances, in simulated time. It is a pure function of the engine, the seed and the
+ * enabled faults. Not thread-safe, and runs once.
+ */
+final class Attack {
+
+    static final int VIEW_TIMEOUT_MS = 200;
+    static final int MAX_LATENCY_MS = 10;
+
+    private static final Hash CHAIN_ID = Sha256.hash(Bytes.utf8("conformance"));
+    private static final int STEPS = 10;
+    private static final int MAX_EXTRA_STEPS = 6;
+
+    /** A cluster that has produced nothing new for this long has stalled: its view timers have had their chance. */
+    private static final int STALL_MS = VIEW_TIMEOUT_MS + 3 * MAX_LATENCY_MS;
+
+    private static final int STALLS_BEFORE_RECONNECTING = 5;
+    private static final int MAX_STALLS = 10;
+    private static final int MAX_ATTACK_MS = 100 * VIEW_TIMEOUT_MS;
+    private static final int MAX_RECOVERY_MS = 300 * VIEW_TIMEOUT_MS;
+
+    /** Ends each phase of an engine that keeps working while no time passes. */
+    private static final int MAX_TASKS = 500_000;
+
+    /** One attack in this many is followed by a check of liveness, which costs about as much. */
+    private static final int RECOVERY_INTERVAL = 4;
+
+    private record Task(long time, long order, Runnable action) implements Comparable<Task> {
+        @Override
+        public int compareTo(Task other) {
+            return time != other.time ? Long.compare(time, other.time) : Long.compare(order, other.order);
+        }
+    }
+
+    private final EngineInspector inspector;
+    private final AttackFaults faults;
+    private final AttackChecks checks;
+    private final AttackTrace trace;
+    private final Adversary adversary;
+    private final RandomGenerator random;
+    private final boolean hasLeaderSchedule;
+    private final boolean checksRecovery;
+    private final List<AttackNode> nodes = new ArrayList<>();
+    private final PriorityQueue<Task> tasks = new PriorityQueue<>();
+    private final WithheldMessages withheld = new WithheldMessages();
+    private final Map<ViewId, OptionalInt> leaders = new HashMap<>();
+    private final Set<MessageItem> seenItems = new HashSet<>();
+    private ViewId latestView = ViewId.of(0);
+    private int step = 1; // of an engine without a leader schedule
+    private long now = 1;
+    private long tasksScheduled;
+    private long lastProgress;
+    private int stalls;
+    private boolean isOver;
+
+    Attack(SimEngine simEngine, long seed, Predicate<String> isEnabled) {
+        ConsensusEngine engine = simEngine.engine();
+        inspector = engine.inspector();
+        faults = new AttackFaults(seed, isEnabled);
+        checks = new AttackChecks(inspector);
+        trace = new AttackTrace(this::now);
+        random = faults.random("cluster");
+        checksRecovery = random.nextInt(RECOVERY_INTERVAL) == 0;
+        int size = drawSize(engine.faultModel());
+        addNodes(simEngine, size);
+        adversary = new Adversary(faults, nodes, size, engine.faultModel().quorum(size));
+        hasLeaderSchedule = inspector
+                .createWithLeaders(nodes.get(0).context(), view -> OptionalInt.empty())
+                .isPresent();
+    }
+
+    /** Mostly the smallest cluster that tolerates a fault. Larger ones are as rare as they are expensive. */
+    private int drawSize(FaultModel model) {
+        int smallest = model.minValidators(1);
+        if (random.nextInt(smallest * smallest) > 1) {
+            return smallest;
+        }
+        return random.nextBoolean() || model.minValidators(2) > 16 ? smallest + 1 : model.minValidators(2);
+    }
+
+    private void addNodes(SimEngine simEngine, int size) {
+        Parameters parameters = Parameters.DEFAULT.toBuilder()
+                .viewTimeout(Duration.ofMillis(VIEW_TIMEOUT_MS), Duration.ofMillis(VIEW_TIMEOUT_MS))
+                .engineSettings(simEngine.settingsUnderFaults())
+                .build();
+        List<Signer> signers =
+                IntStream.range(0, size).mapToObj(SimCrypto.MOCK::validator).toList();
+        ValidatorSet validators = new ValidatorSet(
+                0,
+                IntStream.range(0, size)
+                        .mapToObj(i -> new Validator(
+                                "v" + i,
+                                signers.get(i).publicKey(),
+                                new NodeId(SimCrypto.nodeKey(i).publicKey())))
+                        .toList());
+        FaultModel model = simEngine.engine().faultModel();
+        int firstByzantine = size - (model.isByzantine() ? model.maxFaulty(size) : 0);
+        boolean hasTwins = random.nextInt(3) > 0
+                && firstByzantine < size
+                && simEngine.toleratesTwins()
+                && faults.inject("twins", () -> "each Byzantine validator runs twice, as twins");
+        for (int index = 0; index < (hasTwins ? 2 * size - firstByzantine : size); index++) {
+            int validator = index < size ? index : index - size + firstByzantine;
+            boolean isHonest = validator < firstByzantine;
+            EngineContext context = new EngineContext(
+                    CHAIN_ID,
+                    validators,
+                    parameters,
+                    validators.get(validator).node(),
+                    Optional.of(signers.get(validator)));
+            nodes.add(new AttackNode(
+                    this, index, validator, isHonest, isHonest ? simEngine.engine() : simEngine.twin(), context));
+        }
+    }
+
+    /** Runs the attack, and returns the first violation. It goes on for a few more steps while a decision is being hidden. */
+    Optional<AttackViolation> run() {
+        nodes.forEach(node -> node.start(random.nextLong(Long.MAX_VALUE)));
+        nodes.forEach(node -> peersOf(node)
+                .forEach(peer ->
+                        node.handle(new EngineEvent.PeerConnected(peer.context().self()))));
+        schedule(STALL_MS, this::checkForStall);
+        runUntil(
+                MAX_ATTACK_MS,
+                () -> stalls > MAX_STALLS
+                        || adversary.steps() > STEPS + MAX_EXTRA_STEPS
+                        || (adversary.steps() > STEPS && nodes.stream().noneMatch(adversary::isIsolated)));
+        if (checksRecovery && checks.violation().isEmpty()) {
+            recover();
+        }
+        return checks.violation();
+    }
+
+    /** The network heals, withheld messages are lost, and Byzantine nodes stop. Each honest node must finalize a new block. */
+    private void recover() {
+        isOver = true;
+        List<AttackNode> honest = nodes.stream().filter(AttackNode::isHonest).toList();
+        for (AttackNode node : nodes) {
+            trace.note(node, node.isHonest() ? "network heals" : "stops", Optional.empty());
+            if (!node.isHonest()) {
+                node.crash();
+            }
+        }
+        long height = checks.finalHeight();
+        BooleanSupplier hasRecovered = () -> honest.stream().allMatch(node -> node.decidedHeight() > height);
+        runUntil(now + MAX_RECOVERY_MS, hasRecovered);
+        if (!hasRecovered.getAsBoolean()) {
+            checks.fail(new AttackViolation(
+                    ConformanceFailure.Kind.NO_PROGRESS,
+                    "not all honest nodes finalized height " + (height + 1) + " within "
+                            + MAX_RECOVERY_MS / VIEW_TIMEOUT_MS + " view timeouts after the attack"));
+        }
+    }
+
+    private void runUntil(long deadline, BooleanSupplier isDone) {
+        for (int i = 0;
+                i < MAX_TASKS && now < deadline && checks.violation().isEmpty() && !isDone.getAsBoolean();
+                i++) {
+            Task task = tasks.remove(); // the stall check is always scheduled
+            now = task.time();
+            task.action().run();
+        }
+    }
+
+    /** Gives each node a withheld message if nothing has happened. If that does not help, isolation ends and block sync runs. */
+    private void checkForStall() {
+        if (!isOver && now - lastProgress < STALL_MS) {
+            schedule(lastProgress + STALL_MS - now, this::checkForStall);
+            return;
+        }
+        schedule(STALL_MS, this::checkForStall);
+        boolean reconnects = isOver || ++stalls > STALLS_BEFORE_RECONNECTING;
+        if (reconnects) {
+            nodes.forEach(node -> peersOf(node).forEach(node::syncFrom));
+        }
+        if (!isOver) {
+            step++;
+            for (AttackNode node : nodes) {
+                withheld.release(node, held -> reconnects || !isCutOff(held.message()), random)
+                        .ifPresent(held -> deliver(held.message(), node, true));
+            }
+        }
+    }
+
+    private void onProgress() {
+        lastProgress = now;
+        stalls = 0;
+    }
+
+    void onBuilt(ProposedBlock block) {
+        checks.onValid(block);
+        step++;
+        onProgress();
+    }
+
+    List<MessageItem> describe(Bytes message) {
+        return inspector.describe(nodes.get(0).context(), message);
+    }
+
+    /** Describes a message, and assigns it to a step. */
+    AttackMessage message(AttackNode sender, Bytes bytes, boolean hasBlock) {
+        List<MessageItem> items = describe(bytes);
+        Optional<ViewId> view = items.stream().findFirst().flatMap(MessageItem::view);
+        if (view.isPresent() && view.get().isAfter(latestView)) {
+            latestView = view.get();
+            step++;
+        }
+        Optional<String> label = hasLeaderSchedule && view.isPresent()
+                ? Optional.of("view " + view.get())
+                : Optional.of("step " + step).filter(unused -> items.isEmpty() || view.isPresent());
+        return new AttackMessage(sender, bytes, items, label, hasBlock, false);
+    }
+
+    /** Sends a message to all nodes of a validator, or of all other validators. */
+    void send(AttackMessage original, Optional<NodeId> receiver) {
+        AttackNode sender = original.sender();
+        withheld.onSent(original);
+        if (original.view().isPresent() && seenItems.add(original.items().get(0))) {
+            onProgress();
+        }
+        Optional<AttackMessage> mutated = Optional.of(original)
+                .filter(unused -> !isOver)
+                .flatMap(adversary::mutation)
+                .flatMap(source -> inspector.mutate(sender.context(), original.bytes(), sender.history(), source))
+                .map(bytes ->
+                        new AttackMessage(sender, bytes, describe(bytes), original.step(), original.hasBlock(), true));
+        for (AttackNode to : nodes) {
+            if (receiver.map(to.context().self()::equals).orElse(to.validator() != sender.validator())) {
+                transmit(
+                        mutated.filter(unused -> adversary.getsMutation(original, to))
+                                .orElse(original),
+                        to);
+            }
+        }
+    }
+
+    private void transmit(AttackMessage message, AttackNode to) {
+        trace.sent(message, to);
+        if (isOver) {
+            schedule(1 + random.nextInt(MAX_LATENCY_MS), () -> deliver(message, to, false));
+            return;
+        }
+        long delay = adversary.delay(message, to);
+        if (delay == Adversary.WITHHELD) {
+            withheld.add(message, to);
+            return;
+        }
+        schedule(adversary.latency(message, to) + delay, () -> {
+            if (isCutOff(message)) {
+                withheld.add(message, to);
+            } else {
+                deliver(message, to, delay > 0);
+            }
+        });
+    }
+
+    /** Isolation does not stop a mutated message, by which a Byzantine node may contradict its own decision. */
+    private boolean isCutOff(AttackMessage message) {
+        return !isOver && !message.isMutated() && adversary.isIsolated(message.sender());
+    }
+
+    private void deliver(AttackMessage message, AttackNode to, boolean isLate) {
+        if (to.isUp()) {
+            trace.delivered(message, to, isLate);
+            to.receive(message);
+        }
+    }
+
+    void catchUp(AttackNode node, NodeId from) {
+        peersOf(node)
+                .filter(peer -> peer.context().self().equals(from) && (isOver || !adversary.isIsolated(peer)))
+                .forEach(node::syncFrom);
+    }
+
+    Optional<AttackNode.CrashPoint> crashPoint(AttackMessage message) {
+        return isOver ? Optional.empty() : adversary.crashPoint(message);
+    }
+
+    void crashAndRestart(AttackNode node) {
+        node.crash();
+        trace.note(node, "crashes", Optional.empty());
+        schedule(1 + random.nextInt(random.nextBoolean() ? MAX_LATENCY_MS : VIEW_TIMEOUT_MS), () -> {
+            trace.note(node, "restarts", Optional.empty());
+            node.start(random.nextLong(Long.MAX_VALUE));
+            peersOf(node).forEach(peer -> {
+                node.handle(new EngineEvent.PeerConnected(peer.context().self()));
+                peer.handle(new EngineEvent.PeerConnected(node.context().self()));
+            });
+        });
+    }
+
+    private Stream<AttackNode> peersOf(AttackNode node) {
+        return nodes.stream().filter(peer -> peer.validator() != node.validator() && peer.isUp());
+    }
+
+    /** Returns the leader of a view, which is fixed once any node has asked. */
+    OptionalInt leader(ViewId view) {
+        return leaders.computeIfAbsent(view, unused -> isOver ? OptionalInt.empty() : adversary.leader(view));
+    }
+
+    void schedule(long delayMillis, Runnable action) {
+        tasks.add(new Task(now + delayMillis, tasksScheduled++, action));
+    }
+
+    boolean isHonest(int validator) {
+        return nodes.stream().anyMatch(node -> node.validator() == validator && node.isHonest());
+    }
+
+    long now() {
+        return now;
+    }
+
+    /** Returns the number of steps that the attack has taken. */
+    int steps() {
+        return adversary.steps();
+    }
+
+    List<AttackNode> nodes() {
+        return nodes;
+    }
+
+    AttackFaults faults() {
+        return faults;
+    }
+
+    AttackChecks checks() {
+        return checks;
+    }
+
+    AttackTrace trace() {
+        return trace;
+    }
+}

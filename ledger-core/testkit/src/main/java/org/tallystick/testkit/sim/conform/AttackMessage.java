@@ -1,0 +1,43 @@
+package org.tallystick.testkit.sim.conform;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.model.Bytes;
+import org.tallystick.spi.consensus.MessageItem;
+import org.tallystick.spi.consensus.ViewId;
+
+/**
+ * A message that a node has sent to one or all others.
+ *
+ * @param items what the engine's inspector makes of it; empty if it is opaque
+ * @param step the adversary's step that it belongs to, such as {@code view 3}; empty for a request or response without a view
+ * @param hasBlock whether it carries a block
+ * @param isMutated whether the adversary has changed it
+ */
+record AttackMessage(
+        AttackNode sender,
+        Bytes bytes,
+        List<MessageItem> items,
+        Optional<String> step,
+        boolean hasBlock,
+        boolean isMutated) {
+
+    private static final String CERTIFICATE_SUFFIX = " certificate";
+
+    /** Returns the kind of the main item. A certificate counts as the votes in it. */
+    String kind() {
+        String kind = items.isEmpty() ? "message" : items.get(0).kind();
+        return kind.endsWith(CERTIFICATE_SUFFIX)
+                ? kind.substring(0, kind.length() - CERTIFICATE_SUFFIX.length())
+                : kind;
+    }
+
+    Optional<ViewId> view() {
+        return items.isEmpty() ? Optional.empty() : items.get(0).view();
+    }
+
+    /** A request that names neither a view nor a value asks for whatever its sender has missed. */
+    boolean isRetransmissionRequest() {
+        return step.isEmpty() && items.get(0).value().size() == 0;
+    }
+}

@@ -1,0 +1,22 @@
+package org.tallystick.testkit.sim.conform;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The result of a conformance test.
+ *
+ * @param attacks the number of attacks that ran, up to and including the first that failed
+ * @param scenarios the number of random scenarios that ran on full nodes
+ * @param isTimedOut whether the time limit kept any from starting
+ * @param processorTime the CPU time of the attacks and scenarios, without shrinking
+ * @param failures empty if nothing was found. The test stops at the first failure
+ */
+public record ConformanceReport(
+        long attacks, long scenarios, boolean isTimedOut, Duration processorTime, List<ConformanceFailure> failures) {
+
+    /** Copies the list. */
+    public ConformanceReport {
+        failures = List.copyOf(failures);
+    }
+}
