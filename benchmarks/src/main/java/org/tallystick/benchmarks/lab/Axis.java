@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A chart axis. A linear axis starts at 0; a logarithmic one spans powers of ten.
+ * A chart axis. A linear axis starts at 0; a logarithmic one at a positive value.
  *
  * @param min the start value
  * @param max the end value
@@ -27,6 +27,15 @@ record Axis(double min, double max, boolean logarithmic) {
         return new Axis(low, high > low ? high : 10 * low, true);
     }
 
+    /** Creates a logarithmic axis whose ends are the nearest of 1, 2 or 5 times a power of ten around positive values. */
+    static Axis around(double min, double max) {
+        Axis powers = of(min, max, true);
+        List<Double> steps = steps(powers.ticks());
+        double low = steps.stream().filter(step -> step <= min).reduce(powers.min, Math::max);
+        double high = steps.stream().filter(step -> step >= max && step > low).reduce(powers.max, Math::min);
+        return new Axis(low, high, true);
+    }
+
     /** Returns this axis with its maximum rounded up. */
     Axis rounded() {
         return logarithmic ? this : new Axis(min, nice(max), false);
@@ -42,8 +51,10 @@ record Axis(double min, double max, boolean logarithmic) {
     List<Double> ticks() {
         List<Double> ticks = new ArrayList<>();
         if (logarithmic) {
-            for (double value = min; value <= max * 1.001; value *= 10) {
-                ticks.add(value);
+            for (double value = firstPower(); value <= max * 1.001; value *= 10) {
+                if (value >= min * 0.999) {
+                    ticks.add(value);
+                }
             }
         } else {
             for (int i = 0; i <= TICKS; i++) {
@@ -58,9 +69,18 @@ record Axis(double min, double max, boolean logarithmic) {
         if (!logarithmic || max > min * FINE_UP_TO) {
             return ticks();
         }
-        return ticks().stream()
+        return steps(new Axis(firstPower(), max, true).ticks()).stream()
+                .filter(value -> value >= min * 0.999 && value <= max * 1.001)
+                .toList();
+    }
+
+    private double firstPower() {
+        return Math.pow(10, Math.floor(Math.log10(min * 1.001)));
+    }
+
+    private static List<Double> steps(List<Double> powers) {
+        return powers.stream()
                 .flatMap(power -> Stream.of(power, 2 * power, 5 * power))
-                .filter(value -> value <= max * 1.001)
                 .toList();
     }
 

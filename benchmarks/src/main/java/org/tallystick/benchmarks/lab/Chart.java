@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * An SVG line chart with a legend; each series has its own colour and markers. Linear axes start at 0. Limits are drawn as
+ * An SVG line chart with a legend; each series has its own colour, dash pattern and marker. Linear axes start at 0. Limits are drawn as
  * dashed horizontal lines, the first one darkest.
  */
 public final class Chart {
@@ -22,15 +22,15 @@ public final class Chart {
     private static final int TOP = 44;
     private static final int BOTTOM = 56;
 
-    /** Draws the legend entry as a dot, for a single-point series. */
-    private static final String DOT =
-            " stroke-linecap=\"round\" stroke-dasharray=\"0 99\" stroke-dashoffset=\"-12\" style=\"stroke-width:7\"";
+    /** Longer series are drawn with a marker on only some points. */
+    private static final int MAX_MARKERS = 12;
 
-    private static final String[] COLOURS = {
-        "#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#56b4e9", "#000000", "#8c564b"
-    };
+    /** With fitted axes, the distance between the series at one x value, and the factor that leaves room for it. */
+    private static final double SERIES_OFFSET = 3;
 
-    private record Point(double across, double up) {}
+    private static final double X_MARGIN = 1.15;
+
+    private record Point(double across, double up, double error, boolean isLowerBound) {}
 
     private final String title;
     private final String across;
@@ -38,6 +38,9 @@ public final class Chart {
     private final Map<String, List<Point>> lines = new TreeMap<>();
 
     private final Map<String, Double> limits = new LinkedHashMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private List<String> seriesOrder = List.of();
+    private boolean isFitted;
     private int canvasHeight = HEIGHT;
     private boolean logarithmicX;
     private boolean logarithmicY;
@@ -54,7 +57,30 @@ public final class Chart {
 
     /** Adds a point to a series, creating the series if necessary. */
     public void add(String line, double across, double up) {
-        lines.computeIfAbsent(line, unused -> new ArrayList<>()).add(new Point(across, up));
+        lines.computeIfAbsent(line, unused -> new ArrayList<>()).add(new Point(across, up, 0, false));
+    }
+
+    /** Adds a point with its confidence interval. A lower bound gets a hollow marker. */
+    void add(String line, double across, Estimate up, boolean isLowerBound) {
+        lines.computeIfAbsent(line, unused -> new ArrayList<>())
+                .add(new Point(across, up.mean(), up.error().orElse(0), isLowerBound));
+    }
+
+    /** Adds a line of text below the legend. */
+    void note(String text) {
+        notes.add(text);
+    }
+
+    /** Fixes the order and style of all series, including absent ones, so that charts match. By default they are alphabetical. */
+    Chart seriesOrder(List<String> names) {
+        seriesOrder = List.copyOf(names);
+        return this;
+    }
+
+    /** Selects logarithmic axes that fit the data, with a tick at each x value. Series are offset sideways to stay visible. */
+    Chart fitted() {
+        isFitted = true;
+        return this;
     }
 
     /** Draws a horizontal line at the given value; does nothing for 0. */
@@ -100,14 +126,7 @@ public final class Chart {
 
     /** Renders the chart as a standalone document of 720 by 420 units. */
     public String svg() {
-        TreeSet<Double> allX = new TreeSet<>();
-        TreeSet<Double> allY = new TreeSet<>(limits.values());
-        for (List<Point> line : lines.values()) {
-            line.forEach(point -> allX.add(point.across()));
-            line.forEach(point -> allY.add(point.up()));
-        }
-        x = inOrder ? axis(allX, logarithmicX).rounded() : axis(allX, logarithmicX);
-        y = axis(allY, logarithmicY).rounded();
+        List<Double> ticks = chooseAxes();
         StringBuilder svg = new StringBuilder();
         svg.append(String.format(
                 Locale.ROOT,
@@ -120,11 +139,11 @@ public final class Chart {
         text(svg, LEFT, 24, "start", 15, title);
         text(svg, (LEFT + WIDTH - RIGHT) / 2.0, canvasHeight - 12, "middle", 12, across);
         text(svg, LEFT, TOP - 6, "start", 11, up);
-        for (double value : inOrder ? y.fineTicks() : y.ticks()) {
+        for (double value : inOrder || isFitted ? y.fineTicks() : y.ticks()) {
             horizontalLine(svg, value, "#ddd", "");
             text(svg, LEFT - 8, toPixelY(value) + 4, "end", 11, number(value));
         }
-        for (double value : allX.size() <= 8 && !logarithmicX && !inOrder ? new ArrayList<>(allX) : x.ticks()) {
+        for (double value : ticks) {
             text(svg, toPixelX(value), canvasHeight - BOTTOM + 18, "middle", 11, number(value));
         }
         int index = 0;
@@ -132,15 +151,54 @@ public final class Chart {
             String dashes = " stroke-dasharray=\"" + (2 + 4 * index) + " 3\"";
             String colour = index == 0 ? "#222" : "#999";
             horizontalLine(svg, limit.getValue(), colour, dashes);
-            legend(svg, index++, colour, dashes, limit.getKey() + ", " + number(limit.getValue()));
+            legend(
+                    svg,
+                    index++,
+                    "stroke=\"" + colour + "\" stroke-width=\"2\"" + dashes,
+                    limit.getKey() + ", " + number(limit.getValue()));
         }
-        for (Map.Entry<String, List<Point>> line : lines.entrySet()) {
-            draw(svg, line.getKey(), inOrder ? line.getValue() : leftToRight(line.getValue()), index - limits.size());
-            String stroke = line.getValue().size() == 1 ? DOT : dashes(index - limits.size());
-            legend(svg, index, colour(index - limits.size()), stroke, line.getKey());
-            index++;
+        List<String> names = seriesOrder.isEmpty() ? List.copyOf(lines.keySet()) : seriesOrder;
+        for (int series = 0; series < names.size(); series++) {
+            List<Point> points = lines.get(names.get(series));
+            if (points != null) {
+                double offset = isFitted ? SERIES_OFFSET * (series - (names.size() - 1) / 2.0) : 0;
+                SeriesStyle style = new SeriesStyle(series);
+                draw(svg, names.get(series), inOrder ? points : leftToRight(points), style, offset);
+                legend(svg, index, points.size() == 1 ? "" : style.stroke(), names.get(series));
+                svg.append(style.marker(WIDTH - RIGHT + 30, legendY(index++), false, ""));
+            }
         }
+        drawNotes(svg);
         return svg.append("</svg>\n").toString();
+    }
+
+    /** Sets both axes, and returns the ticks of the x-axis. */
+    private List<Double> chooseAxes() {
+        TreeSet<Double> allX = new TreeSet<>();
+        TreeSet<Double> allY = new TreeSet<>(limits.values());
+        lines.values().stream().flatMap(List::stream).forEach(point -> {
+            allX.add(point.across());
+            allY.add(point.up());
+            allY.add(point.up() + point.error());
+        });
+        if (isFitted && !allX.isEmpty()) {
+            x = new Axis(allX.first() / X_MARGIN, allX.last() * X_MARGIN, true);
+            y = Axis.around(allY.first(), allY.last());
+            return List.copyOf(allX);
+        }
+        x = inOrder ? axis(allX, logarithmicX).rounded() : axis(allX, logarithmicX);
+        y = axis(allY, logarithmicY).rounded();
+        return allX.size() <= 8 && !logarithmicX && !inOrder ? List.copyOf(allX) : x.ticks();
+    }
+
+    private void drawNotes(StringBuilder svg) {
+        List<String> all = new ArrayList<>(notes);
+        if (lines.values().stream().flatMap(List::stream).anyMatch(Point::isLowerBound)) {
+            all.add("hollow: lower bound");
+        }
+        for (int i = 0; i < all.size(); i++) {
+            text(svg, WIDTH - RIGHT + 12, canvasHeight - BOTTOM - 15.0 * (all.size() - 1 - i), "start", 11, all.get(i));
+        }
     }
 
     /** If several points have the same x value, the last one is used. */
@@ -168,49 +226,46 @@ public final class Chart {
                 dashes));
     }
 
-    private static String colour(int index) {
-        return COLOURS[index % COLOURS.length];
-    }
-
-    private static String dashes(int index) {
-        return index < COLOURS.length ? "" : " stroke-dasharray=\"5 3\"";
-    }
-
-    private void draw(StringBuilder svg, String name, List<Point> points, int index) {
+    private void draw(StringBuilder svg, String name, List<Point> points, SeriesStyle style, double offset) {
         StringBuilder path = new StringBuilder();
-        points.forEach(point ->
-                path.append(String.format(Locale.ROOT, "%.1f,%.1f ", toPixelX(point.across()), toPixelY(point.up()))));
+        points.forEach(point -> path.append(
+                String.format(Locale.ROOT, "%.1f,%.1f ", toPixelX(point.across()) + offset, toPixelY(point.up()))));
         svg.append(String.format(
-                Locale.ROOT,
-                "<polyline fill=\"none\" stroke=\"%s\" stroke-width=\"2\"%s points=\"%s\"/>%n",
-                colour(index),
-                dashes(index),
-                path.toString().trim()));
-        if (points.size() <= 12) {
-            points.forEach(point -> svg.append(String.format(
-                    Locale.ROOT,
-                    "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"3.5\" fill=\"%s\"><title>%s: %s at %s</title></circle>%n",
-                    toPixelX(point.across()),
-                    toPixelY(point.up()),
-                    colour(index),
-                    escape(name),
-                    number(point.up()),
-                    number(point.across()))));
+                "<polyline fill=\"none\" %s points=\"%s\"/>%n",
+                style.stroke(), path.toString().trim()));
+        int step = (points.size() + MAX_MARKERS - 1) / MAX_MARKERS;
+        for (int i = 0; i < points.size(); i += step) {
+            Point point = points.get(i);
+            double at = toPixelX(point.across()) + offset;
+            if (point.error() > 0) {
+                errorBar(svg, at, point, style);
+            }
+            String tooltip = escape(name) + ": " + number(point.up()) + " at " + number(point.across());
+            svg.append(style.marker(at, toPixelY(point.up()), point.isLowerBound(), tooltip));
         }
     }
 
-    private static void legend(StringBuilder svg, int index, String colour, String dashes, String name) {
-        double at = TOP + 8 + 20.0 * index;
+    /** A bar that extends below the axis has no lower cap. */
+    private void errorBar(StringBuilder svg, double at, Point point, SeriesStyle style) {
+        double low = point.up() - point.error();
         svg.append(String.format(
                 Locale.ROOT,
-                "<line x1=\"%d\" y1=\"%.1f\" x2=\"%d\" y2=\"%.1f\" stroke=\"%s\" stroke-width=\"3\"%s/>%n",
-                WIDTH - RIGHT + 16,
-                at,
-                WIDTH - RIGHT + 40,
-                at,
-                colour,
-                dashes));
-        text(svg, WIDTH - RIGHT + 46, at + 4, "start", 11, name);
+                "<path d=\"M%.1f %.1fh5m-2.5 0V%.1f%s\" fill=\"none\" stroke=\"%s\" opacity=\"0.7\"/>%n",
+                at - 2.5,
+                toPixelY(point.up() + point.error()),
+                toPixelY(low),
+                low < y.min() ? "" : "m-2.5 0h5",
+                style.colour()));
+    }
+
+    private static double legendY(int index) {
+        return TOP + 8 + 20.0 * index;
+    }
+
+    private static void legend(StringBuilder svg, int index, String stroke, String name) {
+        svg.append(String.format(
+                Locale.ROOT, "<path d=\"M%d %.1fh44\" %s/>%n", WIDTH - RIGHT + 8, legendY(index), stroke));
+        text(svg, WIDTH - RIGHT + 56, legendY(index) + 4, "start", 11, name);
     }
 
     private double toPixelX(double value) {

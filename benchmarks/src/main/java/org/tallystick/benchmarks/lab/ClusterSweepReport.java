@@ -95,7 +95,7 @@ final class ClusterSweepReport {
         if (!transfers.isEmpty()) {
             paragraphs.add(LIMITS_EXPLAINED);
         }
-        return new ResultPage("A cluster of processes on one machine", paragraphs, charts, COLUMNS, all);
+        return ResultPage.of("A cluster of processes on one machine", paragraphs, charts, COLUMNS, all);
     }
 
     /** Plots latency against achieved throughput. The curve can bend back under overload, so points are ordered by load. */

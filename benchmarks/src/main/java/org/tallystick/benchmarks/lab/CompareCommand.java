@@ -1,48 +1,58 @@
 package org.tallystick.benchmarks.lab;
 
+import static org.tallystick.benchmarks.Output.printLine;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.benchmarks.DurationParser;
+import org.tallystick.benchmarks.EngineJarOption;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
+import org.tallystick.consensus.registry.EngineRegistry;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A sweep over engines, sizes and faults. */
+/** Compares engines over cluster sizes, faults and seeds. */
 @Command(
         name = "compare",
         sortOptions = false,
         description = {
-            "Compares engines over many simulated runs, and draws charts.",
-            "Runs with existing results in --out are skipped. Shards can run on other machines, and"
-                    + " --merge collects them."
+            "Compares engines over many simulated runs, and writes an HTML page with charts and CSV files.",
+            "Exits with 1 if a run violates safety, or an engine differs from its paper's formula without an"
+                    + " explanation. Runs of the same code with results in --out are skipped. Shards can run on other"
+                    + " machines, and --merge collects them."
         })
 final class CompareCommand implements Callable<Integer> {
-    @Option(
-            names = "--engines",
-            paramLabel = "ENGINE",
-            split = ",",
-            defaultValue = "bft",
-            description = "Any of bft, poa and pow. Default: ${DEFAULT-VALUE}.")
-    private List<String> engines;
+    @Option(names = "--engines", paramLabel = "ENGINE", split = ",", description = "Names of engines. Default: all.")
+    private List<String> engines = List.of();
+
+    @Mixin
+    private EngineJarOption engineJars;
 
     @Option(
             names = "--validators",
             paramLabel = "N",
             split = ",",
-            defaultValue = "4,7,16,31,64,100",
+            defaultValue = "4,7,16,31,64",
             description = "Numbers of validators. Default: ${DEFAULT-VALUE}.")
     private List<Integer> validators;
 
@@ -56,23 +66,24 @@ final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--faults",
             paramLabel = "FAULTS",
-            defaultValue = "none/crash=1/loss=0.05",
-            description = "Lists of faults, separated by slashes; none stands for a run without faults."
+            defaultValue = "none/crash=f",
+            description = "Lists of faults, separated by slashes; none stands for a run without faults, and the count f"
+                    + " for the most that an engine tolerates."
                     + " Default: ${DEFAULT-VALUE}.")
     private String faults;
 
     @Option(
             names = "--load",
             paramLabel = "LOAD",
-            defaultValue = "clients=16,pause=50ms",
+            defaultValue = "clients=8,pause=200ms",
             description = "The load of all runs. Default: ${DEFAULT-VALUE}.")
     private String load;
 
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            defaultValue = "1",
-            description = "Runs of each kind. Default: ${DEFAULT-VALUE}.")
+            defaultValue = "3",
+            description = "Runs of each kind; a confidence interval needs three. Default: ${DEFAULT-VALUE}.")
     private int seeds;
 
     @Option(
@@ -85,9 +96,11 @@ final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--for",
             paramLabel = "TIME",
-            defaultValue = "20s",
-            description = "Duration of the client load. Default: ${DEFAULT-VALUE}.")
+            description = "The measured period. Default: from 20s for 4 validators to 5s for 64.")
     private String duration;
+
+    @Mixin
+    private CostOption costs;
 
     @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory of the results.")
     private Path out;
@@ -114,47 +127,71 @@ final class CompareCommand implements Callable<Integer> {
     private int threads;
 
     private final AtomicInteger done = new AtomicInteger();
+    private SourceVersion version;
 
     @Override
     public Integer call() throws Exception {
-        Sweep sweep = new Sweep(
-                engines,
-                validators,
-                Arrays.stream(faults.split("/"))
-                        .map(each -> each.equals("none") ? "" : each)
-                        .toList(),
-                seeds,
-                seed,
-                network,
-                LoadSpec.parse(load),
-                DurationParser.parse(duration));
+        Calibration calibration = costs.calibration();
+        Sweep sweep = sweep(calibration);
         validate(sweep);
-        List<Manifest> mine = sweep.shard(shard);
+        List<Sweep.Run> mine = sweep.shard(shard);
         Files.createDirectories(out.resolve("runs"));
+        version = SourceVersion.read(engineJars.jars());
         for (Path other : merge) {
             mergeFrom(other);
         }
         simulate(mine);
         List<Map<String, Object>> results = new ArrayList<>();
-        for (Manifest manifest : sweep.runs()) {
-            if (Files.exists(file(manifest))) {
-                results.add(Json.read(file(manifest)));
+        for (Sweep.Run run : sweep.runs()) {
+            if (Files.exists(file(run))) {
+                results.add(Json.read(file(run)));
             }
         }
-        new CompareReport(sweep, results).page().writeTo(out);
-        System.out.println(results.size() + " of " + sweep.runs().size() + " runs are in " + out.resolve("index.html"));
-        boolean good = results.stream()
-                .allMatch(result -> result.get("safety").equals("held")
-                        && result.get("liveness").equals("held"));
-        return ExitStatus.of(good);
+        CompareReport report = new CompareReport(sweep, results);
+        report.page(command(sweep), version, calibration).writeTo(out);
+        report.failures().forEach(failure -> printLine("FAILED: %s", failure));
+        printLine("%d of %d runs are in %s", results.size(), sweep.runs().size(), out.resolve("index.html"));
+        return ExitStatus.of(report.failures().isEmpty());
+    }
+
+    private Sweep sweep(Calibration calibration) {
+        EngineRegistry registry = engineJars.registry();
+        return new Sweep(
+                engines.isEmpty()
+                        ? Engines.all(registry)
+                        : engines.stream()
+                                .distinct()
+                                .map(name -> Engines.named(name, registry))
+                                .toList(),
+                validators.stream().distinct().sorted().toList(),
+                Arrays.stream(faults.split("/"))
+                        .map(each -> each.equals("none") ? "" : each)
+                        .distinct()
+                        .toList(),
+                seeds,
+                seed,
+                network,
+                LoadSpec.parse(load),
+                duration == null ? OptionalLong.empty() : OptionalLong.of(DurationParser.parse(duration)),
+                calibration.costs());
+    }
+
+    /** Returns the command with every option that affects the results. */
+    private String command(Sweep sweep) {
+        return "sh benchmarks/bench.sh lab compare --engines " + String.join(",", sweep.engineNames())
+                + engineJars.commandSuffix() + " --validators "
+                + sweep.validators().stream().map(String::valueOf).collect(Collectors.joining(","))
+                + " --network " + network + " --faults " + faults + " --load " + load + " --seeds " + seeds
+                + " --seed " + seed + (duration == null ? "" : " --for " + duration) + costs.commandSuffix()
+                + " --out report";
     }
 
     /** Validates all runs up front, because the sweep may take hours. */
     private void validate(Sweep sweep) {
-        if (sweep.runs().isEmpty() || threads < 0) {
-            throw new IllegalArgumentException("no runs: --seeds is at least 1, and --threads not below 0");
+        if (seeds < 1 || threads < 0 || sweep.validators().get(0) < 1) {
+            throw new IllegalArgumentException("--seeds and --validators are at least 1, and --threads not below 0");
         }
-        sweep.runs().forEach(run -> run.scenario(Engines.named(run.engine())));
+        sweep.loadRuns().forEach(SteadyStateRun::scenario);
         for (Path other : merge) {
             if (!Files.isDirectory(other.resolve("runs"))) {
                 throw new IllegalArgumentException(other + " holds no results: it has no directory \"runs\"");
@@ -162,8 +199,10 @@ final class CompareCommand implements Callable<Integer> {
         }
     }
 
-    private Path file(Manifest manifest) {
-        return out.resolve("runs").resolve(manifest.hash() + ".json");
+    /** The name depends on the code, so a page never mixes the results of different commits. */
+    private Path file(Sweep.Run run) {
+        String key = Sha256.hash(Bytes.utf8(run.text() + " " + version.text())).toHex();
+        return out.resolve("runs").resolve(key + ".json");
     }
 
     private void mergeFrom(Path other) throws IOException {
@@ -175,14 +214,14 @@ final class CompareCommand implements Callable<Integer> {
         }
     }
 
-    private void simulate(List<Manifest> runs) throws Exception {
+    private void simulate(List<Sweep.Run> runs) throws Exception {
         int parallelism = threads > 0 ? threads : Runtime.getRuntime().availableProcessors();
         ExecutorService workers = Executors.newFixedThreadPool(parallelism);
         try {
             List<Future<?>> all = new ArrayList<>();
-            for (Manifest manifest : runs) {
+            for (Sweep.Run run : runs) {
                 all.add(workers.submit(() -> {
-                    simulate(manifest, runs.size());
+                    simulate(run, runs.size());
                     return null;
                 }));
             }
@@ -194,11 +233,16 @@ final class CompareCommand implements Callable<Integer> {
         }
     }
 
-    private void simulate(Manifest manifest, int of) throws IOException {
-        boolean there = Files.exists(file(manifest));
-        if (!there) {
-            Json.write(file(manifest), LabMeasurement.of(manifest).metrics());
+    private void simulate(Sweep.Run run, int total) throws IOException {
+        String time = "cached";
+        if (!Files.exists(file(run))) {
+            long start = System.nanoTime();
+            Map<String, Object> result = new LinkedHashMap<>(run.measure());
+            result.put("run", run.text());
+            result.put("commit", version.text());
+            Json.write(file(run), result);
+            time = String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - start) / 1e9);
         }
-        System.out.println(done.incrementAndGet() + " of " + of + (there ? " (cached): " : ": ") + manifest.text());
+        printLine("%d of %d (%s): %s", done.incrementAndGet(), total, time, run.text());
     }
 }

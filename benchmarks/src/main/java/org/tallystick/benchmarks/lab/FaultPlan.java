@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.tallystick.benchmarks.DurationParser;
+import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.testkit.sim.Fault;
 import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.SimEngine;
@@ -21,7 +23,7 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
  */
 record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
     /** By default a fault starts after the ledger's first startup. */
-    private static final long DEFAULT_START_NANOS = Duration.ofSeconds(1).toNanos();
+    static final long DEFAULT_START_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long FAULT_SEED_BOUND = 1L << 62;
 
@@ -32,6 +34,7 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
      *   <li>The number is the strength of a fault that has one. Otherwise it counts the machines or validators.
      *   <li>The times after {@code @} are the beginning and the end. By default a fault lasts from the first second on.
      *   <li>Faults strike the machines from the last to the first, and each machine once.
+     *   <li>The count {@code f} is the most that the engine tolerates. The seed then chooses the machines.
      * </ul>
      *
      * @param durationNanos the length of the run, in nanoseconds
@@ -47,6 +50,11 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
         return new FaultPlan(parser.twins, parser.byzantine, parser.faults);
     }
 
+    /** Returns whether a list has the count {@code f}. */
+    static boolean refersToTolerance(String text) {
+        return text.matches(".*=f([@,].*)?");
+    }
+
     /** Parses the entries of a fault list. */
     private static final class Parser {
         private final SimEngine engine;
@@ -55,15 +63,15 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
         private final SplittableRandom random;
         private final List<String> byzantine = new ArrayList<>();
         private final List<SimFault> faults = new ArrayList<>();
+        private final List<Integer> unaffected = new ArrayList<>();
         private int twins;
-        private int nextVictim;
 
         Parser(SimEngine engine, int validators, long durationNanos, long seed) {
             this.engine = engine;
             this.validators = validators;
             this.durationNanos = durationNanos;
             this.random = new SplittableRandom(seed);
-            this.nextVictim = validators - 1;
+            IntStream.range(0, validators).forEach(unaffected::add);
         }
 
         void add(String entry) {
@@ -96,28 +104,43 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
             Fault fault = numberIsCount ? type.createDefault() : FaultCatalogue.parse(text);
             int copies = numberIsCount ? count(text) : 1;
             for (int copy = 0; copy < copies; copy++) {
-                int machine = strikesMachine ? takeVictim(text) : Math.max(0, nextVictim);
+                int machine = strikesMachine
+                        ? takeVictim(text)
+                        : unaffected.isEmpty() ? 0 : unaffected.get(unaffected.size() - 1);
                 faults.add(
                         new SimFault(fault, 0, startTime, end - startTime, machine, random.nextLong(FAULT_SEED_BOUND)));
             }
         }
 
         private int takeVictim(String fault) {
-            if (nextVictim < 0) {
+            if (unaffected.isEmpty()) {
                 throw new IllegalArgumentException(
                         "with " + fault + " the faults affect more machines than there are: " + validators);
             }
-            return nextVictim--;
+            return unaffected.remove(
+                    refersToTolerance(fault) ? random.nextInt(unaffected.size()) : unaffected.size() - 1);
         }
 
         /** Parses the number after the equals sign; defaults to 1. */
-        private static int count(String text) {
+        private int count(String text) {
+            if (refersToTolerance(text)) {
+                return tolerated(text);
+            }
             int equals = text.indexOf('=');
             int count = equals < 0 ? 1 : DurationParser.parseInteger(text, text.substring(equals + 1));
             if (count < 1) {
                 throw new IllegalArgumentException(text + " must be at least 1");
             }
             return count;
+        }
+
+        private int tolerated(String text) {
+            FaultModel model = engine.engine().faultModel();
+            if (model.maxFaulty(validators) == 0) {
+                throw new IllegalArgumentException(text + " needs at least " + model.minValidators(1)
+                        + " validators, since " + engine.name() + " tolerates no fault with " + validators);
+            }
+            return model.maxFaulty(validators);
         }
     }
 }

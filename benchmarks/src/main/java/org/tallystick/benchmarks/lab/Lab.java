@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
             AttachmentsCommand.class,
             WanCommand.class,
             CompareCommand.class,
+            CalibrateCommand.class,
             SimplexCommand.class,
             LabClusterCommand.class
         },

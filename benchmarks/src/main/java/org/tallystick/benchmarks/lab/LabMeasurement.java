@@ -8,9 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.LedgerNodes;
+import org.tallystick.testkit.sim.SimCosts;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.scenario.Scenario;
 import org.tallystick.testkit.sim.scenario.ScenarioText;
@@ -18,9 +18,6 @@ import org.tallystick.testkit.sim.scenario.SimRun;
 
 /** Runs one simulation and reports its metrics. */
 final class LabMeasurement {
-    /** The reported percentiles of the time to finality. */
-    static final int[] PERCENTILES = {0, 5, 10, 25, 50, 75, 90, 95, 99, 100};
-
     /** The simulator's tag for liveness violations. All others are safety violations. */
     private static final String LIVENESS = "LIVENESS";
 
@@ -35,11 +32,11 @@ final class LabMeasurement {
     private final long cpuNanos;
     private final Scenario scenario;
 
-    private LabMeasurement(Manifest manifest, SimEngine engine) {
+    private LabMeasurement(Manifest manifest, SimEngine engine, SimCosts costs) {
         this.manifest = manifest;
-        meter = new LabMeter(manifest.load());
+        meter = new LabMeter(manifest.load(), engine.engine().inspector());
         this.engine = engine;
-        scenario = manifest.scenario(engine);
+        scenario = manifest.scenario(engine).with(costs);
         long before = System.nanoTime();
         long processorBefore = THREADS.getCurrentThreadCpuTime();
         result = SimRun.run(scenario, SimCrypto.MOCK, new LedgerNodes(engine), null, meter);
@@ -47,14 +44,17 @@ final class LabMeasurement {
         cpuNanos = Math.max(1, THREADS.getCurrentThreadCpuTime() - processorBefore);
     }
 
-    /** Runs the simulation with an engine on the class path. */
+    /** Runs the simulation with an engine on the class path, and the project's calibration. */
     static LabMeasurement of(Manifest manifest) {
-        return of(manifest, Engines.named(manifest.engine()));
+        return of(
+                manifest,
+                Engines.named(manifest.engine()),
+                Calibration.standard().costs());
     }
 
     /** Runs the simulation with the engine that the manifest names. */
-    static LabMeasurement of(Manifest manifest, SimEngine engine) {
-        return new LabMeasurement(manifest, engine);
+    static LabMeasurement of(Manifest manifest, SimEngine engine, SimCosts costs) {
+        return new LabMeasurement(manifest, engine, costs);
     }
 
     boolean passed() {
@@ -71,39 +71,19 @@ final class LabMeasurement {
         double delay = DelayBound.meanDelay(scenario.network(), validators) / NANOS_PER_MILLI;
         double p50 = meter.finality().quantile(0.5) / NANOS_PER_MILLI;
         double p99 = meter.finality().quantile(0.99) / NANOS_PER_MILLI;
-        double busy = meter.busyNanos() / 1e9;
-        long heights = Math.max(1, meter.heights());
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("manifest", manifest.text());
         all.put("manifest_hash", manifest.hash());
-        all.put("engine", manifest.engine());
-        all.put("validators", validators);
-        all.put("network", manifest.network());
-        all.put("faults", manifest.faults());
-        all.put("seed", manifest.seed());
-        all.put("committed_transactions", meter.transactions());
-        all.put("committed_blocks", meter.heights());
-        all.put("throughput_per_s", round(meter.transactions() / busy));
-        all.put("finality_p50_ms", round(p50));
-        all.put("finality_p99_ms", round(p99));
+        all.putAll(manifest.fields());
+        all.putAll(meter.metrics());
         all.put("finality_p50_delays", round(p50 / delay));
         all.put("finality_p99_delays", round(p99 / delay));
-        all.put(
-                "finality_percentiles_ms",
-                IntStream.of(PERCENTILES)
-                        .mapToObj(percent -> round(meter.finality().quantile(percent / 100.0) / NANOS_PER_MILLI))
-                        .toList());
-        all.put("receipt_p50_ms", round(meter.receipts().quantile(0.5) / NANOS_PER_MILLI));
-        all.put("receipt_p99_ms", round(meter.receipts().quantile(0.99) / NANOS_PER_MILLI));
         all.put("receipt_ms", receiptPercentiles());
         all.put("mean_delay_ms", round(delay));
         int quorum = validators - engine.maxFaulty(validators);
         double bound = new DelayBound(scenario.network(), validators, quorum).median() / NANOS_PER_MILLI;
         all.put("three_delay_bound_ms", round(bound));
         all.put("finality_p50_to_bound", bound == 0 ? 0 : round(p50 / bound));
-        all.put("messages_per_commit", round((double) meter.messages() / heights));
-        all.put("bytes_per_commit", round((double) meter.bytes() / heights));
-        all.put("abandoned_blocks", round(meter.abandoned()));
         all.put("recovery_ms", round(result.recoveryNanos() / NANOS_PER_MILLI));
         all.put("forks", forks());
         all.put("safety", verdict(violation -> !violation.contains(LIVENESS)));
@@ -123,7 +103,7 @@ final class LabMeasurement {
     private Map<String, Object> receiptPercentiles() {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (int percent : WanComparison.PERCENTILES) {
-            fields.put("p" + percent, round(meter.receipts().quantile(percent / 100.0) / NANOS_PER_MILLI));
+            fields.put("p" + percent, round(meter.requests().samples().quantile(percent / 100.0) / NANOS_PER_MILLI));
         }
         return fields;
     }

@@ -1,28 +1,44 @@
 package org.tallystick.benchmarks.lab;
 
-import java.util.HashMap;
+import static org.tallystick.benchmarks.lab.ResultValues.round;
+
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
+import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
+import org.tallystick.spi.consensus.EngineInspector;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimProbe;
+import org.tallystick.testkit.sim.TrafficKind;
 
-/** Records, during the load phase, when blocks were proposed and when each honest node persisted them as final. */
+/** Measures latency, throughput and traffic, from the start of a run or from {@link #restart} until the load ends. */
 final class LabMeter implements SimProbe {
-    private final Map<Hash, Long> proposed = new HashMap<>();
-    private final Samples finality = new Samples();
-    private final Samples receipts = new Samples();
-    private long transactions;
-    private long highest;
-    private long messages;
-    private long bytes;
-    private long busyNanos;
-    private boolean over;
-    private final LoadSpec load;
+    private static final double NANOS_PER_MILLI = 1e6;
 
-    LabMeter(LoadSpec load) {
+    private record Traffic(long messages, long bytes) {}
+
+    private final LoadSpec load;
+    private final EngineInspector inspector;
+    private final ProposalTimes proposals = new ProposalTimes();
+    private final RequestLatencies requests = new RequestLatencies();
+    private final Map<TrafficKind, Traffic> traffic =
+            new EnumMap<>(TrafficKind.class); // at the start; then the difference
+    private EngineMessageCounter engineMessages;
+    private Samples finality = new Samples();
+    private long startTime;
+    private long startHeight;
+    private long height;
+    private long transactions;
+    private double seconds;
+    private boolean isOver;
+
+    LabMeter(LoadSpec load, EngineInspector inspector) {
         this.load = load;
+        this.inspector = inspector;
     }
 
     @Override
@@ -31,40 +47,73 @@ final class LabMeter implements SimProbe {
     }
 
     @Override
+    public void starting(SimCluster cluster) {
+        engineMessages = new EngineMessageCounter(inspector, cluster);
+        restart(cluster);
+    }
+
+    /** Discards what has been measured so far. */
+    void restart(SimCluster cluster) {
+        startTime = cluster.scheduler().now();
+        startHeight = height;
+        transactions = 0;
+        finality = new Samples();
+        requests.openWindow(startTime);
+        engineMessages.reset();
+        for (TrafficKind kind : TrafficKind.values()) {
+            traffic.put(
+                    kind,
+                    new Traffic(
+                            cluster.network().messages(kind), cluster.network().bytes(kind)));
+        }
+    }
+
+    @Override
     public void event(int machine, long now, EngineEvent event) {
-        if (!over && event instanceof EngineEvent.Built built && built.block().isPresent()) {
-            proposed.putIfAbsent(built.block().get().hash(), now);
+        proposals.observe(now, event);
+    }
+
+    @Override
+    public void effect(int machine, long now, Effect effect) {
+        if (!isOver) {
+            proposals.observe(now, effect);
+            engineMessages.add(effect);
         }
     }
 
     @Override
     public void committed(int machine, long now, BlockHeader header, Hash hash) {
-        if (over) {
+        if (isOver) {
             return;
         }
-        Long startTime = proposed.get(hash);
-        if (startTime != null) {
-            finality.add(now - startTime);
+        if (header.height() > startHeight) {
+            proposals.of(hash).ifPresent(proposed -> finality.add(now - proposed));
         }
-        if (header.height() > highest) {
-            highest = header.height();
+        if (header.height() > height) {
+            height = header.height();
             transactions += header.transactionCount();
         }
     }
 
     @Override
+    public void submitted(long now) {
+        requests.submitted(now);
+    }
+
+    @Override
     public void settled(long now, long nanos) {
-        if (!over) {
-            receipts.add(nanos);
-        }
+        requests.settled(now, nanos);
     }
 
     @Override
     public void workloadFinished(SimCluster cluster) {
-        over = true;
-        messages = cluster.network().messages();
-        bytes = cluster.network().bytes();
-        busyNanos = cluster.scheduler().now();
+        isOver = true;
+        long now = cluster.scheduler().now();
+        seconds = Math.max(1, now - startTime) / 1e9;
+        requests.finish(now);
+        traffic.replaceAll((kind, before) -> new Traffic(
+                cluster.network().messages(kind) - before.messages(),
+                cluster.network().bytes(kind) - before.bytes()));
     }
 
     /** Nanoseconds from proposal to finality, with one sample per block and honest node. */
@@ -72,34 +121,56 @@ final class LabMeter implements SimProbe {
         return finality;
     }
 
-    /** Nanoseconds from a client's first attempt to its receipt. */
-    Samples receipts() {
-        return receipts;
+    RequestLatencies requests() {
+        return requests;
     }
 
-    long transactions() {
-        return transactions;
+    /** The number of blocks that have become final during the measurement. */
+    long blocks() {
+        return height - startHeight;
     }
 
-    long heights() {
-        return highest;
+    /** Returns the metrics by name, after the load has ended. A metric without samples is absent. */
+    Map<String, Object> metrics() {
+        Map<String, Object> all = new LinkedHashMap<>();
+        all.put("measured_s", round(seconds));
+        all.put("committed_transactions", transactions);
+        all.put("committed_blocks", blocks());
+        all.put("throughput_per_s", round(transactions / seconds));
+        all.put("requests", requests.samples().size());
+        all.put("unfinished_requests", requests.unfinished());
+        putPercentiles(all, "receipt", requests.samples());
+        putPercentiles(all, "finality", finality);
+        if (blocks() > 0) {
+            all.put("block_interval_ms", round(1000 * seconds / blocks()));
+            all.put("abandoned_blocks", round(abandoned()));
+            traffic.forEach((kind, sent) -> {
+                all.put(messagesMetric(kind), round((double) sent.messages() / blocks()));
+                all.put(bytesMetric(kind), round((double) sent.bytes() / blocks()));
+            });
+            all.put("engine_messages_per_block", engineMessages.per(blocks()));
+        }
+        return all;
     }
 
-    long messages() {
-        return messages;
+    static String messagesMetric(TrafficKind kind) {
+        return kind.name().toLowerCase(Locale.ROOT) + "_messages_per_block";
     }
 
-    long bytes() {
-        return bytes;
+    static String bytesMetric(TrafficKind kind) {
+        return kind.name().toLowerCase(Locale.ROOT) + "_bytes_per_block";
     }
 
-    /** The duration of the load phase. */
-    long busyNanos() {
-        return busyNanos;
+    private static void putPercentiles(Map<String, Object> all, String name, Samples samples) {
+        if (samples.size() > 0) {
+            all.put(name + "_p50_ms", round(samples.quantile(0.5) / NANOS_PER_MILLI));
+            all.put(name + "_p99_ms", round(samples.quantile(0.99) / NANOS_PER_MILLI));
+        }
     }
 
-    /** The fraction of built blocks that never became final. */
-    double abandoned() {
-        return proposed.isEmpty() ? 0 : Math.max(0, 1 - (double) highest / proposed.size());
+    /** Of the blocks that were proposed for the measured heights, the fraction that did not become final. */
+    private double abandoned() {
+        long proposed = proposals.checkedBetween(startHeight, height);
+        return proposed <= blocks() ? 0 : 1 - (double) blocks() / proposed;
     }
 }

@@ -1,6 +1,8 @@
 package org.tallystick.benchmarks.lab;
 
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
@@ -61,6 +63,21 @@ record Manifest(
         return Sha256.hash(Bytes.wrap(text().getBytes(StandardCharsets.UTF_8))).toHex();
     }
 
+    /** Returns the settings that reports show, by name. */
+    Map<String, Object> fields() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("engine", engine);
+        fields.put("validators", validators);
+        fields.put("network", network);
+        fields.put("faults", faults);
+        fields.put("seed", seed);
+        return fields;
+    }
+
+    Manifest withDuration(long nanos) {
+        return new Manifest(engine, validators, network, faults, load, seed, nanos, viewTimeoutMs);
+    }
+
     SimProfile profile() {
         return ScenarioText.profile(network);
     }
@@ -94,7 +111,7 @@ record Manifest(
         Parameters parameters = Scenario.parameters(
                         timeout(), Math.max(timeout(), MAX_BACK_OFF_MS), Parameters.DEFAULT.maxBlockTransactions())
                 .toBuilder()
-                .engineSettings(sim.settings())
+                .engineSettings(sim.settingsFor(validators, maxDelayNanos()))
                 .build();
         SimCluster.Shape shape =
                 new SimCluster.Shape(validators, 0, plan.twins(), plan.byzantine(), parameters, engine);

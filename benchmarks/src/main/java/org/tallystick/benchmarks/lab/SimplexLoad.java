@@ -1,5 +1,6 @@
 package org.tallystick.benchmarks.lab;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,12 +46,11 @@ final class SimplexLoad {
     private final Hash chainId;
     private final List<Arrival> arrivals = new ArrayList<>();
 
-    SimplexLoad(SimCluster cluster, SimplexCase setting) {
+    /** Creates the load for the live validators of a network with a constant delay. */
+    SimplexLoad(SimCluster cluster, List<SimMachine> receivers, Duration delay) {
         this.cluster = cluster;
-        this.receivers = cluster.machines().stream()
-                .filter(machine -> !setting.crashes(machine.number()))
-                .toList();
-        this.interval = (long) (DELAYS_BETWEEN_TRANSACTIONS * setting.delay().toNanos());
+        this.receivers = receivers;
+        this.interval = (long) (DELAYS_BETWEEN_TRANSACTIONS * delay.toNanos());
         this.signer = cluster.crypto().account(0);
         this.chainId = GenesisCodec.chainId(cluster.genesis());
     }

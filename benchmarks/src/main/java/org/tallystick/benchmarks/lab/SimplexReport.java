@@ -65,7 +65,7 @@ record SimplexReport(List<SimplexRow> rows) {
         SimplexCase any = rows.get(0).setting();
         List<Map<String, Object>> results =
                 rows.stream().map(SimplexReport::metrics).toList();
-        return new ResultPage(
+        return ResultPage.of(
                 "The engine bft compared with the Simplex paper",
                 List.of(
                         "Every message takes δ = " + any.delay().toMillis() + " ms. The view timeout is 3Δ, with Δ = "

@@ -47,7 +47,13 @@ final class SimplexRun {
                 cluster.genesis().validators().validators().stream()
                         .map(Validator::node)
                         .toList());
-        load = new SimplexLoad(cluster, setting);
+        load = new SimplexLoad(
+                cluster,
+                machines()
+                        .filter(machine -> !setting.crashes(machine))
+                        .mapToObj(cluster::machine)
+                        .toList(),
+                setting.delay());
     }
 
     /**

@@ -27,6 +27,9 @@ final class SimulateCommand implements Callable<Integer> {
     @Mixin
     private ManifestOptions options;
 
+    @Mixin
+    private CostOption costs;
+
     @Option(names = "--json", paramLabel = "FILE", description = "Also write all metrics to FILE.")
     private Path json;
 
@@ -57,7 +60,8 @@ final class SimulateCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--trace requires --scenario or --random; every run prints its scenario");
         }
-        LabMeasurement measurement = LabMeasurement.of(manifest, options.engine());
+        LabMeasurement measurement = LabMeasurement.of(
+                manifest, options.engine(), costs.calibration().costs());
         report(measurement.metrics());
         return ExitStatus.of(measurement.passed());
     }
@@ -76,7 +80,7 @@ final class SimulateCommand implements Callable<Integer> {
     }
 
     private void report(Map<String, Object> metrics) throws IOException {
-        metrics.forEach((name, value) -> printLine("%-26s %s", name, value));
+        metrics.forEach((name, value) -> printLine("%-32s %s", name, value));
         if (json != null) {
             Json.write(json, metrics);
         }

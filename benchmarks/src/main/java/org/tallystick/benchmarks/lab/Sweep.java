@@ -2,37 +2,69 @@ package org.tallystick.benchmarks.lab;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import org.tallystick.benchmarks.DurationParser;
+import org.tallystick.spi.consensus.FaultModel;
+import org.tallystick.testkit.sim.SimCosts;
+import org.tallystick.testkit.sim.SimEngine;
 
 /**
  * A parameter sweep: the cross product of engines, validator counts, fault lists and seeds.
  *
- * @param engines the engine names
+ * @param engines the engines
  * @param validators the validator counts
  * @param faults fault lists in {@link FaultPlan} syntax; an empty one means no faults
  * @param seeds the number of consecutive seeds
  * @param firstSeed the first seed
  * @param network the network profile of all runs
  * @param load the load of all runs
- * @param durationNanos the duration of each run, in nanoseconds
+ * @param windowNanos the measured period of each run; empty for {@link #window its default}
+ * @param costs the processor costs
  */
 record Sweep(
-        List<String> engines,
+        List<SimEngine> engines,
         List<Integer> validators,
         List<String> faults,
         int seeds,
         long firstSeed,
         String network,
         LoadSpec load,
-        long durationNanos) {
-    /** All runs, in deterministic order. */
-    List<Manifest> runs() {
-        List<Manifest> runs = new ArrayList<>();
-        for (int n : validators) { // quick ones first
+        OptionalLong windowNanos,
+        SimCosts costs) {
+    private static final double WINDOW_SECONDS_OF_ONE_VALIDATOR = 40;
+
+    /** One deterministic simulation. */
+    interface Run {
+        /** Returns all settings on one line. Runs of the same code with the same text have the same result. */
+        String text();
+
+        /** Simulates the run, and returns its metrics by name, including the list {@code violations}. */
+        Map<String, Object> measure();
+    }
+
+    List<String> engineNames() {
+        return engines.stream().map(SimEngine::name).toList();
+    }
+
+    /** The measured period in nanoseconds. By default it shrinks with √n, since a simulated second costs about n². */
+    long window(int size) {
+        long seconds = Math.max(1, Math.round(WINDOW_SECONDS_OF_ONE_VALIDATOR / Math.sqrt(size)));
+        return windowNanos.orElse(seconds * 1_000_000_000L);
+    }
+
+    /** The runs under load, in deterministic order. A count of f omits the clusters that tolerate no fault. */
+    List<SteadyStateRun> loadRuns() {
+        List<SteadyStateRun> runs = new ArrayList<>();
+        for (int n : validators) {
             for (String fault : faults) {
-                for (String engine : engines) {
-                    for (int i = 0; i < seeds; i++) {
-                        runs.add(new Manifest(engine, n, network, fault, load, firstSeed + i, durationNanos, 0));
+                for (SimEngine engine : engines) {
+                    boolean isOmitted = FaultPlan.refersToTolerance(fault)
+                            && modelOf(engine).maxFaulty(n) == 0;
+                    for (int i = 0; i < seeds && !isOmitted; i++) {
+                        Manifest manifest =
+                                new Manifest(engine.name(), n, network, fault, load, firstSeed + i, window(n), 0);
+                        runs.add(new SteadyStateRun(manifest, engine, costs));
                     }
                 }
             }
@@ -40,20 +72,40 @@ record Sweep(
         return runs;
     }
 
+    /** One run for each engine and size at which it tolerates a fault; the papers' formulas assume that. */
+    List<MessageDelayRun> delayRuns() {
+        return validators.stream()
+                .flatMap(n -> engines.stream()
+                        .filter(engine -> modelOf(engine).maxFaulty(n) > 0)
+                        .map(engine -> new MessageDelayRun(engine, n, firstSeed)))
+                .toList();
+    }
+
+    /** All runs, in deterministic order. */
+    List<Run> runs() {
+        List<Run> runs = new ArrayList<>(loadRuns());
+        runs.addAll(delayRuns());
+        return runs;
+    }
+
+    private static FaultModel modelOf(SimEngine engine) {
+        return engine.engine().faultModel();
+    }
+
     /**
      * Returns the runs of one shard. For example, {@code 2/5} selects every fifth run, starting with the second.
      *
      * @throws IllegalArgumentException if there is no such shard
      */
-    List<Manifest> shard(String part) {
+    List<Run> shard(String part) {
         String[] numbers = part.split("/");
         int which = DurationParser.parseInteger("--shard " + part, numbers[0]);
         int of = numbers.length == 2 ? DurationParser.parseInteger("--shard " + part, numbers[1]) : 0;
         if (which < 1 || which > of) {
             throw new IllegalArgumentException("a shard is from 1/n to n/n, not " + part);
         }
-        List<Manifest> all = runs();
-        List<Manifest> mine = new ArrayList<>();
+        List<Run> all = runs();
+        List<Run> mine = new ArrayList<>();
         for (int i = which - 1; i < all.size(); i += of) {
             mine.add(all.get(i));
         }

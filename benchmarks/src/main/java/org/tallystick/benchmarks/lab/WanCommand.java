@@ -104,7 +104,8 @@ final class WanCommand implements Callable<Integer> {
             if (real.status() != ExitStatus.PASSED) {
                 return real.status();
             }
-            LabMeasurement simulated = LabMeasurement.of(run.manifest(), chosen);
+            LabMeasurement simulated = LabMeasurement.of(
+                    run.manifest(), chosen, Calibration.standard().costs());
             if (!simulated.passed()) {
                 simulated.violations().forEach(out::println);
                 return ExitStatus.FAILED;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.tallystick.testkit.sim.SimFault;
 import org.tallystick.testkit.sim.scenario.ScenarioText;
 
 class FaultPlanTest {
@@ -34,6 +36,22 @@ class FaultPlanTest {
         assertThat(plan.twins()).isEqualTo(1);
         assertThat(plan.byzantine()).containsExactly("silent", "silent");
         assertThat(plan.faults()).hasSize(3);
+    }
+
+    @Test
+    void theCountFFollowsTheFaultModelAndTheSeedChoosesTheMachines() {
+        assertThat(victims("bft", 16, 1)).hasSize(5).doesNotHaveDuplicates().isNotEqualTo(victims("bft", 16, 2));
+        assertThat(victims("raft", 16, 1)).hasSize(7);
+        assertThat(victims("minimmit", 16, 1)).hasSize(3);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> victims("minimmit", 4, 1))
+                .withMessageContaining("at least 6");
+    }
+
+    private static List<Integer> victims(String engine, int validators, long seed) {
+        return FaultPlan.parse("crash=f", Engines.named(engine), validators, DURATION_NANOS, seed).faults().stream()
+                .map(SimFault::machine)
+                .toList();
     }
 
     @Test

@@ -80,6 +80,10 @@ class LabTest {
         Path secondShard = directory.resolve("two");
         String[] sweep = {
             "compare",
+            "--engines",
+            "bft",
+            "--seeds",
+            "1",
             "--validators",
             "4,5",
             "--faults",
@@ -93,7 +97,7 @@ class LabTest {
         };
         assertThat(lab(with(sweep, "--out", firstShard, "--shard", "1/2"))).isZero();
         assertThat(lab(with(sweep, "--out", secondShard, "--shard", "2/2"))).isZero();
-        assertThat(firstShard.resolve("runs").toFile().list()).hasSize(2);
+        assertThat(firstShard.resolve("runs").toFile().list()).hasSize(3);
         Path first = firstShard
                 .resolve("runs")
                 .resolve(firstShard.resolve("runs").toFile().list()[0]);
@@ -101,9 +105,11 @@ class LabTest {
         assertThat(lab(with(sweep, "--out", firstShard, "--shard", "1/2", "--merge", secondShard)))
                 .isZero();
         assertThat(Files.getLastModifiedTime(first)).isEqualTo(before);
-        assertThat(firstShard.resolve("runs").toFile().list()).hasSize(4);
+        assertThat(firstShard.resolve("runs").toFile().list()).hasSize(6);
         assertThat(Files.readAllLines(firstShard.resolve("results.csv"))).hasSize(5);
-        assertThat(Files.readString(firstShard.resolve("index.html"))).contains("<svg", "4 of 4 runs", "crash=1");
+        assertThat(Files.readString(firstShard.resolve("index.html")))
+                .contains("<svg", "6 of 6 runs", "crash=1", "lab compare --engines bft --validators 4,5", "at commit ");
+        assertThat(firstShard.resolve("latency-p50.svg")).content().contains("Client latency");
     }
 
     @Test

@@ -27,7 +27,8 @@ class ResultPageTest {
         chart.add("bft", 4, 1.5);
         List<Column> columns =
                 List.of(Column.of("faults"), Column.at("p50_ms", "finality", "p50"), Column.of("trace_hash"));
-        new ResultPage("A & B", List.of("1 < 2"), List.of(chart), columns, RESULTS).writeTo(directory);
+        ResultPage.of("A & B", List.of("1 < 2"), List.of(chart), columns, RESULTS)
+                .writeTo(directory);
     }
 
     @Test
@@ -42,8 +43,15 @@ class ResultPageTest {
     void thePageEscapesTextShortensHashesAndHoldsItsCharts() {
         assertThat(directory.resolve("index.html"))
                 .content()
-                .contains("<h1>A &amp; B</h1>", "<p>1 &lt; 2</p>", "<th>p50 ms</th>", "<td>0123456789ab</td>", "<svg")
-                .doesNotContain("<crash>", "src=", "href=");
+                .contains(
+                        "<h1>A &amp; B</h1>",
+                        "<p>1 &lt; 2</p>",
+                        "<th>p50 ms</th>",
+                        "<td>0123456789ab</td>",
+                        "<svg",
+                        "download=\"results.csv\"")
+                .doesNotContain("<crash>", "src=")
+                .doesNotContainPattern("href=\"(?!data:)");
         assertThat(directory.resolve("chart-1.svg")).content().contains("Finality");
     }
 
