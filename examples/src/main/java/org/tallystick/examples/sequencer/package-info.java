@@ -1,2 +1,2 @@
-/** Example of a third-party consensus engine in one class; see {@code docs/extend/writing-an-engine.md}. */
+/** Example of a third-party consensus engine in one class; see {@code docs/reference/engine-spi.md}. */
 package org.tallystick.examples.sequencer;

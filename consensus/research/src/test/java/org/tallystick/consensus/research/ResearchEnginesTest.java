@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.consensus.registry.EngineRegistry;
+import org.tallystick.consensus.research.jolteon.JolteonEngine;
+import org.tallystick.consensus.research.raft.RaftEngine;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
@@ -46,6 +49,14 @@ class ResearchEnginesTest {
 
             assertPasses(new Scenario(validators, shape, latency, 1, 1, 1_000_000, false, 4, 0, List.of()), engine);
         }
+    }
+
+    @Test
+    void aRunWhoseNodesCannotOpenSaysWhy() {
+        SimRun.Result result =
+                SimRun.run(Scenario.random(1, new RaftEngine()), SimCrypto.MOCK, new LedgerNodes(new JolteonEngine()));
+
+        assertThat(result.violations()).singleElement().asString().contains("the node was given jolteon");
     }
 
     @ParameterizedTest

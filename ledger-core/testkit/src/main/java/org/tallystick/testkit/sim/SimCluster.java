@@ -228,7 +228,14 @@ public final class SimCluster {
                 number, scheduler, machine.clock(), random.nextLong(), trace, (node, fault) -> taskFailed(node, fault));
         life.setCosts(costs);
         machine.start(life);
-        life.enter(SimTrace.Kind.START, machine.startCount(), () -> machine.opened(life, open(machine, life)));
+        life.enter(SimTrace.Kind.START, machine.startCount(), () -> {
+            try {
+                machine.opened(life, open(machine, life));
+            } catch (RuntimeException e) {
+                machine.failedToOpen(e); // not always a violation: some faults damage the disk
+                throw e;
+            }
+        });
         if (machine.isUp()
                 && checks.isHonest(number)
                 && machine.externalStorage().isEmpty()) {

@@ -19,6 +19,7 @@ public final class SimMachine {
     private SimRuntime runtime;
     private Ledger ledger;
     private int startCount;
+    private Optional<RuntimeException> startFailure = Optional.empty();
     private Optional<Storage> externalStorage = Optional.empty();
     private Retention retention = Retention.ARCHIVE;
     private Optional<Checkpoint> checkpoint = Optional.empty();
@@ -121,8 +122,18 @@ public final class SimMachine {
 
     void start(SimRuntime incarnation) {
         startCount++;
+        startFailure = Optional.empty();
         runtime = incarnation;
         disk.attach(incarnation);
+    }
+
+    /** Returns why the node did not open at its last start; empty if it opened. */
+    public Optional<RuntimeException> startFailure() {
+        return startFailure;
+    }
+
+    void failedToOpen(RuntimeException cause) {
+        startFailure = Optional.of(cause);
     }
 
     void opened(SimRuntime incarnation, Ledger opened) {

@@ -354,6 +354,8 @@ public final class SimRun {
         StringBuilder text = new StringBuilder();
         for (SimMachine machine : cluster.machines()) {
             text.append("; n").append(machine.number()).append(machine.isUp() ? " " : " down");
+            machine.startFailure()
+                    .ifPresent(cause -> text.append(", as it could not open: ").append(cause));
             if (machine.isUp()) {
                 text.append("at ").append(machine.ledger().head().height());
                 text.append(' ').append(machine.ledger().health());
