@@ -54,10 +54,10 @@ final class ConformanceMutants {
                     "precommit -> precommit.hasBlock() && precommit.view().height() == height);",
                     "precommit -> precommit.view().height() == height).filter(VoteStatement::hasBlock);"),
             of(
-                    "tendermint: f + 1 prevotes make a polka",
-                    TENDERMINT,
-                    "votes.certificate(PREVOTE, round, quorum)",
-                    "votes.certificate(PREVOTE, round, f + 1)"),
+                    "tendermint: a quorum one too small decides",
+                    RESEARCH + "tendermint/TendermintEngine.java",
+                    "signers >= quorum",
+                    "signers >= quorum - 1"),
             of(
                     "tendermint: prevotes decide",
                     RESEARCH + "tendermint/TendermintEngine.java",

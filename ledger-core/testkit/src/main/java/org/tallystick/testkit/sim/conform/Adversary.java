@@ -22,6 +22,9 @@ final class Adversary {
     /** The delay of a message that is withheld until the cluster stalls. */
     static final long WITHHELD = Long.MAX_VALUE;
 
+    /** While a decision is hidden, Byzantine nodes help the others to finalize, but often with a block of their choice. */
+    private static final double CALM_MUTATION_RATE = 0.7;
+
     /** Delays the messages from some nodes to others; both are bit sets of node indexes. */
     private record Filter(int senders, int receivers, boolean isSymmetric, long delayMillis) {
 
@@ -53,6 +56,7 @@ final class Adversary {
     private final double crashRate;
     private final double isolationRate;
     private final double byzantineLeaderRate;
+    private final double staleRate;
     private final boolean withholdsRetransmissions;
     private final boolean isCalmDuringIsolation;
 
@@ -74,6 +78,7 @@ final class Adversary {
         crashRate = oneOf(random, 0, 0, 0, 0.1, 0.3);
         isolationRate = oneOf(random, 0.3, 0.7, 1);
         byzantineLeaderRate = oneOf(random, 0, 0.25, 0.4);
+        staleRate = oneOf(random, 0, 0, 0.3, 0.7);
         withholdsRetransmissions = random.nextInt(10) > 0;
         isCalmDuringIsolation = random.nextInt(5) > 0;
     }
@@ -166,8 +171,17 @@ final class Adversary {
         return isInjected ? Optional.of(faults.random(key + message.sender().index())) : Optional.empty();
     }
 
+    /** A vote that follows a mutated proposal has no receivers of its own, and goes to all. */
     boolean getsMutation(AttackMessage message, AttackNode to) {
-        return contains(faultsOf(message).mutatedFor(), to);
+        int receivers = faultsOf(message).mutatedFor();
+        return receivers == 0 || contains(receivers, to);
+    }
+
+    /** Returns whether a node gets a withheld message of an earlier view right after its first message in a view. */
+    boolean deliversStale(AttackMessage first) {
+        String text = first.step().orElseThrow() + ": " + first.sender().name()
+                + " gets a withheld message of an earlier view";
+        return faults.random(text).nextDouble() < staleRate && faults.inject(text, () -> text);
     }
 
     /** Returns when the sender of a message crashes, if it does. */
@@ -229,7 +243,9 @@ final class Adversary {
         };
         boolean isFiltered = random.nextDouble() < filterRate && !isCalm;
         int mutatedFor = random.nextInt(3) > 0 ? everyone : random.nextInt(everyone + 1);
-        boolean isMutated = random.nextDouble() < mutationRate * (hasBlock ? 3 : 1);
+        double rate = hasBlock ? 3 * mutationRate : mutationRate;
+        double calmRate = hasBlock ? CALM_MUTATION_RATE : 0;
+        boolean isMutated = random.nextDouble() < (isCalm ? calmRate : rate);
         int crashing = random.nextInt(4) > 0 ? drawNode(random) : random.nextInt(everyone + 1);
         boolean crashesNodes = random.nextDouble() < crashRate;
         AttackNode.CrashPoint point = AttackNode.CrashPoint.values()[Math.min(2, random.nextInt(6))];

@@ -53,7 +53,7 @@ final class Attack {
     private static final int STALLS_BEFORE_RECONNECTING = 5;
     private static final int MAX_STALLS = 10;
     private static final int MAX_ATTACK_MS = 100 * VIEW_TIMEOUT_MS;
-    private static final int MAX_RECOVERY_MS = 300 * VIEW_TIMEOUT_MS;
+    private static final int MAX_RECOVERY_MS = 100 * VIEW_TIMEOUT_MS;
 
     /** Ends each phase of an engine that keeps working while no time passes. */
     private static final int MAX_TASKS = 500_000;
@@ -250,16 +250,14 @@ final class Attack {
     /** Sends a message to all nodes of a validator, or of all other validators. */
     void send(AttackMessage original, Optional<NodeId> receiver) {
         AttackNode sender = original.sender();
-        withheld.onSent(original);
+        if (withheld.entersView(original) && !isOver) {
+            withheld.releaseStale(sender, held -> !isCutOff(held.message()), () -> adversary.deliversStale(original))
+                    .ifPresent(held -> schedule(1, () -> deliver(held.message(), sender, true)));
+        }
         if (original.view().isPresent() && seenItems.add(original.items().get(0))) {
             onProgress();
         }
-        Optional<AttackMessage> mutated = Optional.of(original)
-                .filter(unused -> !isOver)
-                .flatMap(adversary::mutation)
-                .flatMap(source -> inspector.mutate(sender.context(), original.bytes(), sender.history(), source))
-                .map(bytes ->
-                        new AttackMessage(sender, bytes, describe(bytes), original.step(), original.hasBlock(), true));
+        Optional<AttackMessage> mutated = mutate(original);
         for (AttackNode to : nodes) {
             if (receiver.map(to.context().self()::equals).orElse(to.validator() != sender.validator())) {
                 transmit(
@@ -268,6 +266,19 @@ final class Attack {
                         to);
             }
         }
+    }
+
+    private Optional<AttackMessage> mutate(AttackMessage message) {
+        if (isOver || message.sender().isHonest()) {
+            return Optional.empty();
+        }
+        AttackMutator mutator = message.sender().mutator();
+        Optional<Hash> hidden = nodes.stream()
+                .filter(adversary::isIsolated)
+                .findFirst()
+                .flatMap(node -> checks.finalBlock(node.decidedHeight()));
+        return mutator.followProposal(message, random)
+                .or(() -> adversary.mutation(message).flatMap(source -> mutator.mutate(message, hidden, source)));
     }
 
     private void transmit(AttackMessage message, AttackNode to) {
@@ -349,6 +360,15 @@ final class Attack {
     /** Returns the number of steps that the attack has taken. */
     int steps() {
         return adversary.steps();
+    }
+
+    /** Returns a measure of the work that the attack has taken. */
+    long tasks() {
+        return tasksScheduled;
+    }
+
+    EngineInspector inspector() {
+        return inspector;
     }
 
     List<AttackNode> nodes() {

@@ -62,6 +62,11 @@ final class AttackChecks {
         return decisions.size();
     }
 
+    /** Returns the first block that became final at a height. */
+    Optional<Hash> finalBlock(long height) {
+        return Optional.ofNullable(decisions.get(height)).map(Decision::block);
+    }
+
     /** Checks a final block and its ancestors against the decisions of all nodes. */
     void onFinal(String node, ProposedBlock tip) {
         AttackViolation lowestFork = null;

@@ -3,6 +3,7 @@ package org.tallystick.testkit.sim.conform;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.MessageItem;
 import org.tallystick.spi.consensus.ViewId;
 
@@ -34,6 +35,11 @@ record AttackMessage(
 
     Optional<ViewId> view() {
         return items.isEmpty() ? Optional.empty() : items.get(0).view();
+    }
+
+    /** Returns the block that the main item supports. */
+    Optional<Hash> block() {
+        return items.isEmpty() ? Optional.empty() : AttackChecks.blockOf(items.get(0));
     }
 
     /** A request that names neither a view nor a value asks for whatever its sender has missed. */

@@ -50,7 +50,7 @@ final class AttackNode {
     private final List<VoteJournal.Entry> journal = new ArrayList<>();
     private final List<Effect.Persist> unsynced = new ArrayList<>();
     private final Map<Integer, Long> timers = new HashMap<>();
-    private final List<Bytes> history = new ArrayList<>();
+    private final AttackMutator mutator;
     private SigningWatermark watermark = SigningWatermark.UNUSED;
     private ConsensusProtocol protocol; // null while the node is down
     private int incarnation;
@@ -67,6 +67,7 @@ final class AttackNode {
         this.isHonest = isHonest;
         this.engine = engine;
         this.context = context;
+        mutator = new AttackMutator(attack.inspector(), context);
         ledger = new AttackLedger(context, engine.headerRule(context.parameters()));
     }
 
@@ -99,9 +100,8 @@ final class AttackNode {
         return decidedHeight;
     }
 
-    /** Returns the messages that this node has sent or received, if it is Byzantine. */
-    List<Bytes> history() {
-        return history;
+    AttackMutator mutator() {
+        return mutator;
     }
 
     void start(long nonce) {
@@ -135,7 +135,7 @@ final class AttackNode {
 
     private void remember(AttackMessage message) {
         if (!isHonest) {
-            history.add(message.bytes());
+            mutator.remember(message);
         }
     }
 

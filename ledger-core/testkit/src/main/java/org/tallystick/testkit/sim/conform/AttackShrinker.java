@@ -8,12 +8,13 @@ import org.tallystick.testkit.sim.SimEngine;
 /** Removes faults from a failed attack for as long as it fails in the same way, by delta debugging (Zeller and Hildebrandt, 2002). */
 final class AttackShrinker {
 
-    private static final int MAX_ATTEMPTS = 300;
+    /** The work after which shrinking ends: that of a few hundred attacks. */
+    private static final long MAX_TASKS = 500_000;
 
     private final SimEngine engine;
     private final long seed;
     private Attack smallest;
-    private int attempts;
+    private long tasks;
 
     private AttackShrinker(SimEngine engine, long seed, Attack failed) {
         this.engine = engine;
@@ -39,7 +40,7 @@ final class AttackShrinker {
     private boolean removeChunks(int size) {
         boolean hasShrunk = false;
         List<String> candidates = keys();
-        for (int end = candidates.size(); end > 0 && attempts < MAX_ATTEMPTS; end -= size) {
+        for (int end = candidates.size(); end > 0 && tasks < MAX_TASKS; end -= size) {
             Set<String> enabled = new HashSet<>(keys());
             if (enabled.removeAll(Set.copyOf(candidates.subList(Math.max(0, end - size), end)))) {
                 hasShrunk |= tryWith(enabled);
@@ -49,12 +50,13 @@ final class AttackShrinker {
     }
 
     private boolean tryWith(Set<String> enabled) {
-        attempts++;
+
         Attack attack = new Attack(engine, seed, enabled::contains);
         boolean isSmaller = attack.run()
                         .map(AttackViolation::kind)
                         .equals(smallest.checks().violation().map(AttackViolation::kind))
                 && attack.steps() <= smallest.steps();
+        tasks += attack.tasks();
         if (isSmaller) {
             smallest = attack;
         }

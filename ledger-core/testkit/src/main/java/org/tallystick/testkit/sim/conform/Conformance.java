@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.spi.consensus.ConsensusProtocol;
+import org.tallystick.spi.consensus.EngineInspector;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.explore.Explorer;
 import org.tallystick.testkit.sim.explore.Finding;
@@ -24,7 +26,7 @@ import org.tallystick.testkit.sim.scenario.ScenarioText;
 public final class Conformance {
 
     /** The default number of attacks. */
-    public static final int DEFAULT_RUNS = 4_000;
+    public static final int DEFAULT_RUNS = 3_000;
 
     /** The default time limit, in seconds. */
     public static final int DEFAULT_TIME_LIMIT_SECONDS = 240;

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.tallystick.model.Bytes;
@@ -29,10 +30,35 @@ final class WithheldMessages {
         deliveries.put(new Key(message.sender().index(), receiver.index(), content), new Delivery(message, receiver));
     }
 
-    /** Tracks the view that each node is in. */
-    void onSent(AttackMessage message) {
-        message.view()
-                .ifPresent(view -> viewByNode.merge(message.sender().index(), view, (a, b) -> a.isAfter(b) ? a : b));
+    /** Tracks the view that each node is in, and returns whether a message is its sender's first in a later one. */
+    boolean entersView(AttackMessage message) {
+        boolean isLater = message.view()
+                .filter(view -> view.isAfter(viewOf(message.sender())))
+                .isPresent();
+        if (isLater) {
+            viewByNode.put(message.sender().index(), message.view().get());
+        }
+        return isLater;
+    }
+
+    private ViewId viewOf(AttackNode node) {
+        return viewByNode.getOrDefault(node.index(), ViewId.of(0));
+    }
+
+    /** Removes and returns the latest eligible message of a view that a node has left, if there is one and the adversary wants to. */
+    Optional<Delivery> releaseStale(AttackNode receiver, Predicate<Delivery> isEligible, BooleanSupplier isWanted) {
+        return deliveries.entrySet().stream()
+                .filter(entry -> entry.getKey().receiver() == receiver.index()
+                        && entry.getValue()
+                                .message()
+                                .view()
+                                .filter(viewOf(receiver)::isAfter)
+                                .isPresent()
+                        && isEligible.test(entry.getValue()))
+                .map(Map.Entry::getKey)
+                .reduce((earlier, later) -> later)
+                .filter(key -> isWanted.getAsBoolean())
+                .map(deliveries::remove);
     }
 
     /** Removes and returns the eligible message that is most likely to help a node while revealing the least. */
@@ -53,7 +79,7 @@ final class WithheldMessages {
 
     /** Votes of the receiver's view come first, then its other messages, later views, earlier views, and requests. */
     private int rank(Delivery delivery) {
-        ViewId current = viewByNode.getOrDefault(delivery.receiver().index(), ViewId.of(0));
+        ViewId current = viewOf(delivery.receiver());
         AttackMessage message = delivery.message();
         if (message.view().isEmpty()) {
             return 4;
