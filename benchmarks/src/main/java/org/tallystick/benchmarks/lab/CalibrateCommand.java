@@ -54,7 +54,7 @@ final class CalibrateCommand implements Callable<Integer> {
         long batchMean = measure(BatchVerifyBenchmark.class, "batchOfKnownKeys", Map.of("size", "" + BATCH), 8);
         long hash = measure(HashBenchmark.class, "hash", Map.of("size", "1024"), 2);
         long execute = measure(ExecutionBenchmark.class, "build", Map.of(), 12);
-        long roundTrip = measure(RoundTripBenchmark.class, "message", Map.of(), 18);
+        long roundTrip = measure(RoundTripBenchmark.class, "message", Map.of(), 30);
         SimCosts costs = new SimCosts(
                 Runtime.getRuntime().availableProcessors(),
                 sign,
