@@ -165,7 +165,7 @@ public final class Chart {
                 SeriesStyle style = new SeriesStyle(series);
                 draw(svg, names.get(series), inOrder ? points : leftToRight(points), style, offset);
                 legend(svg, index, points.size() == 1 ? "" : style.stroke(), names.get(series));
-                svg.append(style.marker(WIDTH - RIGHT + 30, legendY(index++), false, ""));
+                svg.append(style.marker(WIDTH - RIGHT + 24, legendY(index++), false, ""));
             }
         }
         drawNotes(svg);
@@ -264,8 +264,8 @@ public final class Chart {
 
     private static void legend(StringBuilder svg, int index, String stroke, String name) {
         svg.append(String.format(
-                Locale.ROOT, "<path d=\"M%d %.1fh44\" %s/>%n", WIDTH - RIGHT + 8, legendY(index), stroke));
-        text(svg, WIDTH - RIGHT + 56, legendY(index) + 4, "start", 11, name);
+                Locale.ROOT, "<path d=\"M%d %.1fh36\" %s/>%n", WIDTH - RIGHT + 6, legendY(index), stroke));
+        text(svg, WIDTH - RIGHT + 46, legendY(index) + 4, "start", 11, name);
     }
 
     private double toPixelX(double value) {

@@ -20,7 +20,7 @@ final class ClusterSweepReport {
                     + " retried. All loads of a line run sequentially on one cluster.";
 
     private static final String CURVES_EXPLAINED =
-            "A curve of latency against throughput joins the open loops in the order of their loads; the single dots are the"
+            "A curve of latency against throughput joins the open loops in the order of their loads; the single markers are the"
                     + " closed loop. Its throughput counts reads and final writes, reverted ones too. A write is timed until it is"
                     + " final, a read until one node has answered it from its last final state.";
 

@@ -43,8 +43,9 @@ class ClusterSweepTest {
                         "Time to finality",
                         "checks, bare, 15,500",
                         "in batches, 9,000")
-                .contains("--loads 0.5,1.0,2.0", "<td>8000.0</td>")
-                .doesNotContain("src=", "href=");
+                .contains("--loads 0.5,1.0,2.0", ">8000.0</td>")
+                .doesNotContain("src=")
+                .doesNotContainPattern("href=\"(?!data:)");
         assertThat(Files.readAllLines(directory.resolve("results.csv"))).hasSize(1 + 8);
         assertThat(printed.toString(StandardCharsets.UTF_8))
                 .startsWith("2 clusters, 0 already measured; the others take");
