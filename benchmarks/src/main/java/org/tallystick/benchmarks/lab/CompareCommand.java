@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
         name = "compare",
         sortOptions = false,
         description = {
-            "Compares engines over many simulated runs, and writes an HTML page with charts and CSV files.",
+            "Compares engines in the simulator, and writes an HTML page with CSV files.",
             "Exits with 1 if a run violates safety, or an engine differs from its paper's formula without an"
                     + " explanation. Runs of the same code with results in --out are skipped. Shards can run on other"
                     + " machines, and --merge collects them."
@@ -181,7 +181,7 @@ final class CompareCommand implements Callable<Integer> {
         return "sh benchmarks/bench.sh lab compare --engines " + String.join(",", sweep.engineNames())
                 + engineJars.commandSuffix() + " --validators "
                 + sweep.validators().stream().map(String::valueOf).collect(Collectors.joining(","))
-                + " --network " + network + " --faults " + faults + " --load " + load + " --seeds " + seeds
+                + " \\\n    --network " + network + " --faults " + faults + " --load " + load + " --seeds " + seeds
                 + " --seed " + seed + (duration == null ? "" : " --for " + duration) + costs.commandSuffix()
                 + " --out report";
     }
