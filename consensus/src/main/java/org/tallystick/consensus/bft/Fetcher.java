@@ -18,6 +18,7 @@ final class Fetcher {
     private final ParentRule parents;
     private Set<Hash> blocks = Set.of();
     private Item.CertificateRequest views;
+    private NodeId viewsHolder; // null unless a particular validator must have those certificates
     private Certificate catchUp;
     private Certificate finalMissing;
     private boolean armed;
@@ -85,7 +86,7 @@ final class Fetcher {
                 core.out().send(who, List.of(new Item.BlockRequest(block)), false);
             }
         }
-        NodeId anyone = target(null);
+        NodeId anyone = viewsHolder != null ? viewsHolder : target(null);
         if (views != null && anyone != null) {
             core.out().send(anyone, List.of(views), false);
         }
@@ -94,6 +95,7 @@ final class Fetcher {
     private void findMissing() {
         blocks = Set.of();
         views = null;
+        viewsHolder = null;
         catchUp = null;
         finalMissing = null;
         Certificate target = finalizer.target();
@@ -173,6 +175,14 @@ final class Fetcher {
             long missing = parents.missing(now.view(), now.proposal().block());
             if (missing > 0) {
                 request(Math.max(now.proposal().parentView(), missing - Limits.MAX_RANGE / 4), missing);
+                return;
+            }
+            long parentView = now.proposal().parentView();
+            if (missing == ParentRule.NEVER && parentView > table.decided() && table.notarized(parentView) == null) {
+                // The parent's view is nullified too, so its notarization leaves no gap. The leader may be alone in
+                // having it.
+                request(parentView, parentView);
+                viewsHolder = core.committee().node(core.committee().leader(now.view()));
                 return;
             }
         }

@@ -348,6 +348,19 @@ class VotingRulesTest {
     }
 
     @Test
+    void theNotarizationOfAParentInANullifiedViewIsRequestedFromTheLeader() {
+        ProposedBlock parent = probe.block(1, genesis, 5);
+        probe.receive(0, probe.certificate(Subject.nullify(1), 0, 1, 2));
+        probe.receive(2, probe.proposal(2, 1, probe.block(2, parent, 6)));
+
+        probe.fire(Timers.FETCH);
+
+        assertThat(probe.sent())
+                .contains(
+                        new Probe.Sent(probe.node(2), new Envelope(false, List.of(new Item.CertificateRequest(1, 1)))));
+    }
+
+    @Test
     void aMissingNotarizationIsRequestedOnceFromEachValidatorThatAnnouncedIt() {
         ProposedBlock block = probe.block(1, genesis, 5);
         probe.receive(0, probe.vote(0, Subject.finalize(1_000, 900, block.hash()))); // far beyond the vote window
