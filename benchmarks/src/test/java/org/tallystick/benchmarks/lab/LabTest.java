@@ -61,6 +61,15 @@ class LabTest {
     }
 
     @Test
+    void aConformingEngineExitsWithZeroAndWritesNothing() {
+        assertThat(lab("conform", "--engine", "raft", "--runs", "3", "--out", "" + directory))
+                .isZero();
+        assertThat(directory).isEmptyDirectory();
+        assertThat(lab("conform", "--engine", "raft", "--runs", "0")).isEqualTo(2);
+        assertThat(lab("conform", "--engine", "none")).isEqualTo(2);
+    }
+
+    @Test
     void aBrokenPromiseIsAnExitStatusAndNonsenseIsAnother() {
         assertThat(lab("simulate", "--for", "5s", "--faults", "crash=2@1s")).isZero(); // healed at the end
         assertThat(lab("simulate", "--faults", "silent=4", "--for", "3s")).isEqualTo(1);

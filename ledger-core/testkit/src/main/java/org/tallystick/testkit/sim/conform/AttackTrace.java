@@ -1,13 +1,17 @@
 package org.tallystick.testkit.sim.conform;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.tallystick.model.Hash;
+import org.tallystick.spi.consensus.MessageItem;
 
 /** What happened in an attack, as the rows of a sequence diagram. Messages without a step are left out. Not thread-safe. */
 final class AttackTrace {
@@ -59,7 +63,36 @@ final class AttackTrace {
         return arrow;
     }
 
-    List<Row> rows() {
-        return rows;
+    /** Returns the rows without the retransmissions that reached nobody. Consecutive rows of one message are merged. */
+    List<Row> condensedRows() {
+        List<Row> condensed = new ArrayList<>();
+        Map<AttackNode, Set<MessageItem>> sentItems = new HashMap<>();
+        for (Row row : rows) {
+            if (row instanceof Arrow arrow && !arrow.message().items().isEmpty()) {
+                MessageItem main = arrow.message().items().get(0);
+                boolean isNew = sentItems
+                                .computeIfAbsent(arrow.message().sender(), sender -> new HashSet<>())
+                                .add(main)
+                        && (main.signer().isPresent() || arrow.message().hasBlock());
+                if (!isNew && !arrow.arrivals().containsValue(true)) {
+                    continue;
+                }
+                if (!condensed.isEmpty()
+                        && condensed.get(condensed.size() - 1) instanceof Arrow last
+                        && isSame(last, arrow)) {
+                    last.arrivals().putAll(arrow.arrivals());
+                    continue;
+                }
+            }
+            condensed.add(row);
+        }
+        return condensed;
+    }
+
+    private static boolean isSame(Arrow one, Arrow other) {
+        return one.time() == other.time()
+                && one.isLate() == other.isLate()
+                && one.message().sender().index() == other.message().sender().index()
+                && one.message().items().equals(other.message().items());
     }
 }

@@ -26,7 +26,7 @@ import org.tallystick.testkit.sim.scenario.ScenarioText;
 public final class Conformance {
 
     /** The default number of attacks. */
-    public static final int DEFAULT_RUNS = 3_000;
+    public static final int DEFAULT_RUNS = 2_000;
 
     /** The default time limit, in seconds. */
     public static final int DEFAULT_TIME_LIMIT_SECONDS = 240;

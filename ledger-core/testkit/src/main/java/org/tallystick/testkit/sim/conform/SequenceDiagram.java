@@ -13,6 +13,7 @@ final class SequenceDiagram {
     /** Beyond this many rows, only the first and last ones and the violating votes are drawn. */
     private static final int MAX_ROWS = 240;
 
+    private static final int MAX_UNEVENTFUL_ROWS = 10;
     private static final int MARGIN = 20;
     private static final int ROW_HEIGHT = 20;
     private static final int LINE_HEIGHT = 17;
@@ -76,23 +77,27 @@ final class SequenceDiagram {
                         Locale.ROOT, "<path d='M%d %dV%d' stroke='#d0d7de' stroke-width='2'/>\n", x(node), top, y)));
         y += 8;
         paragraph(
-                "● sender   ► delivered   × withheld, lost or in flight   - - delivered late   kind(view, block); 2a is a block at height 2",
+                "● sender   ► delivered   × withheld, lost or in flight   - - delivered late   kind(view, block); 2a: a block at height 2",
                 "xml:space='preserve'");
         paragraph(
-                "The two sides of the violation are blue and orange. Requests and responses without a view are not drawn.",
+                "The two sides of the violation are blue and orange. Not drawn: messages without a view, and withheld retransmissions.",
                 "");
-        return String.format(
-                Locale.ROOT,
-                "<svg xmlns='http://www.w3.org/2000/svg' width='%d' height='%d' viewBox='0 0 %1$d %2$d' font-family='sans-serif' font-size='12'>\n"
-                        + "<title>%s</title>\n<rect width='100%%' height='100%%' fill='white'/>\n%s</svg>\n",
-                width,
-                y + MARGIN,
-                escape(title),
-                body);
+        return String.format(Locale.ROOT, """
+                <svg xmlns='http://www.w3.org/2000/svg' width='%d' height='%d' viewBox='0 0 %1$d %2$d'
+                     font-family='sans-serif' font-size='12'>
+                <title>%s</title>
+                <rect width='100%%' height='100%%' fill='white'/>
+                %s</svg>
+                """, width, y + MARGIN, escape(title), body);
     }
 
     private void drawRows() {
-        List<AttackTrace.Row> rows = attack.trace().rows();
+        List<AttackTrace.Row> rows = attack.trace().condensedRows();
+        int uneventful = (int) rows.stream().takeWhile(this::isUneventful).count();
+        if (uneventful > MAX_UNEVENTFUL_ROWS && uneventful < rows.size()) {
+            drawOmission(uneventful + " rows without a fault");
+            rows = rows.subList(uneventful, rows.size());
+        }
         int omitted = 0;
         long lastTime = -1;
         for (int i = 0; i < rows.size(); i++) {
@@ -104,8 +109,7 @@ final class SequenceDiagram {
                 continue;
             }
             if (omitted > 0) {
-                y += ROW_HEIGHT;
-                text(LABEL_LEFT, y + 4, PLAIN, "font-style='italic'", "… " + omitted + " rows omitted");
+                drawOmission(omitted + " rows");
                 omitted = 0;
             }
             y += ROW_HEIGHT;
@@ -119,6 +123,24 @@ final class SequenceDiagram {
                 drawNote(note);
             }
         }
+    }
+
+    private boolean isUneventful(AttackTrace.Row row) {
+        if (row instanceof AttackTrace.Arrow arrow) {
+            AttackMessage message = arrow.message();
+            return !arrow.isLate()
+                    && !message.isMutated()
+                    && !arrow.arrivals().containsValue(false)
+                    && message.block().flatMap(this::highlight).isEmpty()
+                    && message.items().stream().noneMatch(violation.items()::contains);
+        }
+        return row instanceof AttackTrace.Note note
+                && note.block().filter(block -> highlight(block).isEmpty()).isPresent();
+    }
+
+    private void drawOmission(String what) {
+        y += ROW_HEIGHT;
+        text(LABEL_LEFT, y + 4, PLAIN, "font-style='italic'", "… " + what);
     }
 
     private void drawArrow(AttackTrace.Arrow arrow) {
@@ -156,7 +178,7 @@ final class SequenceDiagram {
             }
             body.append(String.format(
                     Locale.ROOT,
-                    "<path d='M%d %dH%d' stroke='%s' stroke-width='%d'%s/>\n",
+                    "<path d='M%d %dH%d' stroke='%s' stroke-width='%d' shape-rendering='crispEdges'%s/>\n",
                     from,
                     y,
                     x(receiver),
