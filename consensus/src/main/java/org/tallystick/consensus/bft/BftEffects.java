@@ -8,12 +8,12 @@ import org.tallystick.spi.consensus.Effect;
 /** Collects the effects of an event. */
 final class BftEffects {
     private final Committee committee;
-    private final MessageCodec codec;
+    private final BftMessageCodec codec;
     private Consumer<Effect> sink = effect -> {
         throw new IllegalStateException("no event is being handled");
     };
 
-    BftEffects(Committee committee, MessageCodec codec) {
+    BftEffects(Committee committee, BftMessageCodec codec) {
         this.committee = committee;
         this.codec = codec;
     }

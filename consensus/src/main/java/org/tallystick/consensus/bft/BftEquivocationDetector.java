@@ -9,11 +9,11 @@ import org.tallystick.spi.consensus.Effect;
  */
 final class BftEquivocationDetector {
     private final Committee committee;
-    private final MessageCodec codec;
+    private final BftMessageCodec codec;
     private final BftEffects out;
     private final TreeMap<Long, Certificate> archive = new TreeMap<>();
 
-    BftEquivocationDetector(Committee committee, MessageCodec codec, BftEffects out) {
+    BftEquivocationDetector(Committee committee, BftMessageCodec codec, BftEffects out) {
         this.committee = committee;
         this.codec = codec;
         this.out = out;

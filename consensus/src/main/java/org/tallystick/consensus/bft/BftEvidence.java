@@ -38,7 +38,7 @@ final class BftEvidence implements EvidenceVerifier {
         if (validators.epoch() != evidence.epoch() || evidence.epoch() > Limits.MAX_EPOCH) {
             return false;
         }
-        MessageCodec codec = new MessageCodec(evidence.chainId(), evidence.epoch(), validators.size());
+        BftMessageCodec codec = new BftMessageCodec(evidence.chainId(), evidence.epoch(), validators.size());
         Optional<Vote> first = vote(codec, evidence.first());
         Optional<Vote> second = vote(codec, evidence.second());
         if (first.isEmpty()
@@ -59,13 +59,13 @@ final class BftEvidence implements EvidenceVerifier {
 
     @Override
     public Optional<Round> roundOf(Bytes certificate) {
-        long view = MessageCodec.viewOfCertificate(certificate);
-        return view < 0 ? Optional.empty() : Optional.of(new Round(MessageCodec.epochOf(certificate), view));
+        long view = BftMessageCodec.viewOfCertificate(certificate);
+        return view < 0 ? Optional.empty() : Optional.of(new Round(BftMessageCodec.epochOf(certificate), view));
     }
 
     @Override
     public List<Evidence> conflicts(Hash chainId, ValidatorSet validators, Bytes one, Bytes other) {
-        MessageCodec codec = new MessageCodec(chainId, validators.epoch(), validators.size());
+        BftMessageCodec codec = new BftMessageCodec(chainId, validators.epoch(), validators.size());
         Certificate first = BftFinalityVerifier.read(codec, one);
         Certificate second = BftFinalityVerifier.read(codec, other);
         if (first == null || second == null) {
@@ -92,7 +92,7 @@ final class BftEvidence implements EvidenceVerifier {
         return found;
     }
 
-    private static Optional<Vote> vote(MessageCodec codec, Bytes message) {
+    private static Optional<Vote> vote(BftMessageCodec codec, Bytes message) {
         try {
             Envelope envelope = codec.decode(message);
             return !envelope.repeat()

@@ -30,7 +30,7 @@ final class BftFinalityVerifier implements FinalityVerifier {
                 || !header.engineFields().equals(Committee.engineFields(validators.epoch()))) {
             return false;
         }
-        Certificate proof = read(new MessageCodec(chainId, validators.epoch(), validators.size()), certificate);
+        Certificate proof = read(new BftMessageCodec(chainId, validators.epoch(), validators.size()), certificate);
         if (proof == null
                 || proof.kind() != VoteKind.FINALIZE
                 || proof.subject().height() != header.height()
@@ -46,7 +46,7 @@ final class BftFinalityVerifier implements FinalityVerifier {
 
     @Override
     public List<Integer> signers(Hash chainId, ValidatorSet validators, Bytes certificate) {
-        Certificate proof = read(new MessageCodec(chainId, validators.epoch(), validators.size()), certificate);
+        Certificate proof = read(new BftMessageCodec(chainId, validators.epoch(), validators.size()), certificate);
         List<Integer> signers = new ArrayList<>();
         for (Vote vote : proof == null ? List.<Vote>of() : proof.votes()) {
             signers.add(vote.validator());
@@ -55,7 +55,7 @@ final class BftFinalityVerifier implements FinalityVerifier {
     }
 
     /** Decodes a block certificate, which is a message with a single certificate item. Returns null for any other input. */
-    static Certificate read(MessageCodec codec, Bytes certificate) {
+    static Certificate read(BftMessageCodec codec, Bytes certificate) {
         try {
             Envelope envelope = codec.decode(certificate);
             return !envelope.repeat()

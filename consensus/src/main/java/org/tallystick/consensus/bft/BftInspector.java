@@ -92,7 +92,7 @@ final class BftInspector implements EngineInspector {
 
     @Override
     public Optional<Bytes> mutate(EngineContext context, Bytes message, List<Bytes> history, RandomGenerator random) {
-        MessageCodec codec = codec(context);
+        BftMessageCodec codec = codec(context);
         Committee committee = new Committee(context);
         List<Item> items = decode(codec, message);
         if (items.isEmpty() || !committee.isMember()) {
@@ -164,14 +164,14 @@ final class BftInspector implements EngineInspector {
         return Optional.of(new BftProtocol(context, leaders));
     }
 
-    private static MessageCodec codec(EngineContext context) {
-        return new MessageCodec(
+    private static BftMessageCodec codec(EngineContext context) {
+        return new BftMessageCodec(
                 context.chainId(),
                 context.validators().epoch(),
                 context.validators().size());
     }
 
-    private static List<Item> decode(MessageCodec codec, Bytes message) {
+    private static List<Item> decode(BftMessageCodec codec, Bytes message) {
         try {
             return codec.decode(message).items();
         } catch (MalformedException e) {

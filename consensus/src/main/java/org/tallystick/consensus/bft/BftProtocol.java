@@ -77,8 +77,8 @@ final class BftProtocol implements ConsensusProtocol {
         boolean atTheBeginning = !start.head()
                 .engineFields()
                 .equals(Committee.engineFields(epoch.committee().epoch()));
-        boolean ours =
-                MessageCodec.epochOf(start.certificate()) == epoch.committee().epoch() - 1;
+        boolean ours = BftMessageCodec.epochOf(start.certificate())
+                == epoch.committee().epoch() - 1;
         boundaryHash = start.headHash();
         boundaryCertificate = atTheBeginning && ours ? start.certificate() : Bytes.EMPTY; // else a recovery's
         boolean isFirstUse = isKeyUnused && epoch.committee().isMember(); // rule: First start
@@ -117,13 +117,13 @@ final class BftProtocol implements ConsensusProtocol {
      */
     private void received(EngineEvent.Received message, Consumer<Effect> effects) {
         long now = epoch.committee().epoch();
-        long named = MessageCodec.epochOf(message.message());
+        long named = BftMessageCodec.epochOf(message.message());
         if (named == now || named < 0) {
             epoch.handle(message, effects);
         } else if (message.relayed()) {
             return;
         } else if (named == now - 1 && boundaryCertificate.size() > 0) {
-            if (!MessageCodec.isFinalizationOf(message.message(), boundaryHash)) {
+            if (!BftMessageCodec.isFinalizationOf(message.message(), boundaryHash)) {
                 respond(message.from(), new Effect.Send(message.from(), boundaryCertificate), effects);
             }
         } else if (named > now) {

@@ -11,7 +11,7 @@ import org.tallystick.spi.consensus.ViewId;
 final class Core {
     private final Committee committee;
     private final Parameters parameters;
-    private final MessageCodec codec;
+    private final BftMessageCodec codec;
     private final BftEffects out;
     private final ViewTable views;
     private final BftBlockTree blocks;
@@ -23,7 +23,7 @@ final class Core {
     Core(EngineContext context, Function<ViewId, OptionalInt> leaderOverride) {
         committee = new Committee(context, leaderOverride);
         parameters = context.parameters();
-        codec = new MessageCodec(context.chainId(), committee.epoch(), committee.size());
+        codec = new BftMessageCodec(context.chainId(), committee.epoch(), committee.size());
         out = new BftEffects(committee, codec);
         views = new ViewTable();
         blocks = new BftBlockTree(views, out);
@@ -38,7 +38,7 @@ final class Core {
         return parameters;
     }
 
-    MessageCodec codec() {
+    BftMessageCodec codec() {
         return codec;
     }
 

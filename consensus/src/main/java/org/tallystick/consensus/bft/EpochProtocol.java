@@ -43,7 +43,7 @@ final class EpochProtocol {
     private final BftLostJournalGuard journalGuard;
     private final BftMessageValidator messageValidator;
     private final BftProposalHandler proposalHandler;
-    private final Pacemaker pacemaker;
+    private final BftPacemaker pacemaker;
     private final Resender resender;
     private final Recovery recovery;
 
@@ -71,7 +71,7 @@ final class EpochProtocol {
                 new BftMessageValidator(core, signatureChecks, journalGuard, equivocationDetector, certifier);
         proposalHandler = new BftProposalHandler(core, signatureChecks, messageValidator, fetcher);
         voter.setMessageValidator(messageValidator);
-        pacemaker = new Pacemaker(core, voter, proposer, journalGuard);
+        pacemaker = new BftPacemaker(core, voter, proposer, journalGuard);
         resender = new Resender(core);
         recovery = new Recovery(core, certifier, journalGuard);
     }

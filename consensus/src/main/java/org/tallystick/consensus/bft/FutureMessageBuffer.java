@@ -48,7 +48,7 @@ final class FutureMessageBuffer {
         List<EngineEvent.Received> taken = new ArrayList<>();
         bySender.values()
                 .forEach(messages -> messages.stream()
-                        .filter(message -> MessageCodec.epochOf(message.message()) == epoch)
+                        .filter(message -> BftMessageCodec.epochOf(message.message()) == epoch)
                         .forEach(taken::add));
         bySender.clear();
         bytes = 0;

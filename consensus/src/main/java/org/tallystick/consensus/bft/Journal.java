@@ -54,7 +54,7 @@ final class Journal {
     private static final int LOST_STEP = 4;
 
     private final Committee committee;
-    private final MessageCodec codec;
+    private final BftMessageCodec codec;
     private final BftEffects out;
     private long floor;
     private long writtenFloor;
@@ -68,7 +68,7 @@ final class Journal {
     private long gapThrough;
     private long lostThrough; // the highest view of a lost vote that a peer has shown
 
-    Journal(Committee committee, MessageCodec codec, BftEffects out) {
+    Journal(Committee committee, BftMessageCodec codec, BftEffects out) {
         this.committee = committee;
         this.codec = codec;
         this.out = out;

@@ -149,7 +149,7 @@ class EpochTest {
 
     private static Item decode(long epoch, Bytes message) {
         try {
-            return new MessageCodec(Probe.CHAIN, epoch, 4)
+            return new BftMessageCodec(Probe.CHAIN, epoch, 4)
                     .decode(message)
                     .items()
                     .get(0);
@@ -189,7 +189,7 @@ class EpochTest {
                 Bytes.EMPTY,
                 new EpochInfo(new LedgerConfig(new ValidatorSet(2, members), Probe.PARAMETERS), 0)));
         assertThat(observer.status().epoch()).isEqualTo(2);
-        Bytes report = new MessageCodec(Probe.CHAIN, 2, 4).encode(new Item.VoteReport(0, 0, 0, Optional.empty()));
+        Bytes report = new BftMessageCodec(Probe.CHAIN, 2, 4).encode(new Item.VoteReport(0, 0, 0, Optional.empty()));
         observer.handle(new EngineEvent.Received(observer.node(1), report));
         observer.handle(new EngineEvent.Received(observer.node(2), report)); // a quorum with itself
         assertThat(observer.status().role()).isEqualTo(EngineStatus.Role.VALIDATOR);
@@ -235,7 +235,7 @@ class EpochTest {
 
     @Test
     void messagesOfTheNextEpochAreKeptForAMoment() {
-        MessageCodec later = new MessageCodec(Probe.CHAIN, 1, 4);
+        BftMessageCodec later = new BftMessageCodec(Probe.CHAIN, 1, 4);
         probe.handle(new EngineEvent.Received(probe.node(0), later.encode(new Item.CertificateRequest(0, 0))));
         assertThat(probe.effects(Effect.CatchUp.class)).hasSize(1);
         Vote vote = new Vote(
@@ -251,7 +251,7 @@ class EpochTest {
     @ParameterizedTest
     @CsvSource({"1, 4194304", "100, 64"})
     void othersKeepOutNoVoteOfTheNextEpoch(int senders, int bytes) {
-        MessageCodec later = new MessageCodec(Probe.CHAIN, 1, 4);
+        BftMessageCodec later = new BftMessageCodec(Probe.CHAIN, 1, 4);
         byte[] noise = Arrays.copyOf(later.encode(new Item.EpochQuery()).toArray(), bytes);
         for (int i = 0; i < senders; i++) {
             NodeId sender = i == 0
@@ -270,7 +270,7 @@ class EpochTest {
 
     @Test
     void whatWasPassedOnOfAnotherEpochCostsWhoPassedItOnNothing() {
-        Bytes later = new MessageCodec(Probe.CHAIN, 1, 4).encode(new Item.CertificateRequest(0, 0));
+        Bytes later = new BftMessageCodec(Probe.CHAIN, 1, 4).encode(new Item.CertificateRequest(0, 0));
         for (int i = 0; i < 2 * Limits.MAX_RESPONSES; i++) {
             probe.handle(new EngineEvent.Received(probe.node(0), later, true));
         }

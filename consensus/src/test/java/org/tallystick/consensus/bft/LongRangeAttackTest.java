@@ -125,7 +125,7 @@ class LongRangeAttackTest {
                         signer,
                         ProofChainFixture.key(firstKey + signer).sign(message)))
                 .toList();
-        return new MessageCodec(CHAIN, config.epoch(), config.validators().size())
+        return new BftMessageCodec(CHAIN, config.epoch(), config.validators().size())
                 .encode(new Certificate(subject, votes));
     }
 

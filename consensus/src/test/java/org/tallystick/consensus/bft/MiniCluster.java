@@ -37,7 +37,7 @@ final class MiniCluster {
     private final List<MiniNode> nodes = new ArrayList<>();
     private final Map<Long, Hash> finalByHeight = new HashMap<>();
     private final Map<String, Subject> said = new HashMap<>();
-    private final MessageCodec codec;
+    private final BftMessageCodec codec;
     private final Set<Integer> byzantine = new HashSet<>();
     private final boolean[][] cut;
     private ByzantineValidator attacker;
@@ -64,7 +64,7 @@ final class MiniCluster {
             members.add(new Validator("v" + i, MockSigner.numbered(i).publicKey(), node));
         }
         validators = new ValidatorSet(0, members);
-        codec = new MessageCodec(chainId, 0, size);
+        codec = new BftMessageCodec(chainId, 0, size);
         cut = new boolean[size][size];
         for (int i = 0; i < size; i++) {
             nodes.add(new MiniNode(this, i));
@@ -87,7 +87,7 @@ final class MiniCluster {
         return parameters;
     }
 
-    MessageCodec codec() {
+    BftMessageCodec codec() {
         return codec;
     }
 

@@ -42,7 +42,7 @@ final class Probe {
     record Sent(NodeId to, Envelope envelope) {}
 
     final ValidatorSet validators;
-    final MessageCodec codec;
+    final BftMessageCodec codec;
     final MiniLedger ledger;
     final List<Effect> effects = new ArrayList<>();
     final List<VoteJournal.Entry> journal = new ArrayList<>();
@@ -84,7 +84,7 @@ final class Probe {
             members.add(new Validator("v" + i, MockSigner.numbered(i).publicKey(), node));
         }
         validators = new ValidatorSet(0, members, powers);
-        codec = new MessageCodec(CHAIN, 0, size);
+        codec = new BftMessageCodec(CHAIN, 0, size);
         ledger = new MiniLedger(CHAIN, 0, MockSigner.numbered(self).publicKey());
     }
 

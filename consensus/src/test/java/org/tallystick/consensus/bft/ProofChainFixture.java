@@ -141,7 +141,7 @@ final class ProofChainFixture {
             votes.add(new Vote(
                     subject, signer, key(config.epoch() + signer).sign(subject.signedMessage(chainId, epoch))));
         }
-        return new MessageCodec(chainId, epoch, config.validators().size()).encode(new Certificate(subject, votes));
+        return new BftMessageCodec(chainId, epoch, config.validators().size()).encode(new Certificate(subject, votes));
     }
 
     List<EpochTransition> steps(long from, long to) {

@@ -21,7 +21,7 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
     final SimCrypto crypto;
     final RandomGenerator random;
     Committee committee;
-    MessageCodec codec;
+    BftMessageCodec codec;
     private final ConsensusProtocol honest;
     private Consumer<Effect> effects = effect -> {};
 
@@ -31,7 +31,7 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
         this.crypto = crypto;
         this.random = random;
         committee = new Committee(context);
-        codec = new MessageCodec(context.chainId(), committee.epoch(), committee.size());
+        codec = new BftMessageCodec(context.chainId(), committee.epoch(), committee.size());
     }
 
     /** Called for each received item. */
@@ -48,7 +48,7 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
         if (event instanceof EngineEvent.Finalized last
                 && last.epochInfo().config().epoch() > committee.epoch()) {
             committee = new Committee(context.in(last.epochInfo().config()));
-            codec = new MessageCodec(context.chainId(), committee.epoch(), committee.size());
+            codec = new BftMessageCodec(context.chainId(), committee.epoch(), committee.size());
         }
         honest.handle(event, effect -> {
             if (passes(effect)) {

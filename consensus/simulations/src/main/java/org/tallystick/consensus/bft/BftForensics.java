@@ -25,7 +25,7 @@ final class BftForensics implements SimForensics {
     private final Hash chainId;
     private final ValidatorSet validators;
     private final SignatureVerifier signatures;
-    private final MessageCodec codec;
+    private final BftMessageCodec codec;
     private final Set<Vote> known = new HashSet<>(); // looked up, never iterated
     private final Map<Place, List<Vote>> votes = new HashMap<>(); // looked up, never iterated
     private final Set<Integer> culprits = new TreeSet<>();
@@ -34,7 +34,7 @@ final class BftForensics implements SimForensics {
         this.chainId = GenesisCodec.chainId(genesis);
         this.validators = genesis.validators();
         this.signatures = signatures;
-        this.codec = new MessageCodec(chainId, validators.epoch(), validators.size());
+        this.codec = new BftMessageCodec(chainId, validators.epoch(), validators.size());
     }
 
     @Override

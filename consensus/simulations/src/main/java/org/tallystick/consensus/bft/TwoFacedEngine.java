@@ -69,7 +69,7 @@ public final class TwoFacedEngine implements ConsensusEngine {
     private static ConsensusProtocol censored(ConsensusProtocol protocol, EngineContext context) {
         return new ConsensusProtocol() {
             private Committee committee = new Committee(context);
-            private MessageCodec codec = codecOf(committee);
+            private BftMessageCodec codec = codecOf(committee);
 
             @Override
             public void handle(EngineEvent event, Consumer<Effect> effects) {
@@ -90,11 +90,11 @@ public final class TwoFacedEngine implements ConsensusEngine {
         };
     }
 
-    private static MessageCodec codecOf(Committee committee) {
-        return new MessageCodec(committee.chainId(), committee.epoch(), committee.size());
+    private static BftMessageCodec codecOf(Committee committee) {
+        return new BftMessageCodec(committee.chainId(), committee.epoch(), committee.size());
     }
 
-    private static EngineEvent censor(EngineEvent event, MessageCodec codec, int self) {
+    private static EngineEvent censor(EngineEvent event, BftMessageCodec codec, int self) {
         if (event instanceof EngineEvent.Received received) {
             try {
                 Envelope envelope = codec.decode(received.message());

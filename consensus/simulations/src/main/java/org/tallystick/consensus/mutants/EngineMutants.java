@@ -144,16 +144,16 @@ final class EngineMutants {
             Mutant.of(
                     "a timer without cap",
                     new Edit(
-                            BFT + "Pacemaker.java",
+                            BFT + "BftPacemaker.java",
                             "return Math.min(core.parameters().maxViewTimeoutMs(), base << doublings);",
                             "return base << doublings;")),
             Mutant.of(
                     "no view timer",
-                    new Edit(BFT + "Pacemaker.java", "core.out().timer(Timers.VIEW, viewTimerMillis);", "")),
+                    new Edit(BFT + "BftPacemaker.java", "core.out().timer(Timers.VIEW, viewTimerMillis);", "")),
             Mutant.of(
                     "view timer runs for ever",
                     new Edit(
-                            BFT + "Pacemaker.java",
+                            BFT + "BftPacemaker.java",
                             "if (core.readyTransactions() > 0 || views.hasUnfinal() || heartbeatDue) {",
                             "if (true) {")),
             Mutant.of(

@@ -33,7 +33,7 @@ final class BftEpochTrace {
     private final Hash chainId;
     private final ValidatorSet validators;
     private final LeaderSchedule leaderSchedule;
-    private final MessageCodec codec;
+    private final BftMessageCodec codec;
     private final Map<Hash, BlockHeader> headers = new LinkedHashMap<>();
     private final Map<Hash, Integer> blockNumbers = new HashMap<>();
     private final Set<Proposal> proposals = new LinkedHashSet<>();
@@ -52,7 +52,7 @@ final class BftEpochTrace {
         this.chainId = chainId;
         this.validators = validators;
         leaderSchedule = new LeaderSchedule(validators);
-        codec = new MessageCodec(chainId, validators.epoch(), validators.size());
+        codec = new BftMessageCodec(chainId, validators.epoch(), validators.size());
         blockNumbers.put(base, 0);
         proposals.add(new Proposal(0, base));
     }

@@ -110,14 +110,14 @@ public final class BftTraceRecorder implements SimNodes, SimProbe {
             return;
         }
         if (effect instanceof Effect.Broadcast broadcast) {
-            epoch(MessageCodec.epochOf(broadcast.message())).broadcast(machine, broadcast.message());
+            epoch(BftMessageCodec.epochOf(broadcast.message())).broadcast(machine, broadcast.message());
         } else if (effect instanceof Effect.Finalize finalize) {
-            epoch(MessageCodec.epochOf(finalize.certificate())).decide(machine, finalize.certificate());
+            epoch(BftMessageCodec.epochOf(finalize.certificate())).decide(machine, finalize.certificate());
         }
     }
 
     private void receive(int machine, Bytes message) {
-        BftEpochTrace trace = epochs.get(MessageCodec.epochOf(message));
+        BftEpochTrace trace = epochs.get(BftMessageCodec.epochOf(message));
         if (trace != null) {
             trace.receive(machine, message);
         }

@@ -79,7 +79,7 @@ class OutageTest {
     void aHeightTakesAtMostOneViewMoreThanThereAreDeadLeaders() {
         SimCluster cluster = cluster(7);
         List<Long> views = new ArrayList<>();
-        MessageCodec codec = new MessageCodec(GenesisCodec.chainId(cluster.genesis()), 0, 7);
+        BftMessageCodec codec = new BftMessageCodec(GenesisCodec.chainId(cluster.genesis()), 0, 7);
         cluster.setProbe(new SimProbe() {
             @Override
             public void event(int machine, long now, EngineEvent event) {

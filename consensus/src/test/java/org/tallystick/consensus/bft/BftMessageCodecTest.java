@@ -15,10 +15,10 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.ProposedBlock;
 
-class MessageCodecTest {
+class BftMessageCodecTest {
     private final Probe probe = new Probe(10, 3);
     private final ProposedBlock block = probe.block(1, probe.ledger.head(), 5, 6);
-    private final MessageCodec codec = probe.codec;
+    private final BftMessageCodec codec = probe.codec;
 
     private List<Item> oneOfEach() {
         return List.of(
@@ -91,8 +91,8 @@ class MessageCodecTest {
     void aMessageOfAnotherChainOrEpochOrVersionIsRejected() {
         Item item = probe.vote(1, Subject.nullify(1));
         Hash other = Sha256.hash(new byte[] {1});
-        assertRejected(new MessageCodec(other, 0, 10).encode(item));
-        assertRejected(new MessageCodec(Probe.CHAIN, 1, 10).encode(item));
+        assertRejected(new BftMessageCodec(other, 0, 10).encode(item));
+        assertRejected(new BftMessageCodec(Probe.CHAIN, 1, 10).encode(item));
         byte[] version = codec.encode(item).toArray();
         version[0] = 2;
         assertRejected(Bytes.wrap(version));
@@ -103,7 +103,7 @@ class MessageCodecTest {
 
     @Test
     void aValidatorOutOfRangeIsRejected() {
-        MessageCodec larger = new MessageCodec(Probe.CHAIN, 0, 11);
+        BftMessageCodec larger = new BftMessageCodec(Probe.CHAIN, 0, 11);
         Vote vote = new Vote(
                 Subject.nullify(1), 10, probe.vote(1, Subject.nullify(1)).signature());
         assertRejected(larger.encode(vote));

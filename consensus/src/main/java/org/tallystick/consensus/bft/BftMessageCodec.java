@@ -17,7 +17,7 @@ import org.tallystick.spi.consensus.ProposedBlock;
  * The canonical encoding of consensus messages for one chain and epoch. Also used for stored certificates, evidence and journal
  * records. Decoding accepts only input that re-encodes to the same bytes.
  */
-final class MessageCodec {
+final class BftMessageCodec {
     private static final int VERSION = 1;
     private static final int REPEAT = 1;
 
@@ -50,7 +50,7 @@ final class MessageCodec {
     private final int validators;
     private final Subject[] lastRead = new Subject[VoteKind.values().length]; // by kind
 
-    MessageCodec(Hash chainId, long epoch, int validators) {
+    BftMessageCodec(Hash chainId, long epoch, int validators) {
         this.chainId = chainId;
         this.epoch = epoch;
         this.validators = validators;

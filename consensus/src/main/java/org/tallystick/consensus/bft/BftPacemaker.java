@@ -7,7 +7,7 @@ import org.tallystick.model.NodeId;
  * Manages the view timers (rule: Timers). It reconciles them with the state after every event, so other rules need not handle
  * timers.
  */
-final class Pacemaker {
+final class BftPacemaker {
     private static final long OFF = -1;
 
     /** Divides the timeout for a leader that has been silent since it last led. */
@@ -30,7 +30,7 @@ final class Pacemaker {
     private Hash heartbeatAfter;
     private boolean heartbeatDue;
 
-    Pacemaker(Core core, Voter voter, Proposer proposer, BftLostJournalGuard guard) {
+    BftPacemaker(Core core, Voter voter, Proposer proposer, BftLostJournalGuard guard) {
         this.core = core;
         this.guard = guard;
         this.voter = voter;
