@@ -2,9 +2,11 @@ package org.tallystick.consensus.bft;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.CheckResult;
@@ -37,7 +39,10 @@ final class BftBlockTree {
         private boolean checkedAsCertified;
         private boolean unreproduced; // stays set during a retry
         private boolean direct; // whether the copy came from the expected sender
+        private int sender; // of the copy
         private ProposedBlock spare; // a direct copy, held while another is validated
+        private int spareSender;
+        private final Set<Integer> invalidSenders = new HashSet<>();
         private int invalidCopies; // counts copies from other senders
         private int invalidDirect;
         private EpochInfo epochInfo;
@@ -46,14 +51,18 @@ final class BftBlockTree {
             this.block = block;
         }
 
-        void setCopy(ProposedBlock copy, boolean isDirect) {
+        void setCopy(ProposedBlock copy, boolean isDirect, int from) {
             block = copy;
+            sender = from;
             direct = isDirect;
             status = Status.WAITING;
         }
 
-        boolean acceptsAnotherCopy(boolean isDirect) {
-            return certified || (isDirect ? invalidDirect : invalidCopies) < Limits.MAX_INVALID_COPIES;
+        /** A copy that is being validated keeps others out, so each sender gets one attempt at a certified block. */
+        boolean acceptsAnotherCopy(boolean isDirect, int from) {
+            return certified
+                    ? !invalidSenders.contains(from)
+                    : (isDirect ? invalidDirect : invalidCopies) < Limits.MAX_INVALID_COPIES;
         }
     }
 
@@ -73,8 +82,9 @@ final class BftBlockTree {
      *
      * @param certified whether it already has a quorum certificate
      * @param direct whether it came from the expected node, whose copy must not be displaced by others
+     * @param sender the index of the validator that delivered it, or −1 for all other nodes
      */
-    void offer(ProposedBlock block, boolean certified, boolean direct) {
+    void offer(ProposedBlock block, boolean certified, boolean direct, int sender) {
         if (block.header().height() <= views.headHeight()) {
             return;
         }
@@ -83,15 +93,17 @@ final class BftBlockTree {
             entry = new Entry(block);
             entry.certified = certified;
             entry.direct = direct;
+            entry.sender = sender;
             entries.put(block.hash(), entry);
         } else if (entry.status == Status.INVALID) {
             // A header commits to its body, so a mismatched body is the sender's fault and does not invalidate the
             // block.
-            if (entry.acceptsAnotherCopy(direct)) {
-                entry.setCopy(block, direct);
+            if (entry.acceptsAnotherCopy(direct, sender)) {
+                entry.setCopy(block, direct, sender);
             }
         } else if (direct && !entry.direct && entry.status != Status.VALID && entry.spare == null) {
             entry.spare = block;
+            entry.spareSender = sender;
         }
     }
 
@@ -218,10 +230,13 @@ final class BftBlockTree {
             out.timer(Timers.RECHECK, Timers.RESEND_MAX);
         } else if (result instanceof CheckResult.Invalid) {
             entry.status = Status.INVALID;
+            if (entry.checkedAsCertified) { // otherwise a genuine copy may have missed its deadline
+                entry.invalidSenders.add(entry.sender);
+            }
             entry.invalidCopies += entry.direct ? 0 : 1;
             entry.invalidDirect += entry.direct ? 1 : 0;
             if (entry.spare != null) {
-                entry.setCopy(entry.spare, true);
+                entry.setCopy(entry.spare, true, entry.spareSender);
                 entry.spare = null;
             }
         } else {

@@ -27,9 +27,14 @@ final class BftProposalHandler {
         if (!fits(block)) {
             return;
         }
-        reply(block); // the node may be waiting for this block
+        reply(block, from); // the node may be waiting for this block
         if (proposal.view() < views.current() && views.viewOf(block.hash()) == proposal.view()) {
-            core.blocks().offer(block, true, false); // its certificate, and perhaps its child's, overtook it
+            core.blocks()
+                    .offer(
+                            block,
+                            true,
+                            false,
+                            committee.indexOf(from)); // its certificate, and perhaps its child's, overtook it
         }
         if (proposal.view() < views.current() || proposal.view() > views.current() + Limits.PROPOSAL_WINDOW) {
             return;
@@ -48,7 +53,8 @@ final class BftProposalHandler {
                     .offer(
                             block,
                             slot.notarized() != null,
-                            committee.node(leader).equals(from));
+                            committee.node(leader).equals(from),
+                            committee.indexOf(from));
         } else {
             admit(slot, proposal, vote, from);
         }
@@ -67,11 +73,11 @@ final class BftProposalHandler {
         boolean direct = core.committee().node(vote.validator()).equals(from);
         Vote known = tally.find(vote);
         if (known != null) {
-            store(slot, proposal.signed(known.signature()), true, direct);
+            store(slot, proposal.signed(known.signature()), true, from);
         } else if (votes.isBeingVerified(vote, from) || check(slot, proposal, vote, from, direct)) {
             if (direct && slot.proposal() == null && !slot.leaderForged()) {
                 // It came directly from the leader, so start validating the block optimistically.
-                store(slot, proposal, false, true);
+                store(slot, proposal, false, from);
             }
         }
     }
@@ -86,7 +92,7 @@ final class BftProposalHandler {
             tally.endCheck(vote);
             slot.endProposalCheck(direct);
             if (good && slot.proposal() == null) {
-                store(slot, proposal, true, direct);
+                store(slot, proposal, true, from);
             } else if (!good && direct) {
                 slot.setLeaderForged();
             }
@@ -99,17 +105,24 @@ final class BftProposalHandler {
         return started;
     }
 
-    private void store(ViewSlot slot, BftProposal proposal, boolean verified, boolean direct) {
+    private void store(ViewSlot slot, BftProposal proposal, boolean verified, NodeId from) {
         if (slot.view() >= core.views().current()) {
             slot.setProposal(proposal, verified);
-            core.blocks().offer(proposal.block(), slot.notarized() != null, direct);
+            int sender = core.committee().indexOf(from);
+            core.blocks()
+                    .offer(
+                            proposal.block(),
+                            slot.notarized() != null,
+                            sender == core.committee().leader(slot.view()),
+                            sender);
         }
     }
 
     /** Handles a requested or needed block, which its hash authenticates. */
-    void reply(ProposedBlock block) {
+    void reply(ProposedBlock block, NodeId from) {
         if (fits(block) && fetcher.wants(block.hash())) {
-            core.blocks().offer(block, true, false);
+            core.blocks().certify(block.hash());
+            core.blocks().offer(block, true, false, core.committee().indexOf(from));
         }
     }
 

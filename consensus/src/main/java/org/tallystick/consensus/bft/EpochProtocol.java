@@ -218,7 +218,7 @@ final class EpochProtocol {
         } else if (item instanceof BftProposal proposal) {
             proposalHandler.proposal(proposal, from);
         } else if (item instanceof Item.BlockReply reply) {
-            proposalHandler.reply(reply.block());
+            proposalHandler.reply(reply.block(), from);
         } else if (item instanceof Item.BlockRequest request) {
             catchUpServer.block(request, from);
         } else if (item instanceof Item.CertificateRequest request) {

@@ -71,7 +71,12 @@ final class Recovery {
             return restore(proposal);
         }
         if (item instanceof Item.BlockReply reply) {
-            core.blocks().offer(reply.block(), core.views().viewOf(reply.block().hash()) >= 0, true);
+            core.blocks()
+                    .offer(
+                            reply.block(),
+                            core.views().viewOf(reply.block().hash()) >= 0,
+                            true,
+                            core.committee().self());
         }
         return 0;
     }
@@ -83,7 +88,12 @@ final class Recovery {
             slot.setProposal(proposal, true);
             slot.tally(VoteKind.NOTARIZE)
                     .add(proposal.vote(leader), core.committee().power(leader));
-            core.blocks().offer(proposal.block(), slot.notarized() != null, true);
+            core.blocks()
+                    .offer(
+                            proposal.block(),
+                            slot.notarized() != null,
+                            true,
+                            core.committee().self());
         }
         if (leader == core.committee().self()) {
             restoreVote(proposal.vote(leader));
