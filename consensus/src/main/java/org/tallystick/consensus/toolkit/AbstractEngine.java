@@ -119,6 +119,16 @@ public abstract class AbstractEngine implements ConsensusEngine {
         return new ToolkitProtocol(this, context, view -> OptionalInt.empty());
     }
 
+    /** Returns the index of a kind, and rejects one that is not declared. */
+    final int requireKind(String kind) {
+        int index = kinds.indexOf(kind);
+        if (index < 0) {
+            throw new IllegalArgumentException(
+                    "the engine " + name + " declares the kinds " + kinds + ", but not " + kind);
+        }
+        return index;
+    }
+
     /** Returns the header fields of a block that is built in a view. */
     static Bytes engineFields(ViewId view) {
         return new CanonicalWriter(Long.BYTES).u64(view.number()).toBytes();

@@ -1,5 +1,6 @@
 package org.tallystick.consensus.toolkit;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.Effect;
@@ -33,6 +35,12 @@ public final class DurableVoteState {
     /** A journal record, which is obsolete once its statements, or its block's height, are final. */
     private record JournalRecord(long position, List<VoteStatement> statements, long blockHeight) {}
 
+    /** The first byte of a record with a signing position; no message starts with it. */
+    private static final int POSITION_RECORD = 0;
+
+    private static final int POSITION_RECORD_BYTES = 1 + Long.BYTES + Integer.BYTES;
+
+    private final AbstractEngine engine;
     private final MessageCodec codec;
     private final Consumer<Effect> effects;
     private final List<VoteStatement> signed = new ArrayList<>();
@@ -41,9 +49,12 @@ public final class DurableVoteState {
     private final Map<Hash, Long> journaledHeights = new HashMap<>();
     private long nextPosition = 1;
     private FinalPoint finalPoint = FinalPoint.GENESIS;
+    private SigningPosition lastSigned = SigningPosition.NONE;
+    private long lastSignedRecord; // never discarded
     private SigningPosition lostUpTo = SigningPosition.NONE;
 
-    DurableVoteState(MessageCodec codec, Consumer<Effect> effects) {
+    DurableVoteState(AbstractEngine engine, MessageCodec codec, Consumer<Effect> effects) {
+        this.engine = engine;
         this.codec = codec;
         this.effects = effects;
     }
@@ -56,6 +67,7 @@ public final class DurableVoteState {
 
     /** Returns the matching statement of a kind that this validator has signed last, unless a final block has made it obsolete. */
     public Optional<VoteStatement> last(String kind, Predicate<VoteStatement> filter) {
+        engine.requireKind(kind);
         for (int i = signed.size() - 1; i >= 0; i--) {
             VoteStatement statement = signed.get(i);
             if (statement.kind().equals(kind) && filter.test(statement)) {
@@ -88,8 +100,13 @@ public final class DurableVoteState {
      */
     void replay(EngineEvent.Start start, Consumer<ProposedBlock> blocks, Consumer<VoteSet> votes) {
         for (VoteJournal.Entry entry : start.journal()) {
-            ToolkitMessage message = codec.decode(Bytes.wrap(entry.data())).orElse(null);
             nextPosition = entry.position();
+            ByteBuffer data = ByteBuffer.wrap(entry.data());
+            if (data.remaining() == POSITION_RECORD_BYTES && data.get() == POSITION_RECORD) {
+                remember(new SigningPosition(0, data.getLong(), data.getInt()));
+                continue;
+            }
+            ToolkitMessage message = codec.decode(Bytes.wrap(entry.data())).orElse(null);
             if (message instanceof ToolkitMessage.BlockResponse response) {
                 blocks.accept(response.block());
             } else if (message instanceof ToolkitMessage.Votes recorded) {
@@ -99,9 +116,10 @@ public final class DurableVoteState {
             }
             remember(message);
         }
-        SigningPosition watermark = start.watermark().signed();
-        boolean isComplete = signed.stream().anyMatch(own -> !watermark.isAfter(positionOf(own.view(), own.height())));
-        lostUpTo = isComplete ? SigningPosition.NONE : watermark;
+        if (start.watermark().signed().isAfter(lastSigned)) {
+            lostUpTo = start.watermark().signed();
+            lastSigned = lostUpTo;
+        }
     }
 
     /** Journals a block unless it is there already. */
@@ -118,13 +136,35 @@ public final class DurableVoteState {
         append(new ToolkitMessage.Votes(Stream.concat(Stream.of(own), changed)
                 .limit(ToolkitMessage.Votes.MAX_SETS)
                 .toList()));
-        effects.accept(
-                new Effect.RaiseWatermark(positionOf(own.view(), own.statement().height())));
+        raiseWatermark(positionOf(own.view(), own.statement().height()));
+    }
+
+    /** Every signature raises the watermark, and the journal has a copy of it, so the loss of any signature shows. */
+    private void raiseWatermark(SigningPosition atLeast) {
+        int nextStep = (int) Math.min(lastSigned.step() + 1L, Integer.MAX_VALUE);
+        SigningPosition position =
+                atLeast.isAfter(lastSigned) ? atLeast : new SigningPosition(0, lastSigned.view(), nextStep);
+        Bytes data = new CanonicalWriter(POSITION_RECORD_BYTES)
+                .u8(POSITION_RECORD)
+                .u64(position.view())
+                .u32(position.step())
+                .toBytes();
+        effects.accept(new Effect.Persist(nextPosition, data));
+        effects.accept(new Effect.RaiseWatermark(position));
+        remember(position);
     }
 
     private void append(ToolkitMessage message) {
         effects.accept(new Effect.Persist(nextPosition, codec.encode(message)));
         remember(message);
+    }
+
+    private void remember(SigningPosition position) {
+        if (position.isAfter(lastSigned)) {
+            lastSigned = position;
+            lastSignedRecord = nextPosition;
+        }
+        records.add(new JournalRecord(nextPosition++, List.of(), 0));
     }
 
     private void remember(ToolkitMessage message) {
@@ -150,6 +190,7 @@ public final class DurableVoteState {
         journaledHeights.values().removeIf(height -> height <= block.height());
         int before = records.size();
         while (!records.isEmpty()
+                && records.peek().position() != lastSignedRecord
                 && records.peek().blockHeight() <= block.height()
                 && records.peek().statements().stream().allMatch(finalPoint::covers)) {
             records.remove();

@@ -167,12 +167,7 @@ public final class MessageCodec {
     }
 
     private void write(CanonicalWriter out, VoteStatement statement) {
-        int kind = kinds.indexOf(statement.kind());
-        if (kind < 0) {
-            throw new IllegalArgumentException(
-                    "the engine " + engine.name() + " declares the kinds " + kinds + ", but not " + statement.kind());
-        }
-        out.u8(kind);
+        out.u8(engine.requireKind(statement.kind()));
         if (engine.viewsRestartAtEachHeight()) {
             out.u64(statement.view().height());
         } else if (statement.view().height() != 0) {

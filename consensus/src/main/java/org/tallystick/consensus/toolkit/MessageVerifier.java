@@ -55,7 +55,7 @@ final class MessageVerifier {
                 .filter(set -> set.size() > 0)
                 .toList();
         if (unknown.isEmpty()) {
-            storeBlock(message);
+            storeBlock(sender, message);
             return;
         }
         pending.put(++lastRequest, new Pending(sender, message, unknown));
@@ -75,17 +75,17 @@ final class MessageVerifier {
         pendingBySender.merge(done.sender(), -1, Integer::sum);
         if (verified.allGood()) {
             replica.votes().add(done.unknown());
-            storeBlock(done.message());
+            storeBlock(done.sender(), done.message());
             listener.accept(done.unknown().get(0), done.message().block().isPresent());
         }
     }
 
     /** Keeps a block only if the leader or an honest validator has signed for it, which bounds their number. */
-    private void storeBlock(ToolkitMessage.Votes message) {
+    private void storeBlock(int sender, ToolkitMessage.Votes message) {
         message.block().ifPresent(block -> {
             VoteSet known = replica.votes().of(message.sets().get(0).statement());
             if (known.size() > replica.maxByzantine() || known.signers().contains(replica.leader(known.view()))) {
-                replica.pendingBlocks().add(block, known.view());
+                replica.pendingBlocks().add(block, known.view(), sender);
             }
         });
     }

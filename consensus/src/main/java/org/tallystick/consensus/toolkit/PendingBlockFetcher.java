@@ -33,26 +33,40 @@ public final class PendingBlockFetcher {
     }
 
     /**
-     * Returns whether a proposal may be voted for: its block is executed, has an acceptable timestamp, is not final yet, and
-     * matches the statement. That includes the view in which the block was built, unless views restart at each height.
+     * Returns whether a proposal may be voted for: its block matches the statement, was built by the view's leader in that view, is
+     * executed, has an acceptable timestamp, and is not final yet. If views restart at each height, a block that an honest validator
+     * has voted for may be proposed again.
+     *
+     * <p>This fetches all missing ancestors, so ask only about a proposal whose parent is certified.
      */
     public boolean isValid(VoteStatement proposal) {
-        if (!proposal.hasBlock() || !pendingBlocks.isValid(proposal.block())) {
-            return false;
-        }
-        BlockHeader header = pendingBlocks.find(proposal.block()).orElseThrow().header();
+        return proposal.hasBlock()
+                && pendingBlocks
+                        .header(proposal.block())
+                        .filter(header -> matches(proposal, header))
+                        .isPresent()
+                && pendingBlocks.isValid(proposal.block());
+    }
+
+    private boolean matches(VoteStatement proposal, BlockHeader header) {
         AbstractEngine engine = replica.engine();
         ViewId builtIn = engine.viewOf(header);
         return header.height() == proposal.height()
                 && header.parent().equals(proposal.parent())
                 && header.engineFields().equals(AbstractEngine.engineFields(builtIn))
-                && (engine.viewsRestartAtEachHeight()
-                        ? builtIn.height() == proposal.view().height() && !builtIn.isAfter(proposal.view())
-                        : builtIn.equals(proposal.view()))
+                && (builtIn.equals(proposal.view()) || isProposedAgain(proposal, builtIn))
                 && (!engine.hasLeaderSchedule()
                         || header.proposer()
                                 .equals(replica.validator(replica.leader(builtIn))
                                         .key()));
+    }
+
+    private boolean isProposedAgain(VoteStatement proposal, ViewId builtIn) {
+        return replica.engine().viewsRestartAtEachHeight()
+                && builtIn.height() == proposal.view().height()
+                && replica.votes().all().stream()
+                        .anyMatch(set -> set.size() > replica.maxByzantine()
+                                && set.statement().block().equals(proposal.block()));
     }
 
     /** Returns whether a block is the last final one, or descends from it and is executed. Ignores its timestamp. */
@@ -94,7 +108,7 @@ public final class PendingBlockFetcher {
     /** Stores a requested block, and asks the same peer for its parent at once if that is missing too. */
     void onResponse(int from, ProposedBlock block) {
         if (pendingBlocks.missing().containsKey(block.hash())) {
-            pendingBlocks.add(block, replica.pacemaker().view());
+            pendingBlocks.add(block, replica.pacemaker().view(), from);
             pendingBlocks.forgetRequests();
             Hash parent = block.header().parent();
             if (block.header().height() > replica.head().height() + 1

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.CheckResult;
 import org.tallystick.spi.consensus.Effect;
@@ -33,6 +34,8 @@ final class PendingBlocks {
     private enum State {
         STORED,
         CHECKING,
+        /** The copy was invalid. The hash does not cover the body, so another copy may be valid. */
+        REJECTED,
         /** The node did not know the parent; checked again at the next retry. */
         DEFERRED,
         /** Executed, but too far in the future for a vote. */
@@ -41,8 +44,10 @@ final class PendingBlocks {
     }
 
     private static final class Entry {
-        final ProposedBlock block;
         final ViewId neededIn;
+        final Set<Integer> rejectedSenders = new HashSet<>();
+        ProposedBlock block;
+        int sender;
         State state = State.STORED;
         boolean wasExecuted; // so the body is genuine
 
@@ -60,6 +65,7 @@ final class PendingBlocks {
         }
     }
 
+    private final int maxByzantine;
     private final Consumer<Effect> effects;
     private final Map<Hash, Entry> entries = new LinkedHashMap<>();
     private Hash head = Hash.ZERO;
@@ -70,13 +76,34 @@ final class PendingBlocks {
     private final Map<Hash, Hash> missing = new LinkedHashMap<>();
     private final Set<Hash> toRetry = new LinkedHashSet<>();
 
-    PendingBlocks(Consumer<Effect> effects) {
+    PendingBlocks(int maxByzantine, Consumer<Effect> effects) {
+        this.maxByzantine = maxByzantine;
         this.effects = effects;
     }
 
-    /** Stores an unchecked block, at least until {@code neededIn} is final. */
-    void add(ProposedBlock block, ViewId neededIn) {
-        entries.putIfAbsent(block.hash(), new Entry(block, neededIn));
+    /**
+     * Stores an unchecked block, at least until {@code neededIn} is final. A copy that is being checked keeps others out, so each
+     * sender gets one attempt.
+     *
+     * @param sender the index of the validator that delivered it, or −1 for all other nodes
+     */
+    void add(ProposedBlock block, ViewId neededIn, int sender) {
+        boolean isNew = entries.putIfAbsent(block.hash(), new Entry(block, neededIn)) == null;
+        Entry entry = entries.get(block.hash());
+        if (isNew || (entry.state == State.REJECTED && !entry.rejectedSenders.contains(sender))) {
+            entry.block = block;
+            entry.sender = sender;
+            entry.state = State.STORED;
+        }
+    }
+
+    /** Returns the header of a stored block, which may be unchecked; otherwise reports the block as missing. */
+    Optional<BlockHeader> header(Hash hash) {
+        Entry entry = entries.get(hash);
+        if (entry == null && !hash.equals(head)) {
+            missing.putIfAbsent(hash, hash);
+        }
+        return Optional.ofNullable(entry).map(stored -> stored.block.header());
     }
 
     /** Stores a block that this node has built, or executed before a restart. */
@@ -118,7 +145,7 @@ final class PendingBlocks {
             Entry entry = entries.get(next);
             if (!path.isEmpty() && path.peek().height() <= headHeight + 1) {
                 return false; // another branch
-            } else if (entry == null) {
+            } else if (entry == null || entry.state == State.REJECTED) {
                 missing.putIfAbsent(next, hash);
                 return false;
             } else if (entry.height() <= headHeight
@@ -143,7 +170,6 @@ final class PendingBlocks {
         return true;
     }
 
-    /** An invalid block is dropped, not remembered: the hash does not cover the body, so another copy may be valid. */
     void onChecked(EngineEvent.Checked checked) {
         Entry entry = entries.get(checked.block());
         if (entry == null || entry.state != State.CHECKING) {
@@ -154,7 +180,12 @@ final class PendingBlocks {
             entry.state = result instanceof CheckResult.Valid ? State.VALID : State.UNTIMELY;
             entry.wasExecuted = true;
         } else if (result instanceof CheckResult.Invalid && !entry.wasExecuted) {
-            entries.remove(checked.block());
+            entry.state = State.REJECTED;
+            entry.rejectedSenders.add(entry.sender);
+            if (entry.rejectedSenders.size() > maxByzantine + 1) {
+                entry.rejectedSenders
+                        .clear(); // an honest sender is among them, so the cause was local, such as a deadline
+            }
         } else {
             entry.state = State.DEFERRED;
         }

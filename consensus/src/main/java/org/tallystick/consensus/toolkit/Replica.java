@@ -66,10 +66,10 @@ public final class Replica {
         signer = context.signer();
         self = signer.isPresent() ? context.validators().indexOf(context.self()).orElseThrow() : -1;
         codec = new MessageCodec(engine, context.chainId(), context.validators());
-        voteCollector = new VoteCollector(maxByzantine());
-        voteState = new DurableVoteState(codec, effects);
+        voteCollector = new VoteCollector(engine, maxByzantine());
+        voteState = new DurableVoteState(engine, codec, effects);
         pacemaker = new Pacemaker(context.parameters(), effects);
-        pendingBlocks = new PendingBlocks(effects);
+        pendingBlocks = new PendingBlocks(maxByzantine(), effects);
         blockFetcher = new PendingBlockFetcher(this, pendingBlocks, effects);
         blockProducer = new BlockProducer(pendingBlocks, effects);
     }

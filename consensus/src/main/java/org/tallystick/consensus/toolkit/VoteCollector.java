@@ -14,7 +14,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.ViewId;
 
 /**
- * The verified votes of all views since the last final block, including this validator's own. Not thread-safe.
+ * The verified votes of all views since the last final block, including this validator's own. Not thread-safe. A query for an
+ * undeclared kind throws {@link IllegalArgumentException}.
  *
  * <p>Byzantine validators cannot fill it. Unless more validators than can be Byzantine have signed a statement, it is kept only
  * within 64 views of the latest view that an honest validator has reached, and only two per validator, kind and view.
@@ -24,12 +25,14 @@ public final class VoteCollector {
     private static final int VIEW_WINDOW = 64;
     private static final int MAX_EQUIVOCATIONS = 2;
 
+    private final AbstractEngine engine;
     private final int maxByzantine;
     private final NavigableMap<ViewId, Map<VoteStatement, VoteSet>> byView = new TreeMap<>();
     private FinalPoint finalPoint = FinalPoint.GENESIS;
     private ViewId reached = ViewId.of(0);
 
-    VoteCollector(int maxByzantine) {
+    VoteCollector(AbstractEngine engine, int maxByzantine) {
+        this.engine = engine;
         this.maxByzantine = maxByzantine;
     }
 
@@ -46,6 +49,7 @@ public final class VoteCollector {
 
     /** Returns a set for each statement of a kind and view, in the order of their first votes. */
     public List<VoteSet> of(String kind, ViewId view) {
+        engine.requireKind(kind);
         List<VoteSet> sets = new ArrayList<>(2);
         for (VoteSet set : inView(view).values()) {
             if (set.statement().kind().equals(kind)) {
@@ -57,6 +61,7 @@ public final class VoteCollector {
 
     /** Returns a statement of a kind and view with at least {@code size} signers; the first to have a vote, if there are several. */
     public Optional<VoteSet> certificate(String kind, ViewId view, int size) {
+        engine.requireKind(kind);
         for (VoteSet set : inView(view).values()) {
             if (set.size() >= size && set.statement().kind().equals(kind)) {
                 return Optional.of(set);
@@ -67,6 +72,7 @@ public final class VoteCollector {
 
     /** Returns the number of validators that have signed any statement of a kind in a view. */
     public int count(String kind, ViewId view) {
+        engine.requireKind(kind);
         return count(view, statement -> statement.kind().equals(kind));
     }
 

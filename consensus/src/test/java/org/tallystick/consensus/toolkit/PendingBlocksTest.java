@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.CheckResult;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
@@ -23,11 +24,11 @@ class PendingBlocksTest {
     private static final ProposedBlock FIRST = child(GENESIS, 1);
 
     private final List<Effect> effects = new ArrayList<>();
-    private final PendingBlocks blocks = new PendingBlocks(effects::add);
+    private final PendingBlocks blocks = new PendingBlocks(1, effects::add);
 
     PendingBlocksTest() {
         blocks.onFinalized(statement(VOTE, GENESIS));
-        blocks.add(FIRST, ViewId.of(1));
+        blocks.add(FIRST, ViewId.of(1), 1);
     }
 
     @Test
@@ -38,6 +39,19 @@ class PendingBlocksTest {
         assertThat(blocks.isValid(FIRST.hash())).isFalse();
         assertThat(blocks.find(FIRST.hash())).isEmpty();
         assertThat(blocks.missing()).containsKey(FIRST.hash());
+    }
+
+    @Test
+    void aSenderOfAnInvalidCopyGetsNoSecondAttempt() {
+        blocks.isValid(FIRST.hash());
+        blocks.onChecked(new EngineEvent.Checked(FIRST.hash(), new CheckResult.Invalid("another body")));
+        effects.clear();
+
+        blocks.add(new ProposedBlock(FIRST.header(), FIRST.hash(), Bytes.EMPTY), ViewId.of(1), 1);
+        blocks.add(FIRST, ViewId.of(1), 2);
+        blocks.isValid(FIRST.hash());
+
+        assertThat(effects).containsExactly(new Effect.Check(FIRST, false));
     }
 
     @Test
@@ -57,7 +71,7 @@ class PendingBlocksTest {
     @Test
     void aBlockOnAnotherBranchIsNeitherExecutedNorFetched() {
         ProposedBlock orphan = block(1, Sha256.hash(new byte[1]), 2);
-        blocks.add(orphan, ViewId.of(2));
+        blocks.add(orphan, ViewId.of(2), 2);
 
         assertThat(blocks.isValid(orphan.hash())).isFalse();
         assertThat(effects).isEmpty();

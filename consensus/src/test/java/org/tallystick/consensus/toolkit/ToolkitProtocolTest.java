@@ -144,12 +144,12 @@ class ToolkitProtocolTest {
     }
 
     @Test
-    void aFinalBlockReleasesItsJournalRecords() {
+    void aFinalBlockReleasesAllJournalRecordsButTheSigningPosition() {
         probe.receive(1, proposal(FIRST));
 
         probe.handle(new EngineEvent.Finalized(FIRST.header(), FIRST.hash(), Bytes.EMPTY, EPOCH));
 
-        assertThat(probe.effects(Effect.Discard.class)).containsExactly(new Effect.Discard(probe.journal.size() + 1));
+        assertThat(probe.effects(Effect.Discard.class)).containsExactly(new Effect.Discard(probe.journal.size()));
     }
 
     @Test

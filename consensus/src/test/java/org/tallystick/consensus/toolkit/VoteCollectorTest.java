@@ -1,6 +1,7 @@
 package org.tallystick.consensus.toolkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.consensus.toolkit.ToolkitProbe.GENESIS;
 import static org.tallystick.consensus.toolkit.ToolkitProbe.TIMEOUT;
 import static org.tallystick.consensus.toolkit.ToolkitProbe.VOTE;
@@ -16,7 +17,7 @@ import org.tallystick.spi.consensus.ViewId;
 class VoteCollectorTest {
     private static final ViewId VIEW = ViewId.of(1);
 
-    private final VoteCollector collector = new VoteCollector(1);
+    private final VoteCollector collector = new VoteCollector(ToolkitProbe.ENGINE, 1);
 
     private static VoteStatement timeout(long view, long reference) {
         return VoteStatement.of(TIMEOUT, ViewId.of(view)).withReference(reference);
@@ -30,6 +31,11 @@ class VoteCollectorTest {
         assertThat(collector.certificate(TIMEOUT, VIEW, 2)).contains(signed(timeout(1, 7), 1, 2));
         assertThat(collector.certificate(TIMEOUT, VIEW, 3)).isEmpty();
         assertThat(collector.certificate(VOTE, VIEW, 1)).isEmpty();
+    }
+
+    @Test
+    void aMisspelledKindIsReported() {
+        assertThatThrownBy(() -> collector.count("timout", VIEW)).hasMessageContaining("but not timout");
     }
 
     @Test

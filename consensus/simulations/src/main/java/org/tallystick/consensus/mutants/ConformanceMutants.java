@@ -21,7 +21,7 @@ final class ConformanceMutants {
                 TOOLKIT + "DurableVoteState.java",
                 "effects.accept(new Effect.Persist(nextPosition, codec.encode(message)));",
                 ""),
-        new Edit(TOOLKIT + "DurableVoteState.java", "lostUpTo = isComplete ? SigningPosition.NONE : watermark;", "")
+        new Edit(TOOLKIT + "DurableVoteState.java", "lostUpTo = start.watermark().signed();", "")
     };
 
     /** The bugs of {@link EngineMutants} that the attacks must find as well. */
