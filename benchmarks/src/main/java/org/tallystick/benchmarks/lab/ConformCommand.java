@@ -55,7 +55,7 @@ final class ConformCommand implements Callable<Integer> {
     @Option(
             names = "--time-limit",
             paramLabel = "SECONDS",
-            description = "Start no run after this time. Default: ${DEFAULT-VALUE}.")
+            description = "Start no run after this time, and fail as incomplete. Default: ${DEFAULT-VALUE}.")
     private int timeLimitSeconds = Conformance.DEFAULT_TIME_LIMIT_SECONDS;
 
     @Option(
@@ -97,11 +97,6 @@ final class ConformCommand implements Callable<Integer> {
                 (System.nanoTime() - start) / 1e9,
                 report.processorTime().toSeconds(),
                 report.failures().isEmpty() ? "nothing found" : "FAILED");
-        if (report.isTimedOut()) {
-            printLine(
-                    "The time limit of %d s ended the test early; raise --time-limit to complete it.",
-                    timeLimitSeconds);
-        }
         for (ConformanceFailure failure : report.failures()) {
             print(failure);
         }
@@ -110,6 +105,10 @@ final class ConformCommand implements Callable<Integer> {
 
     private void print(ConformanceFailure failure) throws IOException {
         printLine("%s", failure);
+        if (failure.kind() == ConformanceFailure.Kind.INCOMPLETE) {
+            printLine("Use a higher --time-limit, or fewer --runs.");
+            return;
+        }
         String arguments = failure.kind() == ConformanceFailure.Kind.SCENARIO
                 ? "simulate --scenario '" + failure.faults().get(0) + "'"
                 : "conform --engine " + engine + " --seed " + failure.seed() + " --runs 1 --scenarios 0";

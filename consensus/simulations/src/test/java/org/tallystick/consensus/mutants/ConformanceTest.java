@@ -2,10 +2,13 @@ package org.tallystick.consensus.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -27,6 +30,7 @@ import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.conform.Conformance;
 import org.tallystick.testkit.sim.conform.ConformanceFailure;
@@ -39,8 +43,16 @@ class ConformanceTest {
     private static final ConsensusEngine RAFT = new RaftEngine();
 
     /** Raft without its inspector, and with a filter on the events that it handles. */
-    private record OpaqueRaft(Predicate<EngineEvent> handles, FaultModel faultModel, FinalityVerifier verifier)
+    private record OpaqueRaft(
+            Predicate<EngineEvent> handles,
+            FaultModel faultModel,
+            FinalityVerifier verifier,
+            boolean acceptsAnySignature)
             implements ConsensusEngine {
+
+        OpaqueRaft(Predicate<EngineEvent> handles, FaultModel faultModel, FinalityVerifier verifier) {
+            this(handles, faultModel, verifier, false);
+        }
 
         OpaqueRaft(Predicate<EngineEvent> handles) {
             this(handles, RAFT.faultModel(), RAFT.finalityVerifier(Parameters.DEFAULT));
@@ -62,7 +74,9 @@ class ConformanceTest {
             return new ConsensusProtocol() {
                 @Override
                 public void handle(EngineEvent event, Consumer<Effect> effects) {
-                    if (handles.test(event)) {
+                    if (acceptsAnySignature && event instanceof EngineEvent.Verified verified) {
+                        protocol.handle(new EngineEvent.Verified(verified.request(), true), effects);
+                    } else if (handles.test(event)) {
                         protocol.handle(event, effects);
                     }
                 }
@@ -81,7 +95,6 @@ class ConformanceTest {
                 attacks(new OpaqueRaft(event -> true)).withRuns(5).check();
         assertThat(report.failures()).isEmpty();
         assertThat(report.attacks()).isEqualTo(5);
-        assertThat(report.isTimedOut()).isFalse();
     }
 
     @Test
@@ -91,7 +104,27 @@ class ConformanceTest {
         }));
         assertThat(failure.kind()).isEqualTo(Kind.EXCEPTION);
         assertThat(failure.faults()).isEmpty();
+        assertThat(failure.description()).contains("ConformanceTest.java");
         assertThat(failure.diagram().orElseThrow()).contains("&lt;").doesNotContain("1 < 2");
+    }
+
+    @Test
+    @Tag("slow")
+    void anEngineThatBlocksIsReported() {
+        ConsensusEngine engine = new OpaqueRaft(event -> {
+            try {
+                return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return false;
+            }
+        });
+
+        assertThatThrownBy(() -> attacks(engine)
+                        .withRuns(1)
+                        .withTimeLimit(Duration.ofSeconds(3))
+                        .check())
+                .hasMessageContaining("seed 1 has not ended");
     }
 
     @Test
@@ -110,6 +143,37 @@ class ConformanceTest {
     }
 
     @Test
+    void aVerifierMustCheckTheSignaturesAndTheBlock() {
+        FinalityVerifier real = RAFT.finalityVerifier(Parameters.DEFAULT);
+        FinalityVerifier ignoringSignatures = (chainId, validators, header, hash, certificate, signatures) ->
+                real.isFinal(chainId, validators, header, hash, certificate, (key, message, signature) -> true);
+        FinalityVerifier ignoringTheBlock =
+                (chainId, validators, header, hash, certificate, signatures) -> signatures.verify(
+                        validators.get(0).key(),
+                        new byte[1],
+                        SimCrypto.MOCK.validator(0).sign(new byte[1]));
+
+        assertThat(failureOf(new OpaqueRaft(event -> true, RAFT.faultModel(), ignoringSignatures))
+                        .description())
+                .contains("invalid signatures");
+        assertThat(failureOf(new OpaqueRaft(event -> true, RAFT.faultModel(), ignoringTheBlock))
+                        .description())
+                .contains("another block");
+    }
+
+    @Test
+    @Tag("slow")
+    void validatorsMustCheckSignatures() {
+        ConsensusEngine engine =
+                new OpaqueRaft(event -> true, RAFT.faultModel(), RAFT.finalityVerifier(Parameters.DEFAULT), true);
+
+        assertThat(attacks(engine).check().failures())
+                .singleElement()
+                .satisfies(
+                        failure -> assertThat(failure.faults()).contains("all validators but v0 sign with wrong keys"));
+    }
+
+    @Test
     @Tag("slow")
     void twinsForkACrashFaultEngineThatClaimsMoreAndTheSeedRepeatsIt() {
         ConsensusEngine engine =
@@ -124,10 +188,10 @@ class ConformanceTest {
     }
 
     @Test
-    void theTimeLimitIsReported() {
+    void aTestThatTheTimeLimitCutsShortFails() {
         ConformanceReport report =
                 Conformance.of(RAFT).withTimeLimit(Duration.ofNanos(1)).check();
-        assertThat(report.isTimedOut()).isTrue();
+        assertThat(report.failures()).extracting(ConformanceFailure::kind).containsExactly(Kind.INCOMPLETE);
         assertThat(report.attacks() + report.scenarios()).isZero();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Conformance.of(RAFT).withRuns(-1));

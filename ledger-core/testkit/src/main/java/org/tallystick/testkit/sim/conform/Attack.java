@@ -21,6 +21,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -61,10 +62,22 @@ final class Attack {
     /** One attack in this many is followed by a check of liveness, which costs about as much. */
     private static final int RECOVERY_INTERVAL = 4;
 
+    /** In one attack of this many, all validators but the first sign with wrong keys. */
+    private static final int FORGERY_INTERVAL = 50;
+
+    private static final int FORGERY_SEED = 20;
+
     private record Task(long time, long order, Runnable action) implements Comparable<Task> {
         @Override
         public int compareTo(Task other) {
             return time != other.time ? Long.compare(time, other.time) : Long.compare(order, other.order);
+        }
+    }
+
+    private record ForgingSigner(PublicKey publicKey, Signer wrongKey) implements Signer {
+        @Override
+        public Bytes sign(byte[] message) {
+            return wrongKey.sign(message);
         }
     }
 
@@ -76,6 +89,7 @@ final class Attack {
     private final RandomGenerator random;
     private final boolean hasLeaderSchedule;
     private final boolean checksRecovery;
+    private final boolean forgesSignatures;
     private final List<AttackNode> nodes = new ArrayList<>();
     private final PriorityQueue<Task> tasks = new PriorityQueue<>();
     private final WithheldMessages withheld = new WithheldMessages();
@@ -96,7 +110,9 @@ final class Attack {
         checks = new AttackChecks(inspector);
         trace = new AttackTrace(this::now);
         random = faults.random("cluster");
-        checksRecovery = random.nextInt(RECOVERY_INTERVAL) == 0;
+        forgesSignatures = seed % FORGERY_INTERVAL == FORGERY_SEED
+                && faults.inject("forgery", () -> "all validators but v0 sign with wrong keys");
+        checksRecovery = random.nextInt(RECOVERY_INTERVAL) == 0 && !forgesSignatures;
         int size = drawSize(engine.faultModel());
         addNodes(simEngine, size);
         adversary = new Adversary(faults, nodes, size, engine.faultModel().quorum(size));
@@ -133,17 +149,17 @@ final class Attack {
         int firstByzantine = size - (model.isByzantine() ? model.maxFaulty(size) : 0);
         boolean hasTwins = random.nextInt(3) > 0
                 && firstByzantine < size
+                && !forgesSignatures
                 && simEngine.toleratesTwins()
                 && faults.inject("twins", () -> "each Byzantine validator runs twice, as twins");
         for (int index = 0; index < (hasTwins ? 2 * size - firstByzantine : size); index++) {
             int validator = index < size ? index : index - size + firstByzantine;
-            boolean isHonest = validator < firstByzantine;
+            boolean isHonest = validator < (forgesSignatures ? 1 : firstByzantine);
+            Signer signer = forgesSignatures && !isHonest
+                    ? new ForgingSigner(signers.get(validator).publicKey(), SimCrypto.MOCK.validator(size))
+                    : signers.get(validator);
             EngineContext context = new EngineContext(
-                    CHAIN_ID,
-                    validators,
-                    parameters,
-                    validators.get(validator).node(),
-                    Optional.of(signers.get(validator)));
+                    CHAIN_ID, validators, parameters, validators.get(validator).node(), Optional.of(signer));
             nodes.add(new AttackNode(
                     this, index, validator, isHonest, isHonest ? simEngine.engine() : simEngine.twin(), context));
         }
@@ -269,7 +285,7 @@ final class Attack {
     }
 
     private Optional<AttackMessage> mutate(AttackMessage message) {
-        if (isOver || message.sender().isHonest()) {
+        if (isOver || forgesSignatures || message.sender().isHonest()) {
             return Optional.empty();
         }
         AttackMutator mutator = message.sender().mutator();
@@ -347,6 +363,11 @@ final class Attack {
 
     void schedule(long delayMillis, Runnable action) {
         tasks.add(new Task(now + delayMillis, tasksScheduled++, action));
+    }
+
+    /** Whether the faulty nodes sign with wrong keys. They then accept any signature, so that they form certificates. */
+    boolean forgesSignatures() {
+        return forgesSignatures;
     }
 
     boolean isHonest(int validator) {

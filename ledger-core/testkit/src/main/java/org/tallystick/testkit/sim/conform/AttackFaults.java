@@ -26,7 +26,7 @@ final class AttackFaults {
 
     /** Returns a new generator, which depends only on the seed and the key. */
     RandomGenerator random(String key) {
-        return new SplittableRandom(new SplittableRandom(seed).nextLong() + MULTIPLIER * MULTIPLIER * key.hashCode());
+        return new SplittableRandom(new SplittableRandom(seed).nextLong() + MULTIPLIER * (MULTIPLIER * key.hashCode()));
     }
 
     /** Returns whether a fault is enabled, and if so records that it has taken effect. */

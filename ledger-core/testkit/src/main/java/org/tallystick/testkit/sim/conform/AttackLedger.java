@@ -119,6 +119,18 @@ final class AttackLedger {
                         .filter(block -> !pathTo(hash).isEmpty());
     }
 
+    /** Returns a header that differs only in its transactions. */
+    BlockHeader siblingOf(BlockHeader header) {
+        return block(
+                        header.height(),
+                        header.parent(),
+                        header.timestamp(),
+                        header.proposer(),
+                        Bytes.utf8("sibling"),
+                        header.engineFields())
+                .header();
+    }
+
     private List<ProposedBlock> pathTo(Hash tip) {
         List<ProposedBlock> path = new ArrayList<>();
         for (Hash next = tip;

@@ -1,11 +1,14 @@
 package org.tallystick.testkit.sim.conform;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.codec.HeaderCodec;
 import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.CheckResult;
@@ -39,6 +42,13 @@ final class AttackNode {
     }
 
     private static final SignatureVerifier VERIFIER = new MockVerifier();
+    private static final List<String> LIBRARY_PACKAGES = List.of(
+            "java.",
+            "jdk.",
+            "org.tallystick.consensus.toolkit.",
+            "org.tallystick.codec.",
+            "org.tallystick.model.",
+            "org.tallystick.spi.");
 
     private final Attack attack;
     private final int index;
@@ -161,8 +171,7 @@ final class AttackNode {
         try {
             protocol.handle(event, effects::add);
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
-            String place = e.getStackTrace().length == 0 ? "" : " at " + e.getStackTrace()[0];
-            fail(ConformanceFailure.Kind.EXCEPTION, "threw " + e + place);
+            fail(ConformanceFailure.Kind.EXCEPTION, "threw " + e + placeOf(e));
             crash();
             return;
         }
@@ -175,6 +184,15 @@ final class AttackNode {
                 watermark = watermark.raisedTo(raise.position());
             }
         }
+    }
+
+    /** Names the innermost frame of the engine's own code. */
+    private static String placeOf(Throwable thrown) {
+        return Arrays.stream(thrown.getStackTrace())
+                .filter(frame -> LIBRARY_PACKAGES.stream().noneMatch(frame.getClassName()::startsWith))
+                .findFirst()
+                .map(frame -> " at " + frame)
+                .orElse("");
     }
 
     private void fail(ConformanceFailure.Kind kind, String what) {
@@ -195,7 +213,8 @@ final class AttackNode {
         } else if (effect instanceof Effect.Send send) {
             send(send.message(), send.block().isPresent(), Optional.of(send.to()));
         } else if (effect instanceof Effect.Verify verify) {
-            later(0, () -> handle(new EngineEvent.Verified(verify.request(), VERIFIER.allValid(verify.checks()))));
+            boolean isValid = (attack.forgesSignatures() && !isHonest) || VERIFIER.allValid(verify.checks());
+            later(0, () -> handle(new EngineEvent.Verified(verify.request(), isValid)));
         } else if (effect instanceof Effect.Compute compute) {
             later(
                     1,
@@ -275,26 +294,49 @@ final class AttackNode {
         }
         String name = attack.checks().nameOf(block.hash());
         attack.trace().note(this, "finalizes " + name, Optional.of(block.hash()));
-        if (!engine.finalityVerifier(context.parameters())
-                .isFinal(
-                        context.chainId(),
-                        context.validators(),
-                        block.header(),
-                        block.hash(),
-                        decision.certificate(),
-                        VERIFIER)) {
+        if (!isFinal(block.header(), decision.certificate(), VERIFIER)) {
             fail(
                     ConformanceFailure.Kind.INVALID_FINALITY,
                     "finalized block " + name + " with a certificate that its verifier rejects");
             return;
         }
-        attack.checks().onFinal(name(), block);
+        if (decidedHeight == 0) {
+            checkVerifier(block.header(), decision.certificate());
+        }
+        attack.checks().onFinal(isHonest ? name() : name() + " (Byzantine, with a valid certificate)", block);
         decidedHeight = Math.max(decidedHeight, block.header().height());
         later(0, () -> {
             if (ledger.commit(block.hash(), decision.certificate())) {
                 onCommitted();
             }
         });
+    }
+
+    /** A certificate must not convince a light client of another block, or without valid signatures. */
+    private void checkVerifier(BlockHeader header, Bytes certificate) {
+        if (!engine.finalityVerifier(context.parameters()).supportsLightClients()) {
+            return;
+        }
+        if (isFinal(header, certificate, (key, message, signature) -> false)) {
+            fail(
+                    ConformanceFailure.Kind.INVALID_FINALITY,
+                    "has a verifier that accepts a certificate with invalid signatures");
+        } else if (isFinal(ledger.siblingOf(header), certificate, VERIFIER)) {
+            fail(
+                    ConformanceFailure.Kind.INVALID_FINALITY,
+                    "has a verifier that accepts the certificate of another block");
+        }
+    }
+
+    private boolean isFinal(BlockHeader header, Bytes certificate, SignatureVerifier signatures) {
+        return engine.finalityVerifier(context.parameters())
+                .isFinal(
+                        context.chainId(),
+                        context.validators(),
+                        header,
+                        HeaderCodec.hash(header),
+                        certificate,
+                        signatures);
     }
 
     /** The mempool is never empty. */

@@ -38,6 +38,9 @@ public final class Conformance {
     /** Attacks may use this share of the time limit; the rest is for the scenarios. */
     private static final double ATTACK_SHARE = 0.85;
 
+    /** An attack takes milliseconds, unless the engine loops or blocks. */
+    private static final Duration ATTACK_TIMEOUT = Duration.ofSeconds(60);
+
     private final SimEngine engine;
     private final long seed;
     private final long runs;
@@ -100,7 +103,7 @@ public final class Conformance {
         return new Conformance(engine, seed, runs, scenarios, count, timeLimit);
     }
 
-    /** Returns a test that starts no run after a positive wall-clock time. Shrinking a failure may take longer. */
+    /** Returns a test that starts no run after a positive wall-clock time, and then fails as incomplete. Shrinking may take longer. */
     public Conformance withTimeLimit(Duration limit) {
         return new Conformance(engine, seed, runs, scenarios, threads, limit);
     }
@@ -116,7 +119,7 @@ public final class Conformance {
     /**
      * Runs the attacks and then the scenarios, and stops at the first failure. Blocks until it is done.
      *
-     * @throws IllegalStateException if the engine throws outside {@link ConsensusProtocol#handle}, or if the calling thread is
+     * @throws IllegalStateException if the engine throws outside {@link ConsensusProtocol#handle}, if an attack hangs, or if the calling thread is
      *     interrupted; its interrupt status is then set
      */
     public ConformanceReport check() {
@@ -125,10 +128,11 @@ public final class Conformance {
         try {
             AttackSearch search = new AttackSearch(
                     engine, seed, attacks, () -> System.nanoTime() - start < ATTACK_SHARE * timeLimit.toNanos());
-            OptionalLong failed = search.run(threads);
+            OptionalLong failed =
+                    search.run(threads, timeLimit.compareTo(ATTACK_TIMEOUT) < 0 ? timeLimit : ATTACK_TIMEOUT);
             return failed.isPresent()
                     ? new ConformanceReport(
-                            search.attacks(), 0, false, search.processorTime(), List.of(shrink(failed.getAsLong())))
+                            search.attacks(), 0, search.processorTime(), List.of(shrink(failed.getAsLong())))
                     : runScenarios(search, search.attacks() < attacks, start);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -184,9 +188,16 @@ public final class Conformance {
                         finding.smallerViolation(),
                         List.of(ScenarioText.of(finding.minimal())),
                         Optional.empty());
-                return new ConformanceReport(search.attacks(), done, isTimedOut, processorTime, List.of(failure));
+                return new ConformanceReport(search.attacks(), done, processorTime, List.of(failure));
             }
         }
-        return new ConformanceReport(search.attacks(), done, isTimedOut || done < planned, processorTime, List.of());
+        ConformanceFailure incomplete = new ConformanceFailure(
+                ConformanceFailure.Kind.INCOMPLETE,
+                seed,
+                "nothing was found, but the time limit of " + timeLimit.toSeconds() + " s ended the test early",
+                List.of(),
+                Optional.empty());
+        return new ConformanceReport(
+                search.attacks(), done, processorTime, isTimedOut || done < planned ? List.of(incomplete) : List.of());
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param seed the seed that repeats it, as the first seed of a test with the same engine
  * @param description what went wrong, in one line
  * @param faults the faults that remain after shrinking; for a {@link Kind#SCENARIO}, the scenario's text
- * @param diagram a sequence diagram, as an SVG document; empty for a {@link Kind#SCENARIO}
+ * @param diagram a sequence diagram, as an SVG document; empty for a {@link Kind#SCENARIO} and for {@link Kind#INCOMPLETE}
  */
 public record ConformanceFailure(
         Kind kind, long seed, String description, List<String> faults, Optional<String> diagram) {
@@ -23,14 +23,16 @@ public record ConformanceFailure(
         FORK,
         /** An honest validator has signed conflicting items, or is accused of it. */
         DOUBLE_VOTE,
-        /** An honest node has finalized an unchecked block, or with a certificate that the engine's own verifier rejects. */
+        /** An honest node has finalized an unchecked block, or the engine's verifier rejects a certificate or accepts a forgery. */
         INVALID_FINALITY,
         /** The protocol of an honest node has thrown an exception. */
         EXCEPTION,
         /** The honest nodes have finalized no new block after the attack. */
         NO_PROGRESS,
         /** A random scenario on full nodes has failed one of the simulator's checks. */
-        SCENARIO;
+        SCENARIO,
+        /** The time limit ended the test before all its runs. */
+        INCOMPLETE;
 
         /** Returns the name in lower case, with spaces. */
         public String label() {

@@ -8,12 +8,11 @@ import java.util.List;
  *
  * @param attacks the number of attacks that ran, up to and including the first that failed
  * @param scenarios the number of random scenarios that ran on full nodes
- * @param isTimedOut whether the time limit kept any from starting
  * @param processorTime the CPU time of the attacks and scenarios, without shrinking
- * @param failures empty if nothing was found. The test stops at the first failure
+ * @param failures empty if all runs took place, and nothing was found. The test stops at the first failure
  */
 public record ConformanceReport(
-        long attacks, long scenarios, boolean isTimedOut, Duration processorTime, List<ConformanceFailure> failures) {
+        long attacks, long scenarios, Duration processorTime, List<ConformanceFailure> failures) {
 
     /** Copies the list. */
     public ConformanceReport {

@@ -79,6 +79,7 @@ final class SequenceDiagram {
         paragraph(
                 "● sender   ► delivered   × withheld, lost or in flight   - - delivered late   kind(view, block); 2a: a block at height 2",
                 "xml:space='preserve'");
+        paragraph("+1: the message has one more item, such as a certificate.", "");
         paragraph(
                 "The two sides of the violation are blue and orange. Not drawn: messages without a view, and withheld retransmissions.",
                 "");
