@@ -99,7 +99,7 @@ final class CompareReport {
     private Section finality() {
         Section section = new Section("Latency inside the protocol")
                 .paragraph("From a block's proposal until a validator has stored it as final. This omits the wait for"
-                        + " a leader and all failed views, so clients wait longer. Here and below, a point is"
+                        + " a leader and the failed views before the proposal. Here and below, a point is"
                         + " missing if one of its runs had no final block.");
         charts(section, "finality", "Proposal to finality, median", "ms", "finality_p50_ms");
         return section;

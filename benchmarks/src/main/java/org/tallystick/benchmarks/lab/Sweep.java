@@ -59,8 +59,10 @@ record Sweep(
         for (int n : validators) {
             for (String fault : faults) {
                 for (SimEngine engine : engines) {
-                    boolean isOmitted = FaultPlan.refersToTolerance(fault)
-                            && modelOf(engine).maxFaulty(n) == 0;
+                    boolean isOmitted = modelOf(engine).maxFaulty(n) == 0
+                            && (FaultPlan.refersToTolerance(fault)
+                                    || engines.stream()
+                                            .anyMatch(other -> modelOf(other).maxFaulty(n) > 0));
                     for (int i = 0; i < seeds && !isOmitted; i++) {
                         Manifest manifest =
                                 new Manifest(engine.name(), n, network, fault, load, firstSeed + i, window(n), 0);
