@@ -35,6 +35,13 @@ final class BackoffTimer {
         expiries++;
     }
 
+    /** Restarts the timer, unless it has expired since the last reset. */
+    void postponeFirst() {
+        if (expiries == 0) {
+            reset();
+        }
+    }
+
     void reset() {
         if (isRunning) {
             effects.accept(new Effect.CancelTimer(id));

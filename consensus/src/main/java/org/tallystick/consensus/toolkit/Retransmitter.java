@@ -34,8 +34,13 @@ final class Retransmitter {
         timer.update(isActive);
     }
 
-    void onProgress() {
-        timer.reset();
+    /** A new view or an empty block does not reset the backoff: requests cause those, and would then keep up their own rate. */
+    void onProgress(boolean hasFinalizedTransactions) {
+        if (hasFinalizedTransactions) {
+            timer.reset();
+        } else {
+            timer.postponeFirst();
+        }
     }
 
     void onTimer() {

@@ -92,6 +92,7 @@ final class ToolkitProtocol implements ConsensusProtocol {
         } else if (event instanceof EngineEvent.Finalized finalized) {
             replica.onFinalized(finalized.head(), finalized.hash());
             onFinalized(finalized.certificate());
+            retransmitter.onProgress(finalized.head().transactionCount() > 0);
         } else if (event instanceof EngineEvent.PeerConnected connected) {
             onConnected(connected.peer());
         } else if (event instanceof EngineEvent.Start start) {
@@ -204,7 +205,7 @@ final class ToolkitProtocol implements ConsensusProtocol {
         }
         if (isNewView || finalizer.decidedHeight() != lastDecidedHeight) {
             lastDecidedHeight = finalizer.decidedHeight();
-            retransmitter.onProgress();
+            retransmitter.onProgress(false);
             announceLeaders();
         }
     }

@@ -196,6 +196,18 @@ class ToolkitProtocolTest {
     }
 
     @Test
+    void onlyFinalTransactionsResetTheRetransmissionBackoff() {
+        probe.handle(new EngineEvent.PendingTransactions(2));
+        probe.fire(ToolkitTimers.RETRANSMIT);
+
+        probe.receive(1, votes(VoteStatement.of(TIMEOUT, ViewId.of(1)), 1, 2));
+        assertThat(probe.timers).containsEntry(ToolkitTimers.RETRANSMIT, 1000L);
+        probe.handle(new EngineEvent.Finalized(FIRST.header(), FIRST.hash(), Bytes.EMPTY, EPOCH));
+
+        assertThat(probe.timers).containsEntry(ToolkitTimers.RETRANSMIT, 500L);
+    }
+
+    @Test
     void theTimeoutGrowsWithFailedViewsAndEventuallyWaitsForAQuorum() {
         probe.handle(new EngineEvent.PendingTransactions(1));
         List<Long> timeouts = new ArrayList<>();

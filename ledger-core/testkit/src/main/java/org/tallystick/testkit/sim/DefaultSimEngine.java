@@ -35,8 +35,9 @@ record DefaultSimEngine(ConsensusEngine engine) implements SimEngine {
         if (fault.scope() == FaultType.Scope.CALLS) {
             return engine.certifiesHonestExecution();
         }
-        // a validator that forgets its votes may equivocate, which is a Byzantine fault
-        return (isByzantine() || !fault.costsVotes()) && SimEngine.super.tolerates(fault);
+        // forgetting a vote, or proposing a false time, is a Byzantine fault
+        boolean isByzantineFault = fault.costsVotes() || fault.scope() == FaultType.Scope.CLOCK;
+        return (isByzantine() || !isByzantineFault) && SimEngine.super.tolerates(fault);
     }
 
     @Override

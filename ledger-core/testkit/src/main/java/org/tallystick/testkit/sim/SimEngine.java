@@ -20,7 +20,7 @@ public interface SimEngine {
      * Adapts any engine, following its {@linkplain ConsensusEngine#faultModel fault model}.
      *
      * <ul>
-     *   <li>A crash-fault engine gets no twins, no Byzantine behaviour but silence, and no fault that loses votes.
+     *   <li>A crash-fault engine gets no twins, no Byzantine behaviour but silence, no wrong clock, and no fault that loses votes.
      *   <li>Nondeterministic and slow calls need {@link ConsensusEngine#certifiesHonestExecution}.
      *   <li>Governance changes need {@link ConsensusEngine#supportsReconfiguration}.
      *   <li>Once all faults are healed, a block must follow within 3 (f + 1) maximum view timeouts.
