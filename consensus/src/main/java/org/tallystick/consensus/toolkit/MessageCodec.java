@@ -81,7 +81,10 @@ public final class MessageCodec {
             votes.sets().forEach(set -> write(out, set));
             votes.block().ifPresent(block -> write(out, block));
         } else if (message instanceof ToolkitMessage.SyncRequest request) {
-            out.u8(SYNC_REQUEST).u64(request.finalHeight()).u16(request.known().size());
+            out.u8(SYNC_REQUEST)
+                    .u64(request.finalHeight())
+                    .u8(request.needsBlock() ? 1 : 0)
+                    .u16(request.known().size());
             request.known().forEach((statement, signers) -> {
                 write(out, statement);
                 write(out, signers);
@@ -146,11 +149,15 @@ public final class MessageCodec {
             }
             case SYNC_REQUEST -> {
                 long finalHeight = in.u64("final height");
+                int needsBlock = in.u8("flag");
+                if (needsBlock > 1) {
+                    throw new MalformedException("a flag is 0 or 1, not " + needsBlock);
+                }
                 Map<VoteStatement, BitSet> known = new LinkedHashMap<>();
                 for (int left = readCount(in); left > 0; left--) {
                     known.put(readStatement(in), readSigners(in));
                 }
-                yield new ToolkitMessage.SyncRequest(finalHeight, known);
+                yield new ToolkitMessage.SyncRequest(finalHeight, needsBlock == 1, known);
             }
             case BLOCK_REQUEST -> new ToolkitMessage.BlockRequest(in.hash("block"));
             case BLOCK_RESPONSE -> new ToolkitMessage.BlockResponse(readBlock(in));

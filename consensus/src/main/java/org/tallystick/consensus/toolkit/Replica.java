@@ -144,7 +144,7 @@ public final class Replica {
 
     /**
      * Returns a new block on a parent for the current view, once it is built; the rules run again then. No block is built while the
-     * ledger has no work. It is empty only if it is needed to finalize an earlier one, or if a peer is waiting for progress.
+     * ledger has no work. It is empty only if it is needed to finalize an earlier one, here or on a peer.
      */
     public Optional<ProposedBlock> build(Hash parent) {
         return canSign() ? blockProducer.build(pacemaker.view(), parent) : Optional.empty();

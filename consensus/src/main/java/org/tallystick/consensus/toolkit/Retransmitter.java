@@ -43,21 +43,21 @@ final class Retransmitter {
         }
     }
 
-    void onTimer() {
+    void onTimer(boolean needsBlock) {
         timer.onFired();
         effects.accept(new Effect.RebroadcastPending());
         if (replica.self() >= 0) {
-            effects.accept(replica.codec().broadcast(request()));
+            effects.accept(replica.codec().broadcast(request(needsBlock)));
         }
     }
 
-    ToolkitMessage.SyncRequest request() {
+    ToolkitMessage.SyncRequest request(boolean needsBlock) {
         Map<VoteStatement, BitSet> known = new LinkedHashMap<>();
         replica.votes().all().stream().limit(ToolkitMessage.Votes.MAX_SETS).forEach(set -> {
             BitSet signers = known.computeIfAbsent(set.statement(), statement -> new BitSet());
             set.signers().forEach(signers::set);
         });
-        return new ToolkitMessage.SyncRequest(replica.head().height(), known);
+        return new ToolkitMessage.SyncRequest(replica.head().height(), needsBlock, known);
     }
 
     void onRequest(int from, ToolkitMessage.SyncRequest request) {

@@ -117,7 +117,7 @@ final class ToolkitProtocol implements ConsensusProtocol {
         }
         heardInView.set(sender);
         if (message instanceof ToolkitMessage.SyncRequest request && mayRespond(sender)) {
-            if (request.finalHeight() >= finalizer.decidedHeight()) {
+            if (request.needsBlock() && request.finalHeight() >= finalizer.decidedHeight()) {
                 blockDueAfter = finalizer.decidedHeight();
             }
             retransmitter.onRequest(sender, request);
@@ -145,13 +145,13 @@ final class ToolkitProtocol implements ConsensusProtocol {
 
     private void onConnected(NodeId peer) {
         if (isActive() && replica.self() >= 0 && indexes.containsKey(peer)) {
-            replica.transmit(indexes.get(peer), retransmitter.request());
+            replica.transmit(indexes.get(peer), retransmitter.request(needsBlock()));
         }
     }
 
     private void onTimer(int timer) {
         switch (timer) {
-            case ToolkitTimers.RETRANSMIT -> retransmitter.onTimer();
+            case ToolkitTimers.RETRANSMIT -> retransmitter.onTimer(needsBlock());
             case ToolkitTimers.FETCH -> replica.blocks().onTimer();
             case ToolkitTimers.RATE_LIMIT -> responsesByPeer.clear();
             case ToolkitTimers.HEARTBEAT -> blockDueAfter = finalizer.decidedHeight();
@@ -228,9 +228,13 @@ final class ToolkitProtocol implements ConsensusProtocol {
         return replica.validator(replica.leader(view)).node();
     }
 
-    private BlockProducer.Demand demand() {
+    private boolean needsBlock() {
         long height = finalizer.decidedHeight();
-        if (blockDueAfter >= height || replica.pendingBlocks().hasTransactionsAbove(height)) {
+        return blockDueAfter >= height || replica.pendingBlocks().hasTransactionsAbove(height);
+    }
+
+    private BlockProducer.Demand demand() {
+        if (needsBlock()) {
             return BlockProducer.Demand.ANY_BLOCK;
         }
         return readyTransactions > 0 ? BlockProducer.Demand.TRANSACTIONS : BlockProducer.Demand.NONE;

@@ -62,7 +62,9 @@ class ToolkitProtocolTest {
     void aWaitingPeerMakesTheLeaderBuildAnEmptyBlock() {
         ToolkitProbe leader = new ToolkitProbe(1);
 
-        leader.receive(2, new ToolkitMessage.SyncRequest(0, Map.of()));
+        leader.receive(2, new ToolkitMessage.SyncRequest(0, false, Map.of()));
+        assertThat(leader.effects(Effect.Build.class)).isEmpty();
+        leader.receive(2, new ToolkitMessage.SyncRequest(0, true, Map.of()));
 
         assertThat(leader.effects(Effect.Build.class)).singleElement().matches(Effect.Build::evenIfEmpty);
     }
@@ -122,7 +124,7 @@ class ToolkitProtocolTest {
 
         probe.receive(1, proposal(block(1, GENESIS.hash(), 1, 2)));
         assertThat(probe.sent()).isEmpty();
-        probe.receive(3, new ToolkitMessage.SyncRequest(0, Map.of()));
+        probe.receive(3, new ToolkitMessage.SyncRequest(0, true, Map.of()));
         probe.receive(3, new ToolkitMessage.BlockRequest(FIRST.hash()));
 
         assertThat(probe.sent())
@@ -185,11 +187,12 @@ class ToolkitProtocolTest {
         probe.receive(1, proposal(FIRST));
         probe.effects.clear();
 
-        probe.receive(3, new ToolkitMessage.SyncRequest(0, Map.of(statement(VOTE, FIRST), BitSet.valueOf(new long[] {1
-        }))));
+        probe.receive(
+                3, new ToolkitMessage.SyncRequest(0, true, Map.of(statement(VOTE, FIRST), BitSet.valueOf(new long[] {1
+                }))));
         assertThat(probe.sent()).isEmpty();
         for (int i = 0; i < 100; i++) {
-            probe.receive(3, new ToolkitMessage.SyncRequest(0, Map.of()));
+            probe.receive(3, new ToolkitMessage.SyncRequest(0, true, Map.of()));
         }
 
         assertThat(probe.sent()).hasSizeBetween(1, 16);
@@ -218,7 +221,7 @@ class ToolkitProtocolTest {
         }
         assertThat(timeouts).containsExactly(1000L, 1000L, 1500L, 2000L, 2500L, 3000L, 3500L, 4000L);
 
-        probe.receive(2, new ToolkitMessage.SyncRequest(0, Map.of()));
+        probe.receive(2, new ToolkitMessage.SyncRequest(0, true, Map.of()));
 
         assertThat(probe.viewTimer()).isPresent();
     }
