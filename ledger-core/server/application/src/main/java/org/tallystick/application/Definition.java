@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.gateway.WebApplication.Document;
+import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeApplication;
 
 /**
@@ -35,6 +36,17 @@ public interface Definition extends Operations {
      * @param columns in lower case, each optionally followed by {@code " desc"}
      */
     void index(String table, String... columns);
+
+    /**
+     * Adds a source of work to the start screen of staff; see {@link WorkQueue}. Orders to approve are listed without one.
+     *
+     * @param access the rule of the operation that completes the tasks
+     * @param source receives the key of a staff member whom the rule accepts. It may block, runs concurrently and without a
+     *     request, and is called often, so count in SQL instead of reading every dossier.
+     */
+    default void pendingTasks(Access access, Function<AccountId, List<PendingTask>> source) {
+        kit().workQueue().add(access, source);
+    }
 
     /** Lets the staff with these roles see all orders and the journal. */
     void oversight(String... roles);

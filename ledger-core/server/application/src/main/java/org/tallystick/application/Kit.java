@@ -73,6 +73,9 @@ public interface Kit {
     /** The orders of the {@link #responsible()} organisation. */
     Orders orders();
 
+    /** The work that waits for staff. */
+    WorkQueue workQueue();
+
     /** The tables of the projection. */
     SqlTables lists();
 }

@@ -114,6 +114,9 @@ public final class KitOperations {
     /** A page of orders, with the cursor for the next page. */
     public record OrderPage(List<Summary> orders, Optional<Hash> next) {}
 
+    /** Requests the caller's {@link WorkQueue}. */
+    public record ListPendingTasks() implements Read<List<PendingTask>> {}
+
     /** Requests the status of an order or draft. Cheap enough to poll during execution. */
     public record OrderStanding(Hash order) implements Read<Summary> {}
 

@@ -175,6 +175,9 @@ public interface Orders {
     /** Returns the on-chain state of an order or draft, even if its calls are unknown. Needs no database. */
     Optional<Summary> summary(Hash order);
 
+    /** Returns the orders of all kinds that a second person has yet to approve. Needs no database. */
+    List<Summary> awaitingApproval();
+
     /** Returns the signed, unfinished orders of a kind. Needs no database. */
     List<Content> open(OrderKind kind);
 }

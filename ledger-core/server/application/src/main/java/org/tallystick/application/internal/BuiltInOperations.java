@@ -1,5 +1,6 @@
 package org.tallystick.application.internal;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -14,6 +15,7 @@ import org.tallystick.application.KitOperations.AccountNames;
 import org.tallystick.application.KitOperations.KitFacts;
 import org.tallystick.application.KitOperations.ListJournal;
 import org.tallystick.application.KitOperations.ListOrders;
+import org.tallystick.application.KitOperations.ListPendingTasks;
 import org.tallystick.application.KitOperations.OrderCalls;
 import org.tallystick.application.KitOperations.OrderStanding;
 import org.tallystick.application.KitOperations.ShowChange;
@@ -26,6 +28,7 @@ import org.tallystick.application.KitOperations.VersionChange;
 import org.tallystick.application.KitOperations.Visibility;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders;
+import org.tallystick.application.PendingTask;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
@@ -49,6 +52,10 @@ record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runna
 
         // Every write needs this, so it has no rate limit that unknown callers could exhaust. It costs one query.
         definition.read(AboutKit.class, Access.of(caller -> true), this::about);
+        definition.read(
+                ListPendingTasks.class,
+                Access.of(caller -> kit.personOf(caller).isPresent() && definition.hasStaffRole(caller)),
+                (operation, request) -> pendingTasks(request));
         definition.read(AccountNames.class, readers, (operation, request) -> names(operation));
         definition.read(
                 ListOrders.class, readers, (operation, request) -> lists.orders(operation, ordersHiddenFrom(request)));
@@ -87,6 +94,11 @@ record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runna
                         write.signed(),
                         write.signed().statement().order(),
                         new ApprovalsContract.Reject(write.signed())));
+    }
+
+    /** Tasks contain no personal data, so the dossiers that were counted for them are not journalled. */
+    private List<PendingTask> pendingTasks(Request request) {
+        return kit.seen().into(new HashSet<>(), () -> kit.workQueue().tasksOf(request.caller()));
     }
 
     private Department hiddenFrom(Request request) {

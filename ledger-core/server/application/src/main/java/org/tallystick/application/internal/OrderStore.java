@@ -108,6 +108,14 @@ final class OrderStore implements Orders {
     }
 
     @Override
+    public List<Summary> awaitingApproval() {
+        return tracked().stream()
+                .flatMap(id -> summary(id).stream())
+                .filter(summary -> summary.state() == Standing.PREPARED)
+                .toList();
+    }
+
+    @Override
     public List<Content> open(OrderKind kind) {
         return tracked().stream()
                 .flatMap(id -> summary(id).stream())

@@ -18,6 +18,7 @@ import org.tallystick.application.Orders;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Staff;
 import org.tallystick.application.Staff.StaffName;
+import org.tallystick.application.WorkQueue;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
@@ -39,6 +40,7 @@ final class RunningKit implements Kit {
     private final DossierKindRegistry dossierKinds = new DossierKindRegistry();
     private final DossierReadTracker readTracker = new DossierReadTracker();
     private final HandlerExceptionMapper exceptionMapper = new HandlerExceptionMapper();
+    private final WorkQueue workQueue = new WorkQueue(this);
     private final VersionReader reader;
     private final DossierWriter writer;
 
@@ -158,6 +160,11 @@ final class RunningKit implements Kit {
                 reader,
                 readTracker,
                 Optional.ofNullable(indexes.get(organisation)));
+    }
+
+    @Override
+    public WorkQueue workQueue() {
+        return workQueue;
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.tallystick.api.ProofResult;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Kit;
 import org.tallystick.application.SqlTables;
+import org.tallystick.application.WorkQueue;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -49,6 +50,7 @@ public final class HarnessKit implements Kit {
     private final TownHarnessLedger chain;
     private final String organisation;
     private final HarnessOrders orders;
+    private final WorkQueue workQueue = new WorkQueue(this);
     private String rootOfSecrets = "secret";
 
     /** The town's own. */
@@ -206,6 +208,11 @@ public final class HarnessKit implements Kit {
     @Override
     public Dossiers dossiersOf(String other) {
         return new HarnessDossiers(chain, other, organisation);
+    }
+
+    @Override
+    public WorkQueue workQueue() {
+        return workQueue;
     }
 
     @Override

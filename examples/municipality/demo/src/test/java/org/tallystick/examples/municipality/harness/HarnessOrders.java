@@ -115,6 +115,14 @@ record HarnessOrders(TownHarnessLedger ledger, HarnessDossiers dossiers, Map<Has
     }
 
     @Override
+    public List<Summary> awaitingApproval() {
+        return steps.keySet().stream()
+                .flatMap(id -> summary(id).stream())
+                .filter(summary -> summary.state() == Standing.PREPARED)
+                .toList();
+    }
+
+    @Override
     public List<Content> open(OrderKind kind) {
         return steps.keySet().stream()
                 .flatMap(order -> find(order).stream())

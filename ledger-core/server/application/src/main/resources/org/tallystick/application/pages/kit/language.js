@@ -11,7 +11,7 @@ import { formatsIn } from './formats.js';
  */
 
 /** Text keys for names sent by the server. They apply to every screen, whichever folder defines them. */
-const SHARED_KEY = /^(reason|note|orderKind|operation|dossier|field)\./;
+const SHARED_KEY = /^(reason|note|orderKind|operation|dossier|field|task)\./;
 
 /** Also captures a trailing full stop, if any. */
 const PLACEHOLDER = /\{(\w+)(?::(money|number|day|moment))?}(\.?)/g;
@@ -42,7 +42,7 @@ export function defineTexts(texts) {
 
 /**
  * Returns the label for a name sent by the server.
- * @param {'reason' | 'note' | 'orderKind' | 'operation' | 'dossier' | 'field'} group
+ * @param {'reason' | 'note' | 'orderKind' | 'operation' | 'dossier' | 'field' | 'task'} group
  * @param {string | undefined} name
  * @param {TextValues} [values]
  * @returns {string | undefined} undefined unless a folder that has been loaded has the key `group.name`
