@@ -10,7 +10,7 @@ const IMPORT_OF_T = /import \{[^}]*\bt\b[^}]*} from '([^']+)'/;
 const CALL = /\bt\(\s*'([^']+)'\s*(,?)/g;
 
 /** The server names these keys, so no module does. */
-const SHARED_KEY = /^(reason|note|orderKind|operation|dossier|field)\./;
+const SHARED_KEY = /^(reason|note|orderKind|operation|dossier|field|task)\./;
 
 const REJECTION = /\b(?:refuse|ensure)\([^;]*?'([A-Z]\w+)',?\s*\)/g;
 
