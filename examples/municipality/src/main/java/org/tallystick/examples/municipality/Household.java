@@ -42,6 +42,14 @@ public record Household(
             "bsn",
             household -> household.members().stream().map(Member::bsn).toList());
 
+    /** Finds the households in which a person is a parent. One person can be a parent in several. */
+    public static final Index<Household> BY_PARENT_BSN = Index.of(
+            Household.class,
+            "parent-bsn",
+            household -> Stream.of(Parent.values())
+                    .flatMap(parent -> household.bsnOf(parent).stream())
+                    .toList());
+
     /** Finds households by their IBAN. */
     public static final Index<Household> BY_IBAN = Index.of(
             Household.class,
@@ -63,6 +71,7 @@ public record Household(
             .guarded()
             .with(BY_CLIENT_NUMBER)
             .with(BY_BSN)
+            .with(BY_PARENT_BSN)
             .with(BY_IBAN)
             .with(BY_HOUSE)
             .with(BY_RIGHT)
@@ -74,11 +83,17 @@ public record Household(
      *
      * @param address where the letter goes, if not to that of the household
      * @param letter the random id of the present letter, which gets one code when it is first printed
+     * @param bsn identifies the parent when signing in; empty if the office does not know it. See {@link Household#bsnOf}.
      */
-    public record Guardian(String name, Optional<Address> address, AccountId letter) {
-        /** Creates a parent with a new letter id. */
+    public record Guardian(String name, Optional<Address> address, AccountId letter, Optional<String> bsn) {
+        /** Creates a parent with a new letter id and no BSN. */
         public static Guardian of(String name, Optional<Address> address) {
-            return new Guardian(name, address, new AccountId(Secrets.random()));
+            return new Guardian(name, address, new AccountId(Secrets.random()), Optional.empty());
+        }
+
+        /** Returns a copy with the given BSN. */
+        public Guardian withBsn(Optional<String> next) {
+            return new Guardian(name, address, letter, next);
         }
     }
 
@@ -124,6 +139,16 @@ public record Household(
     /** Returns the given parent, if present. */
     public Optional<Guardian> guardian(Parent parent) {
         return parents.stream().skip(parent.ordinal()).findFirst();
+    }
+
+    /** Returns a parent's BSN: the recorded one, or else that of the member who is this parent. */
+    public Optional<String> bsnOf(Parent parent) {
+        return guardian(parent)
+                .flatMap(Guardian::bsn)
+                .or(() -> members.stream()
+                        .filter(member -> member.self().equals(Optional.of(parent)))
+                        .map(Member::bsn)
+                        .findFirst());
     }
 
     /** Returns the parents whose letters activate a member's entitlements. */

@@ -33,6 +33,11 @@ public final class Households {
             return household.value().guardian(parent).orElseThrow();
         }
 
+        /** The parent's BSN, if the office knows it. */
+        public Optional<String> bsn() {
+            return household.value().bsnOf(parent);
+        }
+
         /** The members for whom the parent acts. */
         public List<Member> members() {
             return household.value().membersOf(parent);
@@ -60,6 +65,14 @@ public final class Households {
     /** Finds a household by a member's BSN. */
     public Optional<Version<Household>> byBsn(String bsn) {
         return first(Household.BY_BSN, bsn);
+    }
+
+    /** Returns a person's place in each household in which that person is a parent. */
+    public List<Addressee> byParentBsn(String bsn) {
+        return kit.dossiers().lookup(Household.BY_PARENT_BSN, bsn).stream()
+                .flatMap(Households::addressees)
+                .filter(addressee -> addressee.bsn().equals(Optional.of(bsn)))
+                .toList();
     }
 
     /** Returns an entitlement's beneficiary; empty once the household is erased. */

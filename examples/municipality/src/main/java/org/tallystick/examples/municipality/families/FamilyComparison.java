@@ -74,6 +74,7 @@ final class FamilyComparison {
             return;
         }
         Household household = isNew() ? newHousehold() : updated(known.orElseThrow());
+        household = withParentBsns(household);
         noteOtherParents(household);
         for (ListedPerson person : people) {
             household = merge(household, person);
@@ -144,7 +145,7 @@ final class FamilyComparison {
         List<Guardian> parents = new ArrayList<>(old.parents());
         if (!hasSameName(old)) {
             Guardian head = parents.get(0);
-            parents.set(0, new Guardian(first.parent(), head.address(), head.letter()));
+            parents.set(0, new Guardian(first.parent(), head.address(), head.letter(), head.bsn()));
         }
         Household next = new Household(
                 old.clientNumber(),
@@ -164,6 +165,28 @@ final class FamilyComparison {
         note(first, old.name(), Aspect.INCOME, old.income(), next.income());
         noteMissingChildren(old);
         return next;
+    }
+
+    /** Fills in a parent's missing BSN if the rows with that parent's name agree on it. Never replaces a known one. */
+    private Household withParentBsns(Household household) {
+        List<Guardian> parents = new ArrayList<>(household.parents());
+        for (int index = 0; index < parents.size(); index++) {
+            Guardian parent = parents.get(index);
+            List<String> listed = people.stream()
+                    .filter(person -> PersonalDetails.isSame(person.parent(), parent.name()))
+                    .flatMap(person -> person.parentBsn().stream())
+                    .distinct()
+                    .toList();
+            Optional<String> bsn = listed.stream().findFirst();
+            boolean isFree = parents.stream().noneMatch(other -> other.bsn().equals(bsn));
+            if (listed.size() == 1
+                    && isFree
+                    && household.bsnOf(Parent.values()[index]).isEmpty()) {
+                parents.set(index, parent.withBsn(bsn));
+                changes.add(first.change(parent.name(), Aspect.PARENT_BSN, "", listed.get(0)));
+            }
+        }
+        return household.withParents(List.copyOf(parents));
     }
 
     static String ibanOf(Household household) {

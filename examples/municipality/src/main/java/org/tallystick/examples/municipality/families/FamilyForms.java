@@ -59,6 +59,7 @@ record FamilyForms(BiFunction<String, Optional<Address>, Guardian> newGuardian, 
                 members.size() <= PersonalDetails.MAX_MEMBERS, "TooManyMembers", "max", PersonalDetails.MAX_MEMBERS);
         Operation.require(
                 areDistinct(members.stream().map(Member::bsn))
+                        && areDistinct(Stream.of(Parent.values()).flatMap(parent -> household.bsnOf(parent).stream()))
                         && areDistinct(members.stream().map(Member::salt))
                         && areDistinct(
                                 members.stream().map(member -> PersonalDetails.folded(member.name()) + member.born())),
@@ -69,7 +70,10 @@ record FamilyForms(BiFunction<String, Optional<Address>, Guardian> newGuardian, 
                 areDistinct(adults.stream().map(Member::self))
                         && adults.stream()
                                 .allMatch(adult -> adult.self()
-                                        .flatMap(household::guardian)
+                                        .filter(parent ->
+                                                household.guardian(parent).isPresent())
+                                        .flatMap(household::bsnOf)
+                                        .filter(adult.bsn()::equals)
                                         .isPresent())
                         && adults.stream().allMatch(adult -> PersonalDetails.isAdult(adult.born(), today)),
                 "BadAdult");
@@ -82,9 +86,11 @@ record FamilyForms(BiFunction<String, Optional<Address>, Guardian> newGuardian, 
     private Guardian guardian(ParentForm form, Optional<Guardian> before) {
         String name = need(PersonalDetails.name(form.name()), "BadName");
         Optional<Address> address = form.address().isBlank() ? Optional.empty() : Optional.of(address(form.address()));
-        return before.filter(unused -> !form.isOtherPerson())
-                .map(old -> new Guardian(name, address, old.letter()))
-                .orElseGet(() -> newGuardian.apply(name, address));
+        Optional<String> bsn = form.bsn().map(typed -> need(CellValues.bsn(typed), "BadBsn"));
+        return before.filter(old -> !form.isOtherPerson()
+                        && (old.bsn().isEmpty() || old.bsn().equals(bsn)))
+                .map(old -> new Guardian(name, address, old.letter(), bsn))
+                .orElseGet(() -> newGuardian.apply(name, address).withBsn(bsn));
     }
 
     private Member member(MemberForm form, Optional<Household> before) {

@@ -56,7 +56,7 @@ public final class FamilyOperations {
             Optional<Long> erasure) {}
 
     /** A letter recipient, with an address if it differs from the family's. */
-    public record ParentView(Parent parent, String name, Optional<Address> address) {}
+    public record ParentView(Parent parent, String name, Optional<Address> address, Optional<String> bsn) {}
 
     /** A child, or an adult who is one of the parents. */
     public record MemberView(String bsn, String name, LocalDate born, Optional<Parent> self, List<RightView> rights) {}
@@ -114,9 +114,15 @@ public final class FamilyOperations {
      *
      * @param address empty to use the family's address
      * @param isOtherPerson whether this person replaces the previous parent, whose letter and phone then stop working
+     * @param bsn lets the parent sign in. Changing or removing a known BSN counts as replacing the parent.
      */
     public record ParentForm(
-            @MaxBytes(400) String name, @MaxBytes(400) String address, boolean isOtherPerson) {}
+            @MaxBytes(400) String name, @MaxBytes(400) String address, boolean isOtherPerson, Optional<String> bsn) {
+        /** Creates a parent whose BSN is not known. */
+        public ParentForm(String name, String address, boolean isOtherPerson) {
+            this(name, address, isOtherPerson, Optional.empty());
+        }
+    }
 
     /** A member. For an existing member, {@code knownAs} is the current BSN. */
     public record MemberForm(

@@ -37,6 +37,9 @@ record FamilyViews(Town town) {
         List<Version<Household>> found = new ArrayList<>();
         PersonalDetails.clientNumber(search).flatMap(households::byClientNumber).ifPresent(found::add);
         CellValues.bsn(search).flatMap(households::byBsn).ifPresent(found::add);
+        CellValues.bsn(search).stream()
+                .flatMap(bsn -> households.byParentBsn(bsn).stream())
+                .forEach(parent -> found.add(parent.household()));
         if (Iban.check(search).isEmpty()) {
             found.addAll(town.dossiers()
                     .lookup(Household.BY_IBAN, new Iban(search).value(), 0, MAX_RESULTS)
@@ -63,7 +66,7 @@ record FamilyViews(Town town) {
         Household household = version.value();
         List<ParentView> parents = Stream.of(Parent.values())
                 .flatMap(parent -> household.guardian(parent).stream()
-                        .map(guardian -> new ParentView(parent, guardian.name(), guardian.address())))
+                        .map(guardian -> new ParentView(parent, guardian.name(), guardian.address(), guardian.bsn())))
                 .toList();
         return new FamilyView(
                 id,

@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.application.Orders.Adoption;
 import org.tallystick.application.Orders.Note;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.BankAccount;
 import org.tallystick.examples.municipality.Household;
@@ -36,6 +38,7 @@ final class HouseholdNotes {
                 true,
                 adoptions,
                 changed((old, next) -> !letters(old).containsAll(letters(next))));
+        add(notes, "families.signIn", true, adoptions, changed(HouseholdNotes::addsParentBsn));
         add(notes, "families.addresses", true, adoptions, changed(HouseholdNotes::changesAddress));
         add(
                 notes,
@@ -74,6 +77,12 @@ final class HouseholdNotes {
                 .anyMatch(was -> next.members().stream()
                         .anyMatch(member -> member.salt().equals(was.salt())
                                 && !member.bsn().equals(was.bsn())));
+    }
+
+    private static boolean addsParentBsn(Household old, Household next) {
+        return Stream.of(Parent.values())
+                .anyMatch(parent ->
+                        next.bsnOf(parent).isPresent() && !next.bsnOf(parent).equals(old.bsnOf(parent)));
     }
 
     private static boolean changesAddress(Household old, Household next) {

@@ -14,6 +14,7 @@ final class ListColumns {
     static final String NUMBER = "clientNumber";
     static final String NAME = "name";
     static final String SECOND_PARENT = "secondParent";
+    static final String PARENT_BSN = "parentBsn";
     static final String ADDRESS = "address";
     static final String IBAN = "iban";
     static final String INCOME = "income";
@@ -28,6 +29,8 @@ final class ListColumns {
             ListField.of(NUMBER, "klantnummer", "cliëntnummer", "klantnr", "dossiernummer", "client number"),
             ListField.name(),
             ListField.of(SECOND_PARENT, "tweede ouder", "naam tweede ouder", "partner", "naam partner", "second parent")
+                    .optional(),
+            ListField.of(PARENT_BSN, "bsn ouder", "bsn aanvrager", "bsn parent", "parent bsn")
                     .optional(),
             ListField.address(),
             ListField.iban().optional(),

@@ -71,7 +71,8 @@ public final class ListOperations {
         BORN,
         ADDRESS,
         IBAN,
-        INCOME
+        INCOME,
+        PARENT_BSN
     }
 
     /** An old and a new value. {@code before} is empty for additions. */

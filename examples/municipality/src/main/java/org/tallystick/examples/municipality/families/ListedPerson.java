@@ -17,6 +17,7 @@ import org.tallystick.officefiles.lists.CellValues.ListedDate;
  * A line of a list whose values could all be read.
  *
  * @param parent the name in the parent's column
+ * @param parentBsn the BSN of that parent, if the list gives it
  * @param iban empty if the list gives none
  * @param name of the child, or of the adult
  * @param isAdultBeneficiary whether the line is about a parent, and not about a child
@@ -26,6 +27,7 @@ record ListedPerson(
         int line,
         String clientNumber,
         String parent,
+        Optional<String> parentBsn,
         Optional<String> secondParent,
         Address address,
         String iban,
@@ -77,6 +79,7 @@ record ListedPerson(
                 line,
                 number,
                 parent,
+                optionalBsn(cells.apply(ListColumns.PARENT_BSN)),
                 second,
                 need(PersonalDetails.address(cells.apply(ListColumns.ADDRESS)), Finding.BAD_ADDRESS),
                 iban(cells.apply(ListColumns.IBAN)),
@@ -92,6 +95,10 @@ record ListedPerson(
 
     private static Optional<String> optionalName(String cell) throws Unreadable {
         return cell.matches("-?") ? Optional.empty() : Optional.of(need(PersonalDetails.name(cell), Finding.BAD_NAME));
+    }
+
+    private static Optional<String> optionalBsn(String cell) throws Unreadable {
+        return cell.matches("-?") ? Optional.empty() : Optional.of(need(CellValues.bsn(cell), Finding.BAD_BSN));
     }
 
     private static String iban(String cell) throws Unreadable {

@@ -138,7 +138,8 @@ final class LetterOrders {
         List<Guardian> parents = new ArrayList<>(old.household().value().parents());
         parents.set(
                 requested.parent().ordinal(),
-                Guardian.of(old.guardian().name(), old.guardian().address()));
+                Guardian.of(old.guardian().name(), old.guardian().address())
+                        .withBsn(old.guardian().bsn()));
         Version<Household> draft =
                 request.draft(old.household().revise(old.household().value().withParents(parents)));
         Addressee next = new Addressee(draft, requested.parent());

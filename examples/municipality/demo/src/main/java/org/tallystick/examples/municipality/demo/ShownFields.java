@@ -44,7 +44,7 @@ final class ShownFields {
 
     private Guardian guardian(String at) {
         AccountId letter = new AccountId(Hash.fromHex(text(at + "letter")));
-        return new Guardian(text(at + "name"), address(at + "address."), letter);
+        return new Guardian(text(at + "name"), address(at + "address."), letter, optional(at + "bsn"));
     }
 
     private Member member(String at) {

@@ -60,6 +60,24 @@ class FamilyFormsTest {
     }
 
     @Test
+    void addingAParentsBsnWarnsAndChangingItReplacesTheLetter() {
+        MemberForm child = new MemberForm(Optional.of("999990019"), "999990019", "Zoë", BORN, Optional.empty());
+        Household before = withRight();
+        ParentForm known = new ParentForm("A. Bakker", "", false, Optional.of("999990020"));
+        Household added = forms.read(family(known, child), Optional.of(before));
+        assertThat(added.bsnOf(Parent.FIRST)).contains("999990020");
+        assertThat(HouseholdNotes.of(List.of(new Adoption<>(Optional.of(version(before)), version(added)))))
+                .extracting(Note::key)
+                .containsExactly("families.signIn");
+        ParentForm other = new ParentForm("A. Bakker", "", false, Optional.of("999990032"));
+        assertThat(forms.read(family(other, child), Optional.of(added))
+                        .parents()
+                        .get(0)
+                        .letter())
+                .isNotEqualTo(added.parents().get(0).letter());
+    }
+
+    @Test
     void aCorrectedBsnKeepsItsRightsAndOnlyAnotherPersonGetsAnotherLetter() {
         Household before = withRight();
         MemberForm corrected = new MemberForm(Optional.of("999990019"), "999990020", "Zoë", BORN, Optional.empty());

@@ -89,6 +89,7 @@ export default {
   'form.iban': 'IBAN, if known',
   'form.firstParent': 'First parent, or single adult',
   'form.addParent': 'Add a second parent',
+  'form.parentBsn': 'Parent’s BSN for signing in, if known',
   'form.letterTo': 'Address for letters, if it differs',
   'form.otherPerson': 'This is another person. The earlier letter and phone stop working.',
   'form.howToRemove': 'Empty the name to remove this parent.',
@@ -138,6 +139,7 @@ export default {
   'column.iban': 'IBAN',
   'column.income': 'Income in %',
   'column.child': 'Child',
+  'column.parentBsn': 'BSN of the parent',
   'column.bsn': 'BSN',
   'column.born': 'Date of birth',
   'column.childCount': 'Number of children',
@@ -175,6 +177,7 @@ export default {
   'aspect.NAME': 'Name',
   'aspect.BORN': 'Date of birth',
   'aspect.ADDRESS': 'Address',
+  'aspect.PARENT_BSN': 'BSN of the parent',
   'aspect.IBAN': 'Bank account',
   'aspect.INCOME': 'Income in %',
 
@@ -297,6 +300,7 @@ export default {
   'note.families.sharedAccount':
     '{count:number} families share their bank account with another in this order: {names}.',
   'note.families.bsns': 'A BSN changes, and the old one could get a right again: {names}.',
+  'note.families.signIn': 'The person with a newly entered BSN can sign in and spend the credit of {names}.',
   'note.families.parents': 'Another person gets a letter, and can spend the credit of {names}.',
   'note.families.addresses': 'Changed addresses: {count:number}. Letters with codes will go there: {names}.',
   'note.families.renamed': 'Parents with another name: {count:number}. Now {names}.',

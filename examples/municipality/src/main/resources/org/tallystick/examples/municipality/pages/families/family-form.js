@@ -70,6 +70,7 @@ function parentFields(index, family) {
   const parent = family?.parents[index];
   const fields = [
     inputField(t('common.name'), `parent${index}`, { value: parent?.name, required: index === 0, maxlength: MAX_NAME }),
+    inputField(t('form.parentBsn'), `parentBsn${index}`, { value: parent?.bsn, required: false, inputmode: 'numeric' }),
     inputField(t('form.letterTo'), `letterTo${index}`, {
       value: parent?.address && addressText(parent.address),
       required: false,
@@ -133,6 +134,7 @@ function typedFamily(values) {
     .map((index) => ({
       name: values[`parent${index}`],
       address: values[`letterTo${index}`],
+      bsn: values[`parentBsn${index}`].trim() || undefined,
       isOtherPerson: `other${index}` in values,
     }));
   const members = Object.keys(values)

@@ -17,6 +17,7 @@ const EXAMPLE_FILE = 'families/example.csv';
 const FIELDS = /** @type {const} */ ([
   'clientNumber',
   'name',
+  'parentBsn',
   'secondParent',
   'address',
   'iban',

@@ -90,6 +90,7 @@ export default {
   'form.iban': 'IBAN, als dat bekend is',
   'form.firstParent': 'Eerste ouder, of alleenstaande',
   'form.addParent': 'Tweede ouder toevoegen',
+  'form.parentBsn': 'BSN van de ouder om in te loggen, als dat bekend is',
   'form.letterTo': 'Adres voor brieven, als dat afwijkt',
   'form.otherPerson': 'Dit is een andere persoon. De eerdere brief en telefoon werken dan niet meer.',
   'form.howToRemove': 'Maak de naam leeg om deze ouder te verwijderen.',
@@ -139,6 +140,7 @@ export default {
   'column.iban': 'IBAN',
   'column.income': 'Inkomen in %',
   'column.child': 'Kind',
+  'column.parentBsn': 'BSN van de ouder',
   'column.bsn': 'BSN',
   'column.born': 'Geboortedatum',
   'column.childCount': 'Aantal kinderen',
@@ -179,6 +181,7 @@ export default {
   'aspect.NAME': 'Naam',
   'aspect.BORN': 'Geboortedatum',
   'aspect.ADDRESS': 'Adres',
+  'aspect.PARENT_BSN': 'BSN van de ouder',
   'aspect.IBAN': 'Bankrekening',
   'aspect.INCOME': 'Inkomen in %',
 
@@ -301,6 +304,7 @@ export default {
   'note.families.sharedAccount':
     '{count:number} gezinnen delen hun bankrekening met een ander in deze opdracht: {names}.',
   'note.families.bsns': 'Een BSN wijzigt, en het oude kan opnieuw tegoed krijgen: {names}.',
+  'note.families.signIn': 'De persoon met een nieuw ingevuld BSN kan inloggen en het tegoed uitgeven van {names}.',
   'note.families.parents': 'Een andere persoon krijgt een brief, en kan het tegoed uitgeven van {names}.',
   'note.families.addresses': 'Gewijzigde adressen: {count:number}. Brieven met codes gaan daarheen: {names}.',
   'note.families.renamed': 'Ouders met een andere naam: {count:number}. Nu {names}.',

@@ -16,7 +16,7 @@ import { familyPart as requests } from '../requests/screens.js';
  * @property {string} [iban]
  * @property {string} [accountHolder]
  * @property {number} income
- * @property {{parent: 'FIRST' | 'SECOND', name: string, address?: Address}[]} parents
+ * @property {{parent: 'FIRST' | 'SECOND', name: string, address?: Address, bsn?: string}[]} parents
  * @property {Member[]} members
  * @property {boolean} hasDraft
  * @property {number} [erasure]
