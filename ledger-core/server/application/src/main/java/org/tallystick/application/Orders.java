@@ -135,6 +135,7 @@ public interface Orders {
      * @param notes derives messages from the calls, each time that the order is shown; also at an auditor's node
      * @param onEnded runs at least once after the order {@linkplain Standing#hasEnded() has ended}, and again until it returns
      *     normally. So it must be idempotent.
+     * @param approverCheck runs before the service relays an approval, and may reject the operation
      */
     record OrderKind(
             String name,
@@ -142,30 +143,46 @@ public interface Orders {
             String approverRole,
             Duration openFor,
             Function<Content, List<Note>> notes,
-            BiConsumer<Content, Clerk> onEnded) {
+            BiConsumer<Content, Clerk> onEnded,
+            BiConsumer<Content, Staff> approverCheck) {
         /** Creates a kind that any two persons with the role can sign within 14 days. */
         public static OrderKind of(String name, String role) {
-            return new OrderKind(name, role, role, Duration.ofDays(14), order -> List.of(), (order, clerk) -> {});
+            return new OrderKind(
+                    name,
+                    role,
+                    role,
+                    Duration.ofDays(14),
+                    order -> List.of(),
+                    (order, clerk) -> {},
+                    (order, staff) -> {});
         }
 
         /** Returns a copy with a different approver role. */
         public OrderKind approvedBy(String other) {
-            return new OrderKind(name, role, other, openFor, notes, onEnded);
+            return new OrderKind(name, role, other, openFor, notes, onEnded, approverCheck);
         }
 
         /** Returns a copy with a different validity period. */
         public OrderKind openFor(Duration time) {
-            return new OrderKind(name, role, approverRole, time, notes, onEnded);
+            return new OrderKind(name, role, approverRole, time, notes, onEnded, approverCheck);
         }
 
         /** Returns a copy with the application's notes and warnings. */
         public OrderKind notes(Function<Content, List<Note>> describer) {
-            return new OrderKind(name, role, approverRole, openFor, describer, onEnded);
+            return new OrderKind(name, role, approverRole, openFor, describer, onEnded, approverCheck);
         }
 
         /** Returns a copy with a completion callback. */
         public OrderKind onEnded(BiConsumer<Content, Clerk> hook) {
-            return new OrderKind(name, role, approverRole, openFor, notes, hook);
+            return new OrderKind(name, role, approverRole, openFor, notes, hook, approverCheck);
+        }
+
+        /**
+         * Returns a copy with a check of the approver, such as for a conflict of interest. Only the service enforces it: the
+         * contract requires just the role and a second person.
+         */
+        public OrderKind checkApprover(BiConsumer<Content, Staff> check) {
+            return new OrderKind(name, role, approverRole, openFor, notes, onEnded, check);
         }
     }
 

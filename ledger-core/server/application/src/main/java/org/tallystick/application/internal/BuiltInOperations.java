@@ -84,6 +84,7 @@ record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runna
         definition.act(SubmitApproval.class, signatories, (write, request) -> {
             Hash order = write.signed().statement().order();
             requireCalls(order);
+            checkApprover(order, request);
             relay(request, write.signed(), order, new ApprovalsContract.Approve(write.signed()));
         });
         definition.act(
@@ -94,6 +95,14 @@ record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runna
                         write.signed(),
                         write.signed().statement().order(),
                         new ApprovalsContract.Reject(write.signed())));
+    }
+
+    private void checkApprover(Hash order, Request request) {
+        kit.orders()
+                .find(order)
+                .ifPresent(content -> kit.orderKind(content.summary().kind())
+                        .ifPresent(kind -> kind.approverCheck()
+                                .accept(content, request.staff().orElseThrow())));
     }
 
     /** Tasks contain no personal data, so the dossiers that were counted for them are not journalled. */

@@ -79,6 +79,11 @@ public final class HarnessService implements Definition {
 
     /** Approves and runs an order. Returns the reasons of the steps that have failed. */
     public List<String> approve(AccountId approver, Draft order) {
+        Content content = content(order);
+        new HarnessRequest(kit, kinds, approver, List.of())
+                .staff()
+                .ifPresent(staff ->
+                        orderKinds.get(content.summary().kind()).approverCheck().accept(content, staff));
         kit.orders().approve(approver, order.draftOrder());
         end(order);
         return kit.orders().failures(order.draftOrder());
