@@ -76,6 +76,11 @@ public interface Kit {
     /** The work that waits for staff. */
     WorkQueue workQueue();
 
+    /** The outbox for e-mail. */
+    default Notifications notifications() {
+        return new Notifications(this);
+    }
+
     /** The tables of the projection. */
     SqlTables lists();
 }

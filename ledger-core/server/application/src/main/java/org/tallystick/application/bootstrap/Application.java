@@ -6,6 +6,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.application.Definition;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.KitOptions;
+import org.tallystick.application.Notifications;
 import org.tallystick.application.internal.ApplicationService;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.contract.Call;
@@ -89,6 +90,7 @@ public abstract class Application implements NodeApplication {
             if (hasStaff()) {
                 StaffSignIn.fromSettings(setup.values()).install(application);
             }
+            application.department(List.of(), () -> application.keep(Notifications.KIND));
             define(application);
         });
     }

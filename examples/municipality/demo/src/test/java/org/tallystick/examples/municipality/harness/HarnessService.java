@@ -20,6 +20,7 @@ import org.tallystick.application.Clerk;
 import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Kit;
+import org.tallystick.application.Notifications;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Operations.Handler;
 import org.tallystick.application.Orders.Content;
@@ -54,6 +55,7 @@ public final class HarnessService implements Definition {
     public HarnessService(HarnessKit kit, Map<String, String> options) {
         this.kit = kit;
         this.values = new HarnessValues(options);
+        keep(Notifications.KIND);
     }
 
     /** Runs a caller's operation. Any order that it drafts is signed immediately. */

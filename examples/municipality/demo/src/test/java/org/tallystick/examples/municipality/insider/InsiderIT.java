@@ -1,0 +1,14 @@
+package org.tallystick.examples.municipality.insider;
+
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Attacks by employees and by other people with legitimate access, against real nodes over HTTP. Each must be rejected, or lead
+ * to the correct value. The cases of each subject are in a class of their own, and share the {@link InsiderTown}.
+ */
+@Timeout(600)
+class InsiderIT {
+    @Nested
+    class SpotChecks extends SpotCheckCases {}
+}
