@@ -18,16 +18,16 @@ const MINUTE = 60_000;
 /**
  * Relays that prove one poll.
  * @param {string} phase
- * @param {{isFixed?: boolean, isListed?: boolean, vote?: object, hasBegun?: boolean}} [facts]
+ * @param {{isFixed?: boolean, isListed?: boolean, isCancelled?: boolean, vote?: object, hasBegun?: boolean}} [facts]
  * @returns {any}
  */
-function relaysOf(phase, { isFixed = true, isListed = true, vote, hasBegun = true } = {}) {
+function relaysOf(phase, { isFixed = true, isListed = true, isCancelled = false, vote, hasBegun = true } = {}) {
   const election = isFixed ? { uuid: POLL } : undefined;
   const poll = { head: { poll: POLL, phase }, election };
   return {
     findPoll: async () => (isListed ? POLL : undefined),
     provePoll: async (/** @type {string} */ id) => (id === POLL ? poll : undefined),
-    proveVoter: async () => ({ isListed, vote }),
+    proveVoter: async () => ({ isListed, isCancelled, vote }),
     takesBallots: async () => hasBegun,
     cast: async () => vote,
   };
@@ -40,6 +40,8 @@ test('each phase of a poll tells a voter where the code stands', async () => {
     [relaysOf('WITHDRAWN'), 'cancelled'],
     [relaysOf('OPEN', { hasBegun: false }), 'notYetOpen'],
     [relaysOf('OPEN'), 'open'],
+    [relaysOf('OPEN', { isCancelled: true }), 'codeCancelled'],
+    [relaysOf('ANNULLED', { vote: VOTE }), 'annulled'],
     [relaysOf('OPEN', { vote: VOTE }), 'used'],
     [relaysOf('CLOSED', { vote: VOTE }), 'counting'],
     [relaysOf('COUNTED', { vote: VOTE }), 'counted'],

@@ -19,6 +19,7 @@ import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.AlreadyUsed;
 import org.tallystick.ballot.contract.PollRecords.BallotOf;
 import org.tallystick.ballot.contract.PollRecords.Cast;
+import org.tallystick.ballot.contract.PollRecords.CredentialCancelled;
 import org.tallystick.ballot.contract.PollRecords.DeadlineOf;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
@@ -166,6 +167,8 @@ final class BallotIntake {
             int number = voter.get().vote().get().number();
             boolean isSame = ledger.query(new BallotOf(head.poll(), number)).equals(Optional.of(ballot));
             return Optional.of(isSame ? Verdict.RECORDED : Verdict.ALREADY_USED);
+        } else if (voter.get().cancelled().isPresent()) {
+            return Optional.of(Verdict.CANCELLED);
         }
         Instant now = clock.instant();
         if (head.phase() != Phase.OPEN || !now.isBefore(ledger.query(new DeadlineOf(head.poll(), now)))) {
@@ -256,6 +259,8 @@ final class BallotIntake {
     private Verdict verdictAfter(String poll, Reason revert) {
         if (revert instanceof AlreadyUsed) {
             return Verdict.ALREADY_USED;
+        } else if (revert instanceof CredentialCancelled) {
+            return Verdict.CANCELLED;
         } else if (revert instanceof TooLate || revert instanceof WrongPhase) {
             return Verdict.CLOSED;
         } else if (revert instanceof TooEarly) {

@@ -37,6 +37,7 @@ public final class Registrar {
         this.batches = Batch.chain(sorted);
         this.list = new CredentialList(
                 sorted.size(),
+                0,
                 RecordJson.hash(RecordJson.points(sorted)),
                 batches.get(0).link());
     }
@@ -116,6 +117,11 @@ public final class Registrar {
         return list;
     }
 
+    /** Like {@link #list()}, for a list of which {@code spares} codes are withheld as replacements. */
+    public CredentialList list(int spares) {
+        return new CredentialList(list.size(), spares, list.hash(), list.firstLink());
+    }
+
     /** Returns the calls that publish the list, in order. The head's {@code listed} is the number of credentials published so far. */
     public List<ListCredentials> calls() {
         return batches.stream().map(batch -> new ListCredentials(poll, batch)).toList();
@@ -129,7 +135,9 @@ public final class Registrar {
      * @throws LedgerException if the terms name another list, or a call does not succeed
      */
     public void upload(Ledger ledger, AccountClient sender) throws InterruptedException {
-        if (!ledger.state().queryBlocking(new TermsOf(poll)).credentials().equals(list)) {
+        CredentialList approved =
+                ledger.state().queryBlocking(new TermsOf(poll)).credentials();
+        if (!approved.equals(list(approved.spares()))) {
             throw new LedgerException("the terms of the poll " + poll + " name another list of credentials");
         }
         int listed = listedOn(ledger);

@@ -66,6 +66,7 @@ public final class Relay implements LedgerService {
         CLOSED("the poll takes no more ballots"),
         NOT_LISTED("the code is not on the poll's list"),
         ALREADY_USED("the code has cast another ballot, and the first is final"),
+        CANCELLED("the organiser has cancelled the code"),
         FALSE_SIGNATURE("the ballot is not signed with its code"),
         FALSE_PROOF("the ballot does not prove that it follows the rules"),
         TOO_MANY_TRIES("this relay has had too many false ballots of the code; try another relay"),

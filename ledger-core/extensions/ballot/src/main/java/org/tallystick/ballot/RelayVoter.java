@@ -111,12 +111,12 @@ public final class RelayVoter {
     }
 
     /**
-     * Returns the row of a code; empty if the poll opened without it. Relays are queried until one proves a vote, because a row
-     * without one may be stale.
+     * Returns the row of a code; empty if the poll opened without it. Relays are queried until one proves a vote or a
+     * cancellation, because any other row may be stale.
      */
     public Optional<Voter> find(String poll, String code) throws IOException {
         Bytes credential = VoterCodes.credentialOf(poll, code);
-        return best(relay -> rowAt(relay, poll, credential), row -> voteIn(row).isPresent());
+        return best(relay -> rowAt(relay, poll, credential), RelayVoter::isFinal);
     }
 
     /** Until the election is finalized the list can be incomplete, so an absent row proves nothing. */
@@ -166,12 +166,12 @@ public final class RelayVoter {
             verdicts.add(relay.cast(election.uuid(), ballot));
             return rowAt(relay, election.uuid(), Election.credential(ballot)).value();
         };
-        List<Optional<Voter>> rows = collectResponses(
-                relays, attempt, row -> row.isEmpty() || voteIn(row).isPresent());
-        Optional<Vote> vote = rows.get(rows.size() - 1)
-                .orElseThrow(() -> new BallotRejectedException(Verdict.NOT_LISTED))
-                .vote();
-        if (vote.isEmpty()) {
+        List<Optional<Voter>> rows = collectResponses(relays, attempt, row -> row.isEmpty() || isFinal(row));
+        Voter voter = rows.get(rows.size() - 1).orElseThrow(() -> new BallotRejectedException(Verdict.NOT_LISTED));
+        Optional<Vote> vote = voter.vote();
+        if (voter.cancelled().isPresent()) {
+            throw new BallotRejectedException(Verdict.CANCELLED);
+        } else if (vote.isEmpty()) {
             if (verdicts.stream().distinct().count() == 1 && isCredibleRejection(verdicts.get(0), election, ballot)) {
                 throw new BallotRejectedException(verdicts.get(0));
             }
@@ -207,8 +207,9 @@ public final class RelayVoter {
                 .tracker();
     }
 
-    private static Optional<Vote> voteIn(Optional<Voter> row) {
-        return row.flatMap(Voter::vote);
+    private static boolean isFinal(Optional<Voter> row) {
+        return row.flatMap(Voter::vote).isPresent()
+                || row.flatMap(Voter::cancelled).isPresent();
     }
 
     /** Returns the first proven value that satisfies the predicate, or else the value from the latest block. */

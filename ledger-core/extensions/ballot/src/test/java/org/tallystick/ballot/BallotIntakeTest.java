@@ -22,6 +22,7 @@ import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollRecords.AlreadyUsed;
 import org.tallystick.ballot.contract.PollRecords.Cast;
+import org.tallystick.ballot.contract.PollRecords.CredentialCancelled;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.ballot.contract.PollRecords.TooEarly;
 import org.tallystick.ballot.contract.PollRecords.TooLate;
@@ -175,6 +176,7 @@ class BallotIntakeTest {
     void aRaceThatOneVoterLosesDelaysNoOther() throws ContractRevert {
         Bytes ballot = poll.ballot(1, 0);
         assertThat(judgedAfter(new AlreadyUsed(), ballot)).isEqualTo(Verdict.ALREADY_USED);
+        assertThat(judgedAfter(new CredentialCancelled(), ballot)).isEqualTo(Verdict.CANCELLED);
         assertThat(judgedAfter(new TooEarly(now), ballot)).isEqualTo(Verdict.NOT_OPEN_YET);
         assertThat(judgedAfter(new TooLate(now), ballot)).isEqualTo(Verdict.CLOSED);
         assertThat(judgedAfter(new WrongPhase(Phase.VOID), ballot)).isEqualTo(Verdict.CLOSED);

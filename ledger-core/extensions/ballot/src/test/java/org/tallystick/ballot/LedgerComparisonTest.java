@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.Interventions;
 import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.OverviewOf;
 import org.tallystick.ballot.contract.PollRecords.Phase;
@@ -59,7 +60,8 @@ class LedgerComparisonTest {
                 real.listed(),
                 turnout,
                 real.lastEvent(),
-                result);
+                result,
+                Interventions.none());
         return record.differenceFrom(new Overview(head, rows.terms(), rows.election()))
                 .orElseThrow();
     }

@@ -129,7 +129,7 @@ class RelayVoterTest {
         Vote vote = voter.vote(poll.id, CODES.get(1), YES);
 
         assertThat(voter(beforeTheList(), saying(Verdict.BUSY), honest()).find(poll.id, CODES.get(1)))
-                .contains(new Voter(Optional.of(vote)));
+                .contains(new Voter(Optional.of(vote), Optional.empty()));
     }
 
     @Test
@@ -188,6 +188,6 @@ class RelayVoterTest {
 
         assertThatExceptionOfType(InterruptedIOException.class)
                 .isThrownBy(() -> voter.vote(poll.id, CODES.get(3), YES));
-        assertThat(voter.find(poll.id, CODES.get(3))).contains(new Voter(Optional.empty()));
+        assertThat(voter.find(poll.id, CODES.get(3))).contains(new Voter(Optional.empty(), Optional.empty()));
     }
 }

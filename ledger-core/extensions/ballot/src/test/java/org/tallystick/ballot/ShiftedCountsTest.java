@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.Interventions;
 import org.tallystick.ballot.contract.PollRecords.Invalid;
 import org.tallystick.ballot.contract.PollRecords.LastEvent;
 import org.tallystick.ballot.contract.PollRecords.Overview;
@@ -158,7 +159,8 @@ class ShiftedCountsTest {
                 head.listed(),
                 head.turnout(),
                 Optional.of(new LastEvent(0, record.lastEvent())),
-                Optional.of(new Result(poll.terms.resultsOf(FALSE_COUNTS), TRUSTEES, proofs)));
+                Optional.of(new Result(poll.terms.resultsOf(FALSE_COUNTS), TRUSTEES, proofs)),
+                Interventions.none());
         assertThat(record.differenceFrom(new Overview(ofLaxContract, closed.terms(), closed.election())))
                 .contains("the ledger's result does not prove that the record's decryptions are right");
     }

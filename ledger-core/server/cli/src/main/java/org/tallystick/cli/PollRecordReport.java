@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import org.tallystick.ballot.PollVerifier;
+import org.tallystick.ballot.contract.PollRecords.Annulment;
 import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.ballot.contract.PollRecords.QuestionResult;
@@ -25,8 +26,17 @@ import org.tallystick.proof.VerificationResult;
  */
 record PollRecordReport(
         PollVerifier.Valid record, Optional<VerificationResult.Verified> proof, Optional<Overview> rows) {
-    boolean isVoid() {
+    private boolean isVoid() {
         return phase().equals(Optional.of(Phase.VOID));
+    }
+
+    /** Whether the ledger shows that the poll has ended without a decryption, as its rules require. */
+    boolean hasEndedUndecrypted() {
+        return isVoid() || phase().equals(Optional.of(Phase.ANNULLED));
+    }
+
+    private Optional<String> annulment() {
+        return rows.flatMap(poll -> poll.head().interventions().annulment()).map(Annulment::reason);
     }
 
     /** Returns the chain id, which the voter compares with the one in the letter, since a genesis file can belong to any ledger. */
@@ -64,6 +74,11 @@ record PollRecordReport(
                 + (record.committees() == 1 ? "" : ", if they are of all " + record.committees() + " groups"));
         lines.add("Credentials: " + record.credentials() + (record.isWeighted() ? ", with weights" : "")
                 + "; check manually that this matches the electorate");
+        rows.filter(poll -> poll.terms().credentials().spares() > 0)
+                .ifPresent(poll -> lines.add("Voters:      "
+                        + poll.terms().credentials().voters() + "; the other credentials are spares. Cancelled: "
+                        + poll.head().interventions().cancelled()));
+        annulment().ifPresent(reason -> lines.add("Annulled:    " + SafeText.quote(reason)));
         lines.add("Ballots:     " + record.ballots()
                 + (record.replacedBallots() == 0
                         ? ""
@@ -111,13 +126,17 @@ record PollRecordReport(
     }
 
     private String verdict() {
-        if (record.result().isPresent()) {
+        if (annulment().isPresent() && record.result().isPresent()) {
+            return "VALID but ANNULLED. The counts are right; the organiser annulled the poll after decryption began.";
+        } else if (record.result().isPresent()) {
             return proof.isPresent()
                     ? "VALID. The counts are the sum of valid ballots of listed credentials."
                     : "VALID by the rules of Belenios. These let a trustee who also casts the last ballot shift the counts;"
                             + " only a ledger's proof shows that none has.";
         } else if (isVoid()) {
             return "VALID and VOID. The poll has closed below its minimum turnout, and has no result.";
+        } else if (hasEndedUndecrypted()) {
+            return "VALID and ANNULLED. The organiser has annulled the poll, and it has no result.";
         }
         return "NO RESULT. The record is right as far as it goes: "
                 + phase().map(shown -> "at that block the poll is " + shown + ".")
@@ -125,7 +144,7 @@ record PollRecordReport(
     }
 
     Map<String, Object> json() {
-        String withoutResult = isVoid() ? "VOID" : "NO_RESULT";
+        String withoutResult = hasEndedUndecrypted() ? phase().orElseThrow().name() : "NO_RESULT";
         return JsonText.object(
                 "verdict",
                 record.result().isPresent() ? "VALID" : withoutResult,
@@ -153,6 +172,10 @@ record PollRecordReport(
                 recoveryIds(),
                 "phase",
                 phase().orElse(null),
+                "cancelled",
+                rows.map(poll -> poll.head().interventions().cancelled()).orElse(null),
+                "annulment",
+                annulment().orElse(null),
                 "result",
                 record.result().orElse(null),
                 "winners",

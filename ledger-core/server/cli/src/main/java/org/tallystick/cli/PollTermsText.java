@@ -49,6 +49,11 @@ final class PollTermsText {
                 .add("Voting codes: " + terms.credentials().size() + ", in the list "
                         + terms.credentials().hash())
                 .add("CHECK that this is the number of people who may vote. Each code is a vote.");
+        if (terms.credentials().spares() > 0) {
+            text.add("That number includes " + terms.credentials().spares()
+                    + " spare codes, which replace cancelled ones; "
+                    + terms.credentials().voters() + " people may vote.");
+        }
         if (terms.minTurnout() < PollRecords.DEFAULT_MIN_TURNOUT) {
             text.add("WARNING: with fewer than " + PollRecords.DEFAULT_MIN_TURNOUT
                     + " ballots the result may show how a person voted.");

@@ -143,6 +143,10 @@ final class PollVoteCommand implements Local {
         if (row.isEmpty()) {
             return Reply.of(Exit.REJECTED, questions + "The code is not on its list.")
                     .with("listed", false);
+        } else if (row.get().cancelled().isPresent()) {
+            return Reply.of(Exit.REJECTED, questions + "The organiser has cancelled the code; use its replacement.")
+                    .with("listed", true)
+                    .with("cancelled", true);
         }
         return row.get()
                 .vote()

@@ -133,7 +133,7 @@ final class VerifyPollCommand {
         }
         PollRecordReport report = new PollRecordReport(record, proof, rows);
         program.print(report.text(), report.json());
-        return record.result().isPresent() || report.isVoid() || mayBeUnfinished ? VALID : NO_RESULT;
+        return record.result().isPresent() || report.hasEndedUndecrypted() || mayBeUnfinished ? VALID : NO_RESULT;
     }
 
     private static Optional<Overview> rowsOf(String poll, VerificationResult.Verified proof) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.ballot.PollVerifier;
 import org.tallystick.ballot.contract.PollRecords.Deadline;
 import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.Interventions;
 import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.ballot.contract.PollRecords.QuestionResult;
@@ -52,7 +53,8 @@ class PollRecordReportTest {
                 300,
                 20,
                 Optional.empty(),
-                Optional.of(result));
+                Optional.of(result),
+                Interventions.none());
         Overview rows = new Overview(head, PollTermsTextTest.terms("North", 20), Optional.empty());
         return new PollRecordReport(RECORD, Optional.empty(), Optional.of(rows));
     }

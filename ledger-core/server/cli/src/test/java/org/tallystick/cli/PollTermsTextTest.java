@@ -29,7 +29,7 @@ class PollTermsTextTest {
                 minTurnout,
                 List.of("delft", "gouda", "leiden"),
                 2,
-                new CredentialList(300, Hash.ZERO, Hash.ZERO));
+                new CredentialList(300, 0, Hash.ZERO, Hash.ZERO));
     }
 
     @Test

@@ -82,7 +82,7 @@ final class PollOrders {
 
     /** Rejects the operation early for errors that the contract would detect only after two officers have signed. */
     void checkOutline(String poll, PollOutline outline, int voters) {
-        CredentialList unmade = new CredentialList(voters, Hash.ZERO, Hash.ZERO);
+        CredentialList unmade = new CredentialList(voters, 0, Hash.ZERO, Hash.ZERO);
         try {
             Poll.checkForm(outline.terms(poll, kit.organisation(), trustees.get(), unmade), kit.now());
         } catch (ContractRevert revert) {

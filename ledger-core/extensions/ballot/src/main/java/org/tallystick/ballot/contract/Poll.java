@@ -4,10 +4,15 @@ import static org.tallystick.ballot.contract.PollRecords.MAX_PAGE;
 
 import java.time.Instant;
 import org.tallystick.ballot.contract.PollRecords.AllPolls;
+import org.tallystick.ballot.contract.PollRecords.Annul;
+import org.tallystick.ballot.contract.PollRecords.ApproveCancellation;
 import org.tallystick.ballot.contract.PollRecords.BallotOf;
 import org.tallystick.ballot.contract.PollRecords.BallotsOf;
 import org.tallystick.ballot.contract.PollRecords.Batch;
 import org.tallystick.ballot.contract.PollRecords.BatchOf;
+import org.tallystick.ballot.contract.PollRecords.CancelCredential;
+import org.tallystick.ballot.contract.PollRecords.Cancellation;
+import org.tallystick.ballot.contract.PollRecords.CancellationOf;
 import org.tallystick.ballot.contract.PollRecords.Cast;
 import org.tallystick.ballot.contract.PollRecords.Close;
 import org.tallystick.ballot.contract.PollRecords.DeadlineOf;
@@ -63,10 +68,13 @@ import org.tallystick.model.Parameters;
 @RecordGroups({PollRecords.class, TrusteeRecords.class})
 public final class Poll extends RecordContract {
     /**
-     * The role that proposes and withdraws polls, scoped to {@link Terms#organiser}. Effective only in an order with four-eyes
-     * approval. Each poll uses 1 of its amount.
+     * The role that proposes, withdraws and annuls polls and approves cancellations, scoped to {@link Terms#organiser}. Effective
+     * only in an order with four-eyes approval. Each poll uses 1 of its amount.
      */
     public static final String ORGANISER = "organiser";
+
+    /** The role of the registrar's service, which executes approved cancellations. Scoped to {@link Terms#organiser}. */
+    public static final String CLERK = "clerk";
 
     /** The role that lets an office consent for its organisation (the role's scope). Governors do not need it. */
     public static final String TRUSTEE = "trustee";
@@ -82,7 +90,8 @@ public final class Poll extends RecordContract {
             lookup("seats", Numbered.class, Seat.class),
             lookup("messages", MessageId.class, Message.class),
             table("unfinished", PollId.class, Phase.class),
-            lookup("mandates", AccountId.class, Long.class));
+            lookup("mandates", AccountId.class, Long.class),
+            lookup("cancellations", Numbered.class, Cancellation.class));
 
     /** Version 1. */
     public Poll() {
@@ -111,6 +120,10 @@ public final class Poll extends RecordContract {
         act(Close.class, voting::close);
         act(Decrypt.class, voting::decrypt);
         act(Announce.class, voting::announce);
+        InterventionRules interventions = new InterventionRules(tables);
+        call(ApproveCancellation.class, interventions::approve);
+        act(CancelCredential.class, interventions::cancel);
+        act(Annul.class, interventions::annul);
     }
 
     private void registerQueries() {
@@ -122,6 +135,9 @@ public final class Poll extends RecordContract {
         query(DeadlineOf.class, (of, state) -> PollClock.deadline(state, tables.head(state, of.poll()), of.now()));
         query(BatchOf.class, (of, state) -> tables.batch(state, tables.known(state, of.poll()), of.number()));
         query(VoterOf.class, (of, state) -> tables.voter(state, tables.known(state, of.poll()), of.credential()));
+        query(
+                CancellationOf.class,
+                (of, state) -> tables.cancellation(state, tables.known(state, of.poll()), of.number()));
         query(OverviewOf.class, (of, state) -> tables.overview(state, of.poll()));
         query(BallotOf.class, (of, state) -> tables.ballot(state, tables.known(state, of.poll()), of.number()));
         query(BallotsOf.class, (of, state) -> tables.ballotsAfter(state, of.poll(), of.after()));

@@ -5,6 +5,9 @@ final class PollLabels {
     static final String ENGLISH = """
             Propose = Propose the poll {terms.name}, from {terms.opens} until {terms.closes}.
             Withdraw = Withdraw poll {poll} for good.
+            Annul = Annul poll {poll} for good. Public reason: {reason}
+            ApproveCancellation = Cancel the code of one voter in poll {poll}: {cancellation.ground}.
+            CancelCredential = Execute cancellation {number} of poll {poll}.
             Consent = Let {organisation} keep a part of the key of poll {poll}, through {service}.
             ListCredentials = Add credentials to the list of poll {poll}.
             Certify = Send the certificate of trustee {trustee} for poll {poll}.
@@ -25,6 +28,7 @@ final class PollLabels {
             BatchOf = A part of the list
             VoterOf = Whether a credential has voted
             BallotOf = An encrypted ballot
+            CancellationOf = An approved cancellation
             BallotsOf = Encrypted ballots
             TallyOf = The encrypted totals
             SeatsOf = The consents
@@ -33,6 +37,7 @@ final class PollLabels {
             Unfinished = The polls that are not over
             Due = The polls whose deadline has passed
             PhaseEntered = Poll {poll} is now {phase}.
+            PollAnnulled = Poll {poll} is annulled: {reason}
             Consented = {organisation} has consented to poll {poll}.
             AttemptEnded = Attempt {attempt} at the key of poll {poll} has failed.
             FlawedTerms = This poll cannot be held: {flaw}.
@@ -45,6 +50,10 @@ final class PollLabels {
             ListIncomplete = The list is not complete: it has {listed} credentials.
             NotListed = This code does not belong to this poll.
             AlreadyUsed = This code has been used. The first ballot counts.
+            CredentialCancelled = This code is cancelled.
+            NoSparesLeft = All {spares} cancellations of this poll are used. If more codes are unsafe, annul the poll.
+            WrongCancellation = This is not the next cancellation; {cancelled} of {approved} are executed.
+            AlreadyAnnulled = This poll is annulled already.
             NotATrustee = The sender does not act for this trustee of the poll.
             OtherTerms = These are not the terms of the poll.
             OtherAttempt = The present attempt at the key is number {attempt}.
@@ -83,6 +92,11 @@ final class PollLabels {
             Phase.VOID = void
             Phase.WITHDRAWN = withdrawn
             Phase.FAILED = failed
+            Phase.ANNULLED = annulled
+            CancellationGround.LOST = lost
+            CancellationGround.STOLEN = stolen
+            CancellationGround.MISDELIVERED = misdelivered
+            CancellationGround.DIED = the voter has died
             Step.CERTIFICATE = certificate
             Step.PROMISE = promise
             Step.POLYNOMIAL = contribution
@@ -95,7 +109,7 @@ final class PollLabels {
             TermsFlaw.LIMITS = the least and most to choose must fit the number of options
             TermsFlaw.BUDGET = costs need a budget above zero, and no option may cost more
             TermsFlaw.DATES = it must close after it opens, in the future, and within a year
-            TermsFlaw.TURNOUT = it has at most 100,000 codes, and a minimum turnout from 1 to their number
+            TermsFlaw.TURNOUT = it has at most 100,000 voters, a minimum turnout from 1 to their number, and at most 10 or 2% spare codes
             TermsFlaw.TRUSTEES = it has 3 to 10 trustees, of whom more than half, but not all, decrypt
             TermsFlaw.TOO_LARGE = it has too many questions or options for this ledger
             """;
@@ -103,6 +117,9 @@ final class PollLabels {
     static final String DUTCH = """
             Propose = Stel de peiling {terms.name} voor, van {terms.opens} tot {terms.closes}.
             Withdraw = Trek peiling {poll} voorgoed in.
+            Annul = Verklaar peiling {poll} voorgoed nietig. Openbare reden: {reason}
+            ApproveCancellation = Blokkeer de code van één kiezer in peiling {poll}: {cancellation.ground}.
+            CancelCredential = Voer blokkering {number} van peiling {poll} uit.
             Consent = Laat {organisation} een deel van de sleutel van peiling {poll} bewaren, via {service}.
             ListCredentials = Voeg stemrechten toe aan de lijst van peiling {poll}.
             Certify = Stuur het certificaat van sleutelhouder {trustee} voor peiling {poll}.
@@ -123,6 +140,7 @@ final class PollLabels {
             BatchOf = Een deel van de lijst
             VoterOf = Of een stemrecht is gebruikt
             BallotOf = Een versleutelde stem
+            CancellationOf = Een goedgekeurde blokkering
             BallotsOf = Versleutelde stemmen
             TallyOf = De versleutelde totalen
             SeatsOf = De instemmingen
@@ -131,6 +149,7 @@ final class PollLabels {
             Unfinished = De lopende peilingen
             Due = De peilingen waarvan de termijn is verstreken
             PhaseEntered = Peiling {poll} is nu {phase}.
+            PollAnnulled = Peiling {poll} is nietig verklaard: {reason}
             Consented = {organisation} heeft ingestemd met peiling {poll}.
             AttemptEnded = Poging {attempt} voor de sleutel van peiling {poll} is mislukt.
             FlawedTerms = Deze peiling kan niet worden gehouden: {flaw}.
@@ -143,6 +162,10 @@ final class PollLabels {
             ListIncomplete = De lijst is niet compleet: er staan {listed} stemrechten op.
             NotListed = Deze code hoort niet bij deze peiling.
             AlreadyUsed = Deze code is al gebruikt. De eerste stem telt.
+            CredentialCancelled = Deze code is geblokkeerd.
+            NoSparesLeft = Alle {spares} blokkeringen van deze peiling zijn gebruikt. Zijn meer codes onveilig, verklaar de peiling dan nietig.
+            WrongCancellation = Dit is niet de volgende blokkering; {cancelled} van de {approved} zijn uitgevoerd.
+            AlreadyAnnulled = Deze peiling is al nietig verklaard.
             NotATrustee = De afzender handelt niet namens deze sleutelhouder van de peiling.
             OtherTerms = Dit zijn niet de voorwaarden van de peiling.
             OtherAttempt = De huidige poging voor de sleutel is nummer {attempt}.
@@ -181,6 +204,11 @@ final class PollLabels {
             Phase.VOID = ongeldig
             Phase.WITHDRAWN = ingetrokken
             Phase.FAILED = mislukt
+            Phase.ANNULLED = nietig verklaard
+            CancellationGround.LOST = kwijt
+            CancellationGround.STOLEN = gestolen
+            CancellationGround.MISDELIVERED = verkeerd bezorgd
+            CancellationGround.DIED = de kiezer is overleden
             Step.CERTIFICATE = certificaat
             Step.PROMISE = toezegging
             Step.POLYNOMIAL = bijdrage
@@ -193,11 +221,15 @@ final class PollLabels {
             TermsFlaw.LIMITS = het minimum en maximum moeten passen bij het aantal opties
             TermsFlaw.BUDGET = bij kosten hoort een budget boven nul, en geen optie mag meer kosten
             TermsFlaw.DATES = zij moet sluiten na de opening, in de toekomst en binnen een jaar
-            TermsFlaw.TURNOUT = er zijn hoogstens 100.000 codes, en de minimale opkomst is van 1 tot dat aantal
+            TermsFlaw.TURNOUT = er zijn hoogstens 100.000 kiezers en 10 of 2% reservecodes, en de minimale opkomst is van 1 tot het aantal kiezers
             TermsFlaw.TRUSTEES = er zijn 3 tot 10 sleutelhouders, van wie meer dan de helft ontsleutelt, maar niet allen
             TermsFlaw.TOO_LARGE = er zijn te veel vragen of opties voor dit grootboek
             propose = peiling voorstellen
             withdraw = intrekken
+            annul = nietig verklaren
+            approveCancellation = blokkering goedkeuren
+            cancelCredential = stemrecht blokkeren
+            pollAnnulled = nietig verklaard
             consent = instemmen
             listCredentials = lijst aanvullen
             certify = certificaat sturen
@@ -236,6 +268,16 @@ final class PollLabels {
             budget = budget
             cost = kosten
             size = aantal
+            spares = reservecodes
+            interventions = ingrepen
+            approved = goedgekeurd
+            cancelled = geblokkeerd
+            cancellation = blokkering
+            cancellations = blokkeringen
+            voter = kiezer
+            ground = aanleiding
+            annulment = nietigverklaring
+            reason = reden
             hash = hash
             firstLink = eerste schakel
             next = volgende schakel

@@ -32,8 +32,17 @@ public final class PollRecords {
     /** The default minimum turnout to suggest to organisers. */
     public static final int DEFAULT_MIN_TURNOUT = 20;
 
-    /** The maximum number of credentials in a poll. */
-    public static final int MAX_CREDENTIALS = 100_000;
+    /** The maximum number of voters in a poll. */
+    public static final int MAX_VOTERS = 100_000;
+
+    /** The maximum number of credentials in a poll, including the spare ones. */
+    public static final int MAX_CREDENTIALS = 102_000;
+
+    /** Cancellations can be approved until this many hours before the deadline, so that a replacement can arrive in time. */
+    public static final int REPLACEMENT_HOURS = 72;
+
+    /** The maximum size of the reason for an annulment, in bytes. */
+    public static final int MAX_REASON = 500;
 
     /** The number of credentials in every batch except the last. */
     public static final int BATCH_SIZE = 200;
@@ -73,11 +82,23 @@ public final class PollRecords {
     /**
      * A commitment to the eligible voters, made before the list is uploaded.
      *
-     * @param size the number of credentials
+     * @param size the number of credentials, including the spare ones
+     * @param spares how many of them the registrar withholds as replacements; also the limit on cancellations. The list does
+     *     not show which they are
      * @param hash of the list as Belenios writes it; the trustees check this
      * @param firstLink the {@link Batch#link} of the first batch; the contract checks this
      */
-    public record CredentialList(int size, Hash hash, Hash firstLink) {}
+    public record CredentialList(int size, int spares, Hash hash, Hash firstLink) {
+        /** Returns the limit on spare credentials: one for 50 voters, and at least 10. */
+        public static int maxSpares(int voters) {
+            return Math.max(10, voters / 50);
+        }
+
+        /** Returns the number of people who may vote. */
+        public int voters() {
+            return size - spares;
+        }
+    }
 
     /** A batch of 32-byte public credentials in ascending order, with a hash link to the next batch (all zeros in the last). */
     public record Batch(@MaxItems(BATCH_SIZE) List<@MaxBytes(32) Bytes> credentials, Hash next) {
@@ -116,7 +137,7 @@ public final class PollRecords {
      * @param options of all questions, in their order
      * @param opens ballots count from this time on
      * @param closes and before this one, at most a year after the proposal
-     * @param minTurnout with fewer ballots nothing is decrypted; from 1 to the number of credentials
+     * @param minTurnout with fewer ballots nothing is decrypted; from 1 to the number of voters
      * @param trustees their organisations, at least three
      * @param threshold how many of them decrypt: more than half, and not all
      * @param credentials who may vote
@@ -165,6 +186,49 @@ public final class PollRecords {
     @AlwaysPossible
     public record Withdraw(@MaxBytes(MAX_ID) String poll) implements Call<Void> {}
 
+    /**
+     * Annuls a poll with a public reason; requires an order like {@link Propose}. Until the first decryption this ends the poll,
+     * and nothing is decrypted. Later it only marks the poll, so that an organiser cannot suppress a result that it has seen.
+     */
+    @AlwaysPossible
+    public record Annul(
+            @MaxBytes(MAX_ID) String poll,
+            @Published @MaxBytes(MAX_REASON) String reason) implements Call<Void> {}
+
+    /** Why a voter's code is cancelled. */
+    public enum CancellationGround {
+        /** The voter has lost the code, or never received it. */
+        LOST,
+        /** The code was stolen or copied. */
+        STOLEN,
+        /** The code went to another address. */
+        MISDELIVERED,
+        /** The voter has died. The code is not replaced. */
+        DIED
+    }
+
+    /**
+     * A request to cancel a voter's code. It has no credential, since that would show its approvers whether the voter has voted.
+     *
+     * @param voter a pseudonym that only the registrar can link to a credential
+     */
+    public record Cancellation(Hash voter, CancellationGround ground) {}
+
+    /** Permits one {@link CancelCredential}; requires an order like {@link Propose}. Returns its number, from 1. */
+    public record ApproveCancellation(@MaxBytes(MAX_ID) String poll, Cancellation cancellation)
+            implements Call<Integer> {}
+
+    /**
+     * Executes the next approved cancellation, by the role {@link Poll#CLERK}. The credential must be unused. If the voter has
+     * voted, the registrar cancels a spare credential instead, so the ledger shows the same in both cases. A pause does not apply,
+     * since a reverted call would publish a credential that the voter can still use.
+     */
+    @AlwaysPossible
+    public record CancelCredential(
+            @MaxBytes(MAX_ID) String poll,
+            int number,
+            @MaxBytes(32) Bytes credential) implements Call<Void> {}
+
     /** Adds the next batch to the list. The terms commit to every batch, so any account may send it. */
     public record ListCredentials(@MaxBytes(MAX_ID) String poll, Batch batch) implements Call<Void> {}
 
@@ -200,6 +264,9 @@ public final class PollRecords {
     /** The row of a credential; empty if it is not listed. */
     public record VoterOf(
             @MaxBytes(MAX_ID) String poll, @MaxBytes(32) Bytes credential) implements Query<Optional<Voter>> {}
+
+    /** Looks up an approved cancellation by number (1-based). */
+    public record CancellationOf(@MaxBytes(MAX_ID) String poll, int number) implements Query<Optional<Cancellation>> {}
 
     /** Looks up a ballot by number (1-based). Empty until it is cast. */
     public record BallotOf(@MaxBytes(MAX_ID) String poll, int number) implements Query<Optional<Bytes>> {}
@@ -238,7 +305,9 @@ public final class PollRecords {
         /** Withdrawn before the first ballot. */
         WITHDRAWN,
         /** The poll did not open in time, exhausted its key generation attempts, or had no result 30 days after closing. */
-        FAILED;
+        FAILED,
+        /** Annulled before the first decryption, and never decrypted. */
+        ANNULLED;
 
         /** Whether the election has yet to be finalized. */
         public boolean isPreparing() {
@@ -286,6 +355,7 @@ public final class PollRecords {
      * @param turnout the number of ballots
      * @param lastEvent present once the election is finalized
      * @param result present once the poll is counted
+     * @param interventions cancellations and annulment
      */
     public record Head(
             String poll,
@@ -296,21 +366,24 @@ public final class PollRecords {
             int listed,
             int turnout,
             Optional<LastEvent> lastEvent,
-            Optional<Result> result) {
+            Optional<Result> result,
+            Interventions interventions) {
         Head in(Phase next, Deadline end) {
-            return new Head(poll, terms, next, end, attempt, listed, turnout, lastEvent, result);
+            return new Head(poll, terms, next, end, attempt, listed, turnout, lastEvent, result, interventions);
         }
 
         Head withNextAttempt() {
-            return new Head(poll, terms, phase, deadline, attempt + 1, listed, turnout, lastEvent, result);
+            return new Head(
+                    poll, terms, phase, deadline, attempt + 1, listed, turnout, lastEvent, result, interventions);
         }
 
         Head withListed(int count) {
-            return new Head(poll, terms, phase, deadline, attempt, count, turnout, lastEvent, result);
+            return new Head(poll, terms, phase, deadline, attempt, count, turnout, lastEvent, result, interventions);
         }
 
         Head withBallot() {
-            return new Head(poll, terms, phase, deadline, attempt, listed, turnout + 1, lastEvent, result);
+            return new Head(
+                    poll, terms, phase, deadline, attempt, listed, turnout + 1, lastEvent, result, interventions);
         }
 
         EventChain chain() {
@@ -319,14 +392,45 @@ public final class PollRecords {
         }
 
         Head after(EventChain chain) {
-            LastEvent event = new LastEvent((int) chain.length() - 1, chain.last());
-            return new Head(poll, terms, phase, deadline, attempt, listed, turnout, Optional.of(event), result);
+            Optional<LastEvent> event = Optional.of(new LastEvent((int) chain.length() - 1, chain.last()));
+            return new Head(poll, terms, phase, deadline, attempt, listed, turnout, event, result, interventions);
         }
 
         Head withResult(Result counted) {
-            return new Head(poll, terms, phase, deadline, attempt, listed, turnout, lastEvent, Optional.of(counted));
+            return new Head(
+                    poll,
+                    terms,
+                    phase,
+                    deadline,
+                    attempt,
+                    listed,
+                    turnout,
+                    lastEvent,
+                    Optional.of(counted),
+                    interventions);
+        }
+
+        Head with(Interventions next) {
+            return new Head(poll, terms, phase, deadline, attempt, listed, turnout, lastEvent, result, next);
         }
     }
+
+    /**
+     * What the organiser has done to a poll since its proposal.
+     *
+     * @param approved the number of approved cancellations, at most {@link CredentialList#spares}
+     * @param cancelled the number of cancelled credentials, at most {@code approved}
+     * @param annulment in any phase but {@link Phase#ANNULLED} it came after a decryption, and is only a public mark
+     */
+    public record Interventions(int approved, int cancelled, Optional<Annulment> annulment) {
+        /** The state of a new poll. */
+        public static Interventions none() {
+            return new Interventions(0, 0, Optional.empty());
+        }
+    }
+
+    /** The organiser's reason for annulling a poll, and the block time. */
+    public record Annulment(@Published @MaxBytes(MAX_REASON) String reason, Instant at) {}
 
     /**
      * The finalized election that ballots are encrypted for. Immutable.
@@ -341,7 +445,7 @@ public final class PollRecords {
     /** The key of a poll's head, terms, election and tally. */
     public record PollId(@MaxBytes(MAX_ID) String poll) {}
 
-    /** The key of a poll's batch, ballot or trustee. */
+    /** The key of a poll's batch, ballot, trustee or cancellation. */
     public record Numbered(@MaxBytes(MAX_ID) String poll, int number) {}
 
     /** The key of a credential's row. */
@@ -351,8 +455,13 @@ public final class PollRecords {
     /** A counted ballot: its number, the SHA-256 of its JSON, and its block time. */
     public record Vote(int number, Hash tracker, Instant at) {}
 
-    /** The row of a listed credential. */
-    public record Voter(Optional<Vote> vote) {}
+    /** The row of a listed credential: its ballot, or the block time of its cancellation, or neither. */
+    public record Voter(Optional<Vote> vote, Optional<Instant> cancelled) {}
+
+    /** A poll is annulled, or marked as annulled. */
+    public record PollAnnulled(
+            @MaxBytes(MAX_ID) String poll,
+            @Published @MaxBytes(MAX_REASON) String reason) implements Event {}
 
     /** A poll has entered a phase. */
     public record PhaseEntered(@MaxBytes(MAX_ID) String poll, Phase phase) implements Event {}
@@ -371,7 +480,7 @@ public final class PollRecords {
         BUDGET,
         /** See {@link Terms#closes}. */
         DATES,
-        /** See {@link Terms#minTurnout} and {@link #MAX_CREDENTIALS}. */
+        /** See {@link Terms#minTurnout}, {@link #MAX_VOTERS} and {@link CredentialList#maxSpares}. */
         TURNOUT,
         /** See {@link Terms#trustees} and {@link Terms#threshold}. */
         TRUSTEES,
@@ -408,6 +517,18 @@ public final class PollRecords {
 
     /** The credential was already used for a different ballot. The first ballot is final. */
     public record AlreadyUsed() implements Reason {}
+
+    /** The credential is cancelled. */
+    public record CredentialCancelled() implements Reason {}
+
+    /** The poll has had as many cancellations as it has spare credentials. */
+    public record NoSparesLeft(int spares) implements Reason {}
+
+    /** This is not the number of the next approved cancellation. */
+    public record WrongCancellation(int approved, int cancelled) implements Reason {}
+
+    /** An annulment and its reason are final. */
+    public record AlreadyAnnulled() implements Reason {}
 
     /** A message failed a protocol check. */
     public record Invalid(PollFault fault) implements Reason {}

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.ballot.contract.PollRecords.Batch;
+import org.tallystick.ballot.contract.PollRecords.Cancellation;
 import org.tallystick.ballot.contract.PollRecords.Close;
 import org.tallystick.ballot.contract.PollRecords.FixedElection;
 import org.tallystick.ballot.contract.PollRecords.Head;
@@ -49,6 +50,7 @@ import org.tallystick.model.Hash;
  * @param messages the trustees' messages from all attempts
  * @param unfinished the polls still in progress
  * @param mandates the number of polls that each account has proposed
+ * @param cancellations the approved cancellations by number, starting at 1
  */
 record PollTables(
         StateMap<PollId, Head> heads,
@@ -61,7 +63,8 @@ record PollTables(
         StateMap<Numbered, Seat> seats,
         StateMap<MessageId, Message> messages,
         StateMap<PollId, Phase> unfinished,
-        StateMap<AccountId, Long> mandates) {
+        StateMap<AccountId, Long> mandates,
+        StateMap<Numbered, Cancellation> cancellations) {
     Head head(StateReader state, String poll) throws ContractRevert {
         return heads.get(state, new PollId(poll)).orElseThrow(() -> new ContractRevert(new UnknownPoll()));
     }
@@ -112,6 +115,10 @@ record PollTables(
 
     Optional<Voter> voter(StateReader state, String poll, Bytes credential) {
         return voters.get(state, new VoterId(poll, credential));
+    }
+
+    Optional<Cancellation> cancellation(StateReader state, String poll, int number) {
+        return cancellations.get(state, new Numbered(poll, number));
     }
 
     Overview overview(StateReader state, String poll) throws ContractRevert {

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.tallystick.ballot.contract.PollRecords.CredentialList;
 import org.tallystick.ballot.contract.PollRecords.FlawedTerms;
 import org.tallystick.ballot.contract.PollRecords.Option;
 import org.tallystick.ballot.contract.PollRecords.QuestionTerms;
@@ -33,9 +34,12 @@ final class PollTermsValidator {
         Instant closes = terms.closes();
         require(closes.isAfter(terms.opens()) && closes.isAfter(now), TermsFlaw.DATES);
         require(!closes.isAfter(now.plus(Duration.ofDays(MAX_DAYS))), TermsFlaw.DATES);
-        int voters = terms.credentials().size();
+        int voters = terms.credentials().voters();
+        int spares = terms.credentials().spares();
+        require(spares >= 0 && spares <= terms.credentials().size(), TermsFlaw.TURNOUT);
+        require(spares <= CredentialList.maxSpares(voters), TermsFlaw.TURNOUT);
         require(
-                terms.minTurnout() >= 1 && terms.minTurnout() <= voters && voters <= PollRecords.MAX_CREDENTIALS,
+                terms.minTurnout() >= 1 && terms.minTurnout() <= voters && voters <= PollRecords.MAX_VOTERS,
                 TermsFlaw.TURNOUT);
         checkTrustees(terms.trustees(), terms.threshold());
     }
@@ -89,7 +93,7 @@ final class PollTermsValidator {
         return id.length() >= MIN_ID && id.length() <= TrusteeRecords.MAX_ID;
     }
 
-    private static boolean isText(String text) {
+    static boolean isText(String text) {
         for (int place = 0; place < text.length(); place++) {
             if (SPACES.indexOf(text.charAt(place)) < 0) {
                 return isLine(text);

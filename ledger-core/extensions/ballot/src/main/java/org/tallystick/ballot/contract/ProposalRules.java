@@ -9,6 +9,7 @@ import org.tallystick.ballot.contract.PollRecords.CredentialList;
 import org.tallystick.ballot.contract.PollRecords.Deadline;
 import org.tallystick.ballot.contract.PollRecords.FlawedTerms;
 import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.Interventions;
 import org.tallystick.ballot.contract.PollRecords.KnownPoll;
 import org.tallystick.ballot.contract.PollRecords.ListCredentials;
 import org.tallystick.ballot.contract.PollRecords.Numbered;
@@ -55,7 +56,17 @@ record ProposalRules(PollTables tables) {
         tables.terms().put(context, new PollId(terms.poll()), terms);
         Hash hash = tables.hashOf(terms);
         Deadline end = PollClock.until(context, terms.closes());
-        Head head = new Head(terms.poll(), hash, Phase.PROPOSED, end, 0, 0, 0, Optional.empty(), Optional.empty());
+        Head head = new Head(
+                terms.poll(),
+                hash,
+                Phase.PROPOSED,
+                end,
+                0,
+                0,
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                Interventions.none());
         tables.enter(context, head, Phase.PROPOSED, terms.closes());
         return hash;
     }
@@ -109,7 +120,8 @@ record ProposalRules(PollTables tables) {
         for (Bytes credential : credentials) {
             boolean ascends = credential.compareTo(last) > 0;
             require(ascends && Words.publicKey(context.group(), credential).isPresent(), PollFault.CREDENTIAL_LIST);
-            tables.voters().put(context, new VoterId(call.poll(), credential), new Voter(Optional.empty()));
+            tables.voters()
+                    .put(context, new VoterId(call.poll(), credential), new Voter(Optional.empty(), Optional.empty()));
             last = credential;
         }
         tables.batches().put(context, new Numbered(call.poll(), number), call.batch());
@@ -131,7 +143,7 @@ record ProposalRules(PollTables tables) {
                 .parameters();
     }
 
-    private static void requireOrder(CallContext context, Terms terms, Amount amount) throws ContractRevert {
+    static void requireOrder(CallContext context, Terms terms, Amount amount) throws ContractRevert {
         context.requireRole(Poll.ORGANISER, terms.organiser(), amount);
         context.requireApproval();
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.tallystick.ballot.contract.PollRecords.AlreadyUsed;
 import org.tallystick.ballot.contract.PollRecords.Cast;
 import org.tallystick.ballot.contract.PollRecords.Close;
+import org.tallystick.ballot.contract.PollRecords.CredentialCancelled;
 import org.tallystick.ballot.contract.PollRecords.FixedElection;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.Invalid;
@@ -62,14 +63,15 @@ record VotingRules(PollTables tables, CeremonyRules ceremony) {
         Head open = PollClock.inTime(context, head);
         require(voter.isPresent(), new NotListed());
         require(earlier.isEmpty(), new AlreadyUsed());
+        require(voter.flatMap(Voter::cancelled).isEmpty(), new CredentialCancelled());
         BallotBox.Checked checked = new BallotBox(context.group(), election(context, terms)).check(call.ballot());
         if (checked.fault().isPresent()) {
             throw new ContractRevert(new Invalid(checked.fault().orElseThrow()));
         }
         int number = open.turnout() + 1;
         tables.ballots().put(context, new Numbered(call.poll(), number), call.ballot());
-        tables.voters()
-                .put(context, id, new Voter(Optional.of(new Vote(number, checked.tracker(), context.timestamp()))));
+        Vote vote = new Vote(number, checked.tracker(), context.timestamp());
+        tables.voters().put(context, id, new Voter(Optional.of(vote), Optional.empty()));
         Bytes tally = EncryptedTally.plus(context.group(), tally(context, head), checked.ciphertexts());
         tables.tallies().put(context, new PollId(call.poll()), tally);
         tables.put(

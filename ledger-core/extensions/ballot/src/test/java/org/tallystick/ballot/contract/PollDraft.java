@@ -30,6 +30,9 @@ public final class PollDraft {
     public int threshold = 3;
     public int voters = 5;
 
+    /** How many of {@link #voters} are spare codes. */
+    public int spares;
+
     /** Changes the sorted list, as a false registrar would before the terms are approved. */
     public UnaryOperator<List<Bytes>> listing = sorted -> sorted;
 
@@ -68,6 +71,7 @@ public final class PollDraft {
         List<Bytes> listed = credentials();
         CredentialList list = new CredentialList(
                 listed.size(),
+                spares,
                 RecordJson.hash(RecordJson.points(listed)),
                 Batch.chain(listed).get(0).link());
         List<String> organisations = IntStream.rangeClosed(1, trustees)

@@ -124,7 +124,7 @@ class PollTablesTest {
                 1,
                 List.of("a", "b", "c"),
                 2,
-                new CredentialList(1, Hash.ZERO, Hash.ZERO));
+                new CredentialList(1, 0, Hash.ZERO, Hash.ZERO));
         harness.order(OFFICE, new Propose(terms));
     }
 }

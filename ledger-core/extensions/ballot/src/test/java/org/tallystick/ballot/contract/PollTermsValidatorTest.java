@@ -35,13 +35,14 @@ class PollTermsValidatorTest {
         Instant opens = NOW;
         Instant closes = NOW.plus(Duration.ofDays(366));
         int minTurnout = 20;
-        int voters = PollRecords.MAX_CREDENTIALS;
+        int voters = PollRecords.MAX_VOTERS;
+        int spares;
         List<String> trustees = List.of("a", "b", "c", "d");
         int threshold = 3;
 
         void check() throws ContractRevert {
             List<QuestionTerms> questions = List.of(new QuestionTerms("A bridge?", min, max, true, budget));
-            CredentialList list = new CredentialList(voters, Hash.ZERO, Hash.ZERO);
+            CredentialList list = new CredentialList(voters + spares, spares, Hash.ZERO, Hash.ZERO);
             Poll.checkForm(
                     new Terms(
                             id,
@@ -143,7 +144,15 @@ class PollTermsValidatorTest {
     void theMinimumTurnoutCanBeReached() {
         assertFlaw(TermsFlaw.TURNOUT, form -> form.minTurnout = 0);
         assertFlaw(TermsFlaw.TURNOUT, form -> form.voters = 19);
-        assertFlaw(TermsFlaw.TURNOUT, form -> form.voters = PollRecords.MAX_CREDENTIALS + 1);
+        assertFlaw(TermsFlaw.TURNOUT, form -> form.voters = PollRecords.MAX_VOTERS + 1);
+    }
+
+    @Test
+    void spareCodesAreBounded() {
+        int max = CredentialList.maxSpares(PollRecords.MAX_VOTERS);
+        assertThat(PollRecords.MAX_VOTERS + max).isEqualTo(PollRecords.MAX_CREDENTIALS);
+        assertFlaw(TermsFlaw.TURNOUT, form -> form.spares = max + 1);
+        assertFlaw(TermsFlaw.TURNOUT, form -> form.spares = -1);
     }
 
     @Test

@@ -210,7 +210,7 @@ class ProposalRulesTest {
 
         assertThat(harness.query(new BatchOf(large.id, 2))).contains(batches.get(1));
         assertThat(harness.query(new VoterOf(large.id, large.draft.credential(7))))
-                .contains(new Voter(Optional.empty()));
+                .contains(new Voter(Optional.empty(), Optional.empty()));
         assertThat(harness.query(new VoterOf(large.id, large.draft.credential(999))))
                 .isEmpty();
     }

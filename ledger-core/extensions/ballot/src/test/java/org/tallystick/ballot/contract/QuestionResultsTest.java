@@ -26,7 +26,7 @@ class QuestionResultsTest {
         for (int cost : costs) {
             options.add(new Option(1, "Plan " + options.size(), Amount.of(cost)));
         }
-        CredentialList list = new CredentialList(20, Hash.ZERO, Hash.ZERO);
+        CredentialList list = new CredentialList(20, 0, Hash.ZERO, Hash.ZERO);
         return new Terms("", "", "", "", questions, options, Instant.EPOCH, Instant.EPOCH, 1, List.of(), 0, list);
     }
 

@@ -94,7 +94,7 @@ class VotingRulesTest {
 
         assertThat(harness.state()).isEqualTo(state);
         assertThat(harness.query(new VoterOf(poll.id, poll.draft.credential(0))))
-                .contains(new Voter(Optional.of(vote)));
+                .contains(new Voter(Optional.of(vote), Optional.empty()));
         assertThat(harness.query(new BallotsOf(poll.id, 1))).containsExactly(first);
         assertThat(harness.query(new BallotsOf(poll.id, Integer.MAX_VALUE))).isEmpty();
         poll.close();

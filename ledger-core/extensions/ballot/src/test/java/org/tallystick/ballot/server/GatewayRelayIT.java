@@ -129,7 +129,7 @@ class GatewayRelayIT {
                 .isEqualTo(early.open().readAllBytes());
         assertThat(outcome(get(path + ".bel?ballots=4"))).isEqualTo("400 MALFORMED");
 
-        assertThat(voter.find(poll, code)).contains(new Voter(Optional.of(vote)));
+        assertThat(voter.find(poll, code)).contains(new Voter(Optional.of(vote), Optional.empty()));
         assertThat(outcome(post(poll, second))).as("sent again after the close").isEqualTo("200");
         assertThatThrownBy(() -> voter.vote(poll, held.codes().get(3), NO)).hasMessage(Relay.Verdict.CLOSED.meaning());
     }
@@ -139,7 +139,7 @@ class GatewayRelayIT {
         RelayVoter voter = voter(node.gateway.uri());
         String code = nextCode();
         Bytes ballot = RelayVoter.seal(proven, code, YES);
-        assertThat(voter.find(shared.id(), code)).contains(new Voter(Optional.empty()));
+        assertThat(voter.find(shared.id(), code)).contains(new Voter(Optional.empty(), Optional.empty()));
 
         Vote vote = voter.cast(proven, ballot);
 

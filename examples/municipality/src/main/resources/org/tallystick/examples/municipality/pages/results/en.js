@@ -17,6 +17,7 @@ export default {
   'standing.VOID': 'Too few votes',
   'standing.WITHDRAWN': 'Withdrawn',
   'standing.FAILED': 'No result',
+  'standing.ANNULLED': 'Annulled',
 
   'poll.title': 'Poll',
   'poll.PREPARING': 'This poll is being prepared. Voting is planned from {opens:moment}.',
@@ -28,6 +29,12 @@ export default {
     'This poll has no result: {least:number} votes were needed. The votes are not opened, so they stay secret.',
   'poll.WITHDRAWN': 'This poll was withdrawn before anybody could vote.',
   'poll.FAILED': 'This poll has no result. It did not open in time, or too few organisations opened the total.',
+  'poll.ANNULLED': 'This poll has no result. The votes are not opened, so they stay secret.',
+  'poll.annulment': 'The organiser annulled this poll on {at:moment}, with this reason: “{reason}”',
+  'poll.annulledLate': 'The count had already begun, so its result stays public.',
+  'poll.cancelled':
+    'Codes cancelled: {cancelled:number} of at most {spares:number}. The list of codes has that many spare ones, to ' +
+    'replace lost or stolen letters. Cancelling never removes a vote.',
   'poll.vote': 'Vote with the code in your letter',
   'poll.ballots': 'Votes cast',
   'poll.letters': 'Invited',
@@ -78,6 +85,7 @@ export default {
   'valid.right': 'The result is right.',
   'valid.inItself': 'The result follows from the ballots in this file.',
   'valid.void': 'The poll rightly has no result: it had too few votes.',
+  'valid.annulled': 'The record is right. The poll was annulled, and has no result.',
   'valid.soFar': 'The record is right as far as it goes.',
   'valid.ballots': 'All {count:number} ballots are valid, and made with codes from the list of {credentials:number}.',
   'valid.ballots.one': 'The {count} ballot is valid, and made with a code from the list of {credentials:number}.',

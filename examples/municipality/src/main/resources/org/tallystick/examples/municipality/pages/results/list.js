@@ -3,7 +3,7 @@
 /** @import { ProvenPoll, Relays } from '../ballot/relays.js' */
 import { badge, card, el, link, note, pathTo, spread } from '../kit/kit.js';
 import { findRelays } from './relays.js';
-import { standingOf, toneOf } from './standing.js';
+import { standingOf, toneOf, votersOf } from './standing.js';
 import { t } from './texts.js';
 
 const MAX_POLLS = 400;
@@ -29,13 +29,13 @@ async function proveAll(relays, ids) {
  */
 async function pollCard(relays, poll) {
   const { head, terms } = poll;
-  const standing = await standingOf(relays, poll);
+  const standing = head.interventions.annulment ? 'ANNULLED' : await standingOf(relays, poll);
   const title = el('h2', link(pathTo('results/poll', { id: head.poll }), terms.name));
   return card(
     null,
     spread(title, badge(toneOf(standing), t(`standing.${standing}`))),
     el('p.soft', t('list.period', { opens: terms.opens, closes: terms.closes })),
-    head.turnout > 0 && el('p', t('list.turnout', { count: head.turnout, size: terms.credentials.size })),
+    head.turnout > 0 && el('p', t('list.turnout', { count: head.turnout, size: votersOf(terms) })),
   );
 }
 

@@ -17,6 +17,7 @@ export default {
   'standing.VOID': 'Te weinig stemmen',
   'standing.WITHDRAWN': 'Ingetrokken',
   'standing.FAILED': 'Geen uitslag',
+  'standing.ANNULLED': 'Nietig verklaard',
 
   'poll.title': 'Peiling',
   'poll.PREPARING': 'Deze peiling wordt voorbereid. Stemmen kan volgens plan vanaf {opens:moment}.',
@@ -29,6 +30,12 @@ export default {
   'poll.WITHDRAWN': 'Deze peiling is ingetrokken voordat iemand kon stemmen.',
   'poll.FAILED':
     'Deze peiling heeft geen uitslag. Ze ging niet op tijd open, of te weinig organisaties openden het totaal.',
+  'poll.ANNULLED': 'Deze peiling heeft geen uitslag. De stemmen blijven dicht en geheim.',
+  'poll.annulment': 'De organisator heeft deze peiling op {at:moment} nietig verklaard, met deze reden: ‘{reason}’',
+  'poll.annulledLate': 'Het tellen was al begonnen. De uitslag blijft daarom openbaar.',
+  'poll.cancelled':
+    'Geblokkeerde codes: {cancelled:number} van hoogstens {spares:number}. De lijst heeft zoveel reservecodes, om ' +
+    'verloren of gestolen brieven te vervangen. Blokkeren verwijdert nooit een stem.',
   'poll.vote': 'Stem met de code uit uw brief',
   'poll.ballots': 'Gestemd',
   'poll.letters': 'Uitgenodigd',
@@ -85,6 +92,7 @@ export default {
   'valid.right': 'De uitslag klopt.',
   'valid.inItself': 'De uitslag volgt uit de stemmen in dit bestand.',
   'valid.void': 'De peiling heeft terecht geen uitslag: er waren te weinig stemmen.',
+  'valid.annulled': 'Het verslag klopt. De peiling is nietig verklaard, en heeft geen uitslag.',
   'valid.soFar': 'Het verslag klopt tot zover.',
   'valid.ballots':
     'Alle {count:number} stemmen zijn geldig, en gemaakt met codes uit de lijst van {credentials:number}.',

@@ -9,7 +9,7 @@ import { formatShare, questionChart } from './chart.js';
 import { budgetOf } from './chart-rows.js';
 import { checkYourself } from './check-yourself.js';
 import { findRelays } from './relays.js';
-import { standingOf } from './standing.js';
+import { standingOf, votersOf } from './standing.js';
 import { t } from './texts.js';
 import { organisations } from './verification.js';
 
@@ -25,12 +25,25 @@ function standingWords({ head, terms }, standing) {
 }
 
 /** @param {ProvenPoll} poll */
-function turnoutFigures({ head: { turnout }, terms: { credentials } }) {
+function turnoutFigures({ head: { turnout }, terms }) {
   return keyFigures(
     [t('poll.ballots'), formatNumber(turnout)],
-    [t('poll.letters'), formatNumber(credentials.size)],
-    [t('poll.turnout'), formatShare(turnout / credentials.size)],
+    [t('poll.letters'), formatNumber(votersOf(terms))],
+    [t('poll.turnout'), formatShare(turnout / votersOf(terms))],
   );
+}
+
+/** @param {ProvenPoll} poll */
+function annulmentNote({ head: { phase, interventions } }) {
+  const { annulment } = interventions;
+  const late = phase !== 'ANNULLED' && el('p', t('poll.annulledLate'));
+  return annulment && note('bad', t('poll.annulment', annulment), late);
+}
+
+/** @param {ProvenPoll} poll */
+function cancellations({ head, terms }) {
+  const { spares } = terms.credentials;
+  return spares > 0 && el('p.soft', t('poll.cancelled', { cancelled: head.interventions.cancelled, spares }));
 }
 
 /** @param {ProvenPoll} poll */
@@ -73,7 +86,14 @@ async function drawProven(id, signal) {
   const standing = await standingOf(relays, poll);
   const hasRecord = election && standing !== 'SOON' && standing !== 'WITHDRAWN';
   return [
-    card(name, description && el('p', description), hasRecord && turnoutFigures(poll), standingWords(poll, standing)),
+    card(
+      name,
+      description && el('p', description),
+      annulmentNote(poll),
+      hasRecord && turnoutFigures(poll),
+      standingWords(poll, standing),
+      hasRecord && cancellations(poll),
+    ),
     charts(poll),
     hasRecord && checkYourself(poll, relays.url, signal),
     origin(poll),

@@ -100,6 +100,9 @@ function conclusion({ record, poll }) {
   if (record.result) {
     return poll ? ['good', t('valid.right')] : ['warn', t('valid.inItself')];
   }
+  if (poll?.head.phase === 'ANNULLED') {
+    return ['good', t('valid.annulled')];
+  }
   return poll?.head.phase === 'VOID' ? ['good', t('valid.void')] : ['warn', t('valid.soFar')];
 }
 
@@ -112,6 +115,7 @@ function validWords({ record, poll }) {
     result ? t(poll ? 'valid.result' : 'valid.resultInItself') : t('valid.noResult'),
     poll && t('valid.ledger', { names: organisations(poll.proof.signers), time: poll.proof.time }),
   ];
+  const annulment = poll?.head.interventions.annulment;
   const [tone, sentence] = conclusion({ record, poll });
   return note(
     tone,
@@ -121,6 +125,7 @@ function validWords({ record, poll }) {
       checked.map((line) => line && el('li', line)),
     ),
     !poll && el('p', t('valid.noLedger')),
+    annulment && el('p', t('poll.annulment', annulment)),
     poll?.proof.recoveries.map(({ height }) => el('p', t('origin.recovery', { height }))),
     el('p', t('valid.onlyPeople')),
   );

@@ -28,6 +28,10 @@ export default {
   'promisedWhy.counted': 'The code in the letter shows that, also after the poll. It does not show the choice.',
   'promised.right': 'Everybody can check the result.',
   'promisedWhy.right': 'All locked votes are public, with proof that the result is their sum, one for each code.',
+  'promised.open': 'Every intervention is public.',
+  'promisedWhy.open':
+    'Two officers together can replace a lost or stolen code, or annul the poll with a public reason. The number of ' +
+    'cancelled codes is limited and public. They cannot remove a vote, or hide a result.',
   'limit.pressure': 'We cannot prevent pressure on a voter.',
   'limitWhy.pressure':
     'Any person who has the letter can vote with it. A voter can be watched, or can sell the letter or a proof of ' +
@@ -36,11 +40,11 @@ export default {
   'limitWhy.device':
     'A phone or computer with bad software can read or change a vote before it is locked. So can the organisation ' +
     'that serves the page, which is usually the municipality.',
-  'limit.registrar': 'The makers of the letters must be trusted.',
+  'limit.registrar': 'The server and the print service must be trusted.',
   'limitWhy.registrar':
-    'The municipality and its printer know the codes. They could vote for another person, who would then see ' +
-    '“already used”. They could also make extra codes. Until its list is destroyed at the close, the municipality ' +
-    'could find out who has voted.',
+    'No officer sees a code. But the municipality’s server and its print service know the codes, and the server has ' +
+    'a few spare ones. Their administrators could vote with those, or for another person, who would then see ' +
+    '“already used”. Until the list is destroyed at the close, they could find out who has voted.',
   'limit.forEver': 'A vote may not stay secret for ever.',
   'limitWhy.forEver':
     'The locked votes stay public. If enough organisations conspire, during the poll or later with a kept key, they ' +
@@ -113,6 +117,14 @@ export default {
   'explanation.tooLate': 'You can no longer vote. There is no vote with this code.',
   'standing.cancelled': 'The poll does not take place',
   'explanation.cancelled': 'It has ended before it opened. If there is a new one, you get a new letter.',
+  'standing.codeCancelled': 'This code is cancelled',
+  'explanation.codeCancelled':
+    'You cannot vote with it. The municipality cancels a code if the letter was lost, stolen or misdelivered, and ' +
+    'posts a new code to your registered address. The code of a person who has died is not replaced. Did you not ' +
+    'expect this? Then call the number in your letter.',
+  'standing.annulled': 'The poll is annulled',
+  'explanation.annulled': 'No vote is counted or opened. If there is a new poll, you get a new letter.',
+  'outcome.annulment': 'The organiser annulled this poll on {at:moment}, with this reason: “{reason}”',
   'tracker.title': 'Receipt number',
   'tracker.proved':
     'This page has checked the proof that this is vote {number:number} of the poll, cast on {at:moment}.',
@@ -136,6 +148,7 @@ export default {
   'failure.UNCONFIRMED': 'No server has given proof that your vote has arrived.',
   'failure.NOT_OPEN_YET': 'The servers say that the poll is not open yet.',
   'failure.CLOSED': 'The servers say that the poll has closed, so your vote came too late.',
+  'failure.CANCELLED': 'The servers say that this code has just been cancelled. A new code comes by post.',
   'failure.TOO_MANY_TRIES':
     'The servers have seen too many false votes with this code. Try later, or call the number in your letter.',
 };

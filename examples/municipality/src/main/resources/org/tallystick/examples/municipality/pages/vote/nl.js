@@ -29,6 +29,11 @@ export default {
   'promised.right': 'Iedereen kan de uitslag controleren.',
   'promisedWhy.right':
     'Alle stemmen zijn openbaar, op slot. Er is bewijs dat de uitslag hun optelsom is, met één stem per code.',
+  'promised.open': 'Elke ingreep is openbaar.',
+  'promisedWhy.open':
+    'Twee medewerkers kunnen samen een verloren of gestolen code vervangen, of de peiling nietig verklaren met een ' +
+    'openbare reden. Het aantal geblokkeerde codes is beperkt en openbaar. Zij kunnen geen stem verwijderen en geen ' +
+    'uitslag verbergen.',
   'limit.pressure': 'Wij kunnen druk op een stemmer niet voorkomen.',
   'limitWhy.pressure':
     'Wie de brief heeft, kan ermee stemmen. Een ander kan meekijken, en een stemmer kan de brief of een bewijs van ' +
@@ -37,11 +42,11 @@ export default {
   'limitWhy.device':
     'Een telefoon of computer met foute software kan een stem lezen of veranderen voordat die op slot gaat. De ' +
     'organisatie die de pagina aanbiedt, meestal de gemeente, kan dat ook.',
-  'limit.registrar': 'De makers van de brieven moet u vertrouwen.',
+  'limit.registrar': 'De server en de printdienst moet u vertrouwen.',
   'limitWhy.registrar':
-    'De gemeente en de drukker kennen de codes. Zij zouden kunnen stemmen voor een ander, die dan “al gebruikt” ' +
-    'ziet. Zij zouden ook extra codes kunnen maken. Tot de lijst bij de sluiting is vernietigd, zou de gemeente ' +
-    'kunnen nagaan wie heeft gestemd.',
+    'Geen medewerker ziet een code. Maar de server van de gemeente en de printdienst kennen de codes, en de server ' +
+    'heeft een paar reservecodes. Hun beheerders zouden daarmee kunnen stemmen, of voor een ander, die dan “al ' +
+    'gebruikt” ziet. Tot de lijst bij de sluiting is vernietigd, zouden zij kunnen nagaan wie heeft gestemd.',
   'limit.forEver': 'Een stem blijft misschien niet altijd geheim.',
   'limitWhy.forEver':
     'De stemmen blijven openbaar, op slot. Als genoeg organisaties samenspannen, tijdens de peiling of later met een ' +
@@ -118,6 +123,15 @@ export default {
   'explanation.tooLate': 'U kunt niet meer stemmen. Er is met deze code niet gestemd.',
   'standing.cancelled': 'De peiling gaat niet door',
   'explanation.cancelled': 'Ze is gestopt voordat ze openging. Komt er een nieuwe, dan krijgt u een nieuwe brief.',
+  'standing.codeCancelled': 'Deze code is geblokkeerd',
+  'explanation.codeCancelled':
+    'U kunt er niet mee stemmen. De gemeente blokkeert een code als de brief kwijt, gestolen of verkeerd bezorgd ' +
+    'is, en stuurt een nieuwe code naar het adres waar u bent ingeschreven. De code van iemand die is overleden ' +
+    'wordt niet vervangen. Verwachtte u dit niet? Bel dan het nummer in uw brief.',
+  'standing.annulled': 'De peiling is nietig verklaard',
+  'explanation.annulled':
+    'Geen enkele stem wordt geteld of geopend. Komt er een nieuwe peiling, dan krijgt u een nieuwe brief.',
+  'outcome.annulment': 'De organisator heeft deze peiling op {at:moment} nietig verklaard, met deze reden: ‘{reason}’',
   'tracker.title': 'Ontvangstnummer',
   'tracker.proved':
     'Deze pagina heeft het bewijs gecontroleerd dat dit stem {number:number} van de peiling is, van {at:moment}.',
@@ -142,6 +156,7 @@ export default {
   'failure.UNCONFIRMED': 'Geen enkele server heeft bewezen dat uw stem is aangekomen.',
   'failure.NOT_OPEN_YET': 'De servers melden dat de peiling nog niet open is.',
   'failure.CLOSED': 'De servers melden dat de peiling is gesloten. Uw stem kwam dus te laat.',
+  'failure.CANCELLED': 'De servers melden dat deze code zojuist is geblokkeerd. U krijgt een nieuwe code per post.',
   'failure.TOO_MANY_TRIES':
     'De servers hebben te veel valse stemmen met deze code gezien. Probeer het later, of bel het nummer in uw ' +
     'brief.',

@@ -15,6 +15,7 @@ const KNOWN_FAILURES = /** @type {const} */ ([
   'UNCONFIRMED',
   'NOT_OPEN_YET',
   'CLOSED',
+  'CANCELLED',
   'TOO_MANY_TRIES',
 ]);
 
@@ -59,6 +60,7 @@ function trackerCard({ tracker, number, at }) {
 export function standingScreen({ state, poll: { head, terms }, vote }, finish) {
   const shown = /** @type {Exclude<Standing['state'], 'open'>} */ (state);
   const values = { opens: terms.opens, closes: head.deadline.at, turnout: head.turnout, least: terms.minTurnout };
+  const { annulment } = head.interventions;
   const isOthers = state === 'otherBallot';
   const tone = GOOD_NEWS.includes(state) ? 'good' : 'warn';
   const results = { href: `./#/results/poll?${new URLSearchParams({ id: head.poll })}` };
@@ -67,6 +69,7 @@ export function standingScreen({ state, poll: { head, terms }, vote }, finish) {
     content: [
       el('p.lead', terms.name),
       note(isOthers ? 'bad' : tone, t(`explanation.${shown}`, values)),
+      annulment && note('bad', t('outcome.annulment', annulment)),
       vote && trackerCard(vote),
       vote && state !== 'received' && el('p', t('outcome.notYou')),
       action(t('outcome.finish'), finish, true),

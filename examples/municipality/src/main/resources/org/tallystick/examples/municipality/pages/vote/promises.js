@@ -2,7 +2,7 @@
 import { el } from '../../js/page/elements.js';
 import { t } from './texts.js';
 
-const PROMISED = /** @type {const} */ (['secret', 'counted', 'right']);
+const PROMISED = /** @type {const} */ (['secret', 'counted', 'right', 'open']);
 const NOT_PROMISED = /** @type {const} */ (['pressure', 'device', 'registrar', 'forEver', 'few']);
 
 /**

@@ -5,7 +5,7 @@ import { deriveCredential } from '../ballot/codes.js';
 /** @import { ProvenPoll, ProvenVote, Relays } from '../ballot/relays.js' */
 
 /**
- * @typedef {'open' | 'notYetOpen' | 'tooLate' | 'cancelled'} WithoutVote
+ * @typedef {'open' | 'notYetOpen' | 'tooLate' | 'cancelled' | 'codeCancelled' | 'annulled'} WithoutVote
  * @typedef {'received' | 'otherBallot' | 'used' | 'counting' | 'counted' | 'void' | 'failed'} WithVote
  * @typedef {{state: WithoutVote | WithVote, poll: ProvenPoll, vote?: ProvenVote}} Standing
  */
@@ -29,16 +29,22 @@ export async function lookUp(relays, code, pollId) {
   const id = pollId ?? (await relays.findPoll(code)) ?? unknownCode();
   const poll = (await relays.provePoll(id)) ?? unknownCode();
   const { phase } = poll.head;
+  if (phase === 'ANNULLED') {
+    return { poll, state: 'annulled' };
+  }
   if (phase === 'WITHDRAWN' || !poll.election) {
     return { poll, state: phase === 'WITHDRAWN' || phase === 'FAILED' ? 'cancelled' : 'notYetOpen' };
   }
   const { credential } = await deriveCredential(poll.election.uuid, code);
-  const { isListed, vote } = await relays.proveVoter(poll, credential);
+  const { isListed, isCancelled, vote } = await relays.proveVoter(poll, credential);
   if (!isListed) {
     unknownCode();
   }
   if (vote) {
     return { poll, vote, state: WITH_VOTE[phase] };
+  }
+  if (isCancelled) {
+    return { poll, state: 'codeCancelled' };
   }
   if (phase !== 'OPEN') {
     return { poll, state: 'tooLate' };

@@ -39,7 +39,7 @@ const MAX_RESPONSE_BYTES = 1 << 20;
 const POLL_ID = /^[1-9A-HJ-NP-Za-km-z]{14,32}$/;
 
 /** Non-retryable rejections. They are unproven, so they count only if no relay contradicts them. */
-const PERMANENT_REJECTIONS = ['NOT_OPEN_YET', 'CLOSED', 'TOO_MANY_TRIES'];
+const PERMANENT_REJECTIONS = ['NOT_OPEN_YET', 'CLOSED', 'CANCELLED', 'TOO_MANY_TRIES'];
 
 /** @param {unknown} id */
 const isPollId = (id) => typeof id === 'string' && POLL_ID.test(id);
@@ -242,7 +242,7 @@ export class Relays {
    * Fetches and verifies a credential's on-chain state.
    * @param {ProvenPoll} poll whose election is fixed
    * @param {string} credential
-   * @returns {Promise<{isListed: boolean, vote?: ProvenVote}>} not older than the poll's head
+   * @returns {Promise<{isListed: boolean, isCancelled: boolean, vote?: ProvenVote}>} not older than the poll's head
    * @throws {LedgerError} as `proveRow` does
    */
   async proveVoter({ head, proof }, credential) {
@@ -250,7 +250,7 @@ export class Relays {
     const suffices = (/** @type {ProvenRow} */ row) => voteIn(row) !== undefined || isCurrent(row);
     const row = await this.proveRow('voters', { poll: head.poll, credential }, suffices);
     checkProven(suffices(row), 'the row of the credential is older than the head of the poll');
-    return { isListed: exists(row), vote: voteIn(row) };
+    return { isListed: exists(row), isCancelled: Boolean(row.value?.cancelled), vote: voteIn(row) };
   }
 
   /**
@@ -258,8 +258,8 @@ export class Relays {
    * @param {string} poll its id
    * @param {SealedBallot} ballot
    * @returns {Promise<ProvenVote>} with another tracker than the ballot's if the credential was used before
-   * @throws {LedgerError} NOT_OPEN_YET, CLOSED or TOO_MANY_TRIES as reported by all responding relays; or UNCONFIRMED.
-   *   The ballot may still count: call this again with the same one.
+   * @throws {LedgerError} NOT_OPEN_YET, CLOSED, CANCELLED or TOO_MANY_TRIES as reported by all responding relays; or
+   *   UNCONFIRMED. The ballot may still count: call this again with the same one.
    */
   async cast(poll, { credential, bytes }) {
     for (let round = 0; round < ROUNDS; round++) {

@@ -17,6 +17,7 @@ import org.tallystick.ballot.contract.PollRecords.Batch;
 import org.tallystick.ballot.contract.PollRecords.BatchOf;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
+import org.tallystick.ballot.contract.PollRecords.Interventions;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.ballot.contract.TrusteeRecords.Endorse;
 import org.tallystick.ballot.contract.TrusteeRecords.MessagesOf;
@@ -76,7 +77,8 @@ class PollAuditTest {
                 poll.terms.credentials().size(),
                 0,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Interventions.none());
         trustee.lie = (query, truth) -> { // whether or not the contract would take this list
             if (query instanceof BatchOf) {
                 return Optional.of(new Batch(draft.credentials(), Hash.ZERO));

@@ -20,6 +20,7 @@ import org.tallystick.ballot.contract.PollRecords.BallotsOf;
 import org.tallystick.ballot.contract.PollRecords.Deadline;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
+import org.tallystick.ballot.contract.PollRecords.Interventions;
 import org.tallystick.ballot.contract.PollRecords.LastEvent;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.ballot.contract.PollRecords.Terms;
@@ -179,7 +180,8 @@ class SeedManagerTest {
                 poll.draft.voters,
                 cast.size(),
                 Optional.of(new LastEvent((int) chain.length() - 1, chain.last())),
-                Optional.empty());
+                Optional.empty(),
+                Interventions.none());
         trustee.lie = (query, truth) -> {
             if (query instanceof BallotsOf page) {
                 return cast.stream().skip(page.after()).limit(2).toList();

@@ -14,6 +14,7 @@ import org.tallystick.ballot.contract.PollRecords.CredentialList;
 import org.tallystick.ballot.contract.PollRecords.Deadline;
 import org.tallystick.ballot.contract.PollRecords.FixedElection;
 import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.Interventions;
 import org.tallystick.ballot.contract.PollRecords.Option;
 import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.Phase;
@@ -67,9 +68,18 @@ class FalseBallotTest {
                 1,
                 List.of(),
                 3,
-                new CredentialList(3, Hash.ZERO, Hash.ZERO));
+                new CredentialList(3, 0, Hash.ZERO, Hash.ZERO));
         Head head = new Head(
-                ID, Hash.ZERO, Phase.OPEN, new Deadline(start, 0), 1, 3, 0, Optional.empty(), Optional.empty());
+                ID,
+                Hash.ZERO,
+                Phase.OPEN,
+                new Deadline(start, 0),
+                1,
+                3,
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                Interventions.none());
         Bytes key = GROUP.encode(GROUP.multiply(GROUP.generator(), GROUP.scalar(7)));
         return new Overview(head, terms, Optional.of(new FixedElection(1, Bytes.utf8("{}"), key, start)));
     }
