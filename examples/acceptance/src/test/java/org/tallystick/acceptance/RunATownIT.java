@@ -168,7 +168,7 @@ class RunATownIT {
         if (line.startsWith("application.sign-in.provider")) {
             return "application.sign-in.provider=made-up\napplication.sign-in.made-up-in-public=true\n"
                     + "application.sign-in.made-up-persons="
-                    + (organisation.equals(TOWN) ? "Ada=officer; Bo=officer" : "Cas=auditor");
+                    + (organisation.equals(TOWN) ? "Ada=benefits-officer; Bo=benefits-officer" : "Cas=auditor");
         } else if (line.startsWith("database.url")) {
             return "database.url=jdbc:postgresql://127.0.0.1:"
                     + database.source().getPortNumbers()[0] + "/postgres?user=test&sslmode=disable";

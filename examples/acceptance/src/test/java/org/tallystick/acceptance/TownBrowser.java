@@ -25,8 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.ListOrders;
 import org.tallystick.application.Orders.Summary;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.demo.DemoOrganisation;
 import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoTown;
@@ -164,6 +166,12 @@ abstract class TownBrowser extends InBrowser {
 
     /** The third officer approves the latest order that waits, without a browser. Returns when it has ended. */
     Summary approveLatest() {
+        return approveLatest(Town.OFFICER);
+    }
+
+    /** The same for the third officer with a role. */
+    Summary approveLatest(String role) {
+        ApplicationClient approver = town.organisation(DemoTown.TOWN).staff(role, 2);
         ListOrders open = new ListOrders(
                 Optional.of(true),
                 Optional.empty(),
@@ -172,8 +180,7 @@ abstract class TownBrowser extends InBrowser {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        return town.officer(2)
-                .approve(town.officer(2).call(open).orders().get(0).order());
+        return approver.approve(approver.call(open).orders().get(0).order());
     }
 
     String text(String both) {

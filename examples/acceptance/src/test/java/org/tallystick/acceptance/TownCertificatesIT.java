@@ -61,7 +61,7 @@ class TownCertificatesIT extends TownBrowser {
     }
 
     private Page signedInAtDesk() {
-        return staff(town.organisation(DemoTown.TOWN), Town.OFFICER, 0, "desk");
+        return staff(town.organisation(DemoTown.TOWN), Town.CERTIFICATE_OFFICER, 0, "desk");
     }
 
     private void defineKind(Page desk) throws IOException {
@@ -77,7 +77,7 @@ class TownCertificatesIT extends TownBrowser {
     }
 
     private int admitKey(Page desk) throws IOException {
-        town.officer(0).call(new MakeIssuerKey());
+        town.certificateOfficer(0).call(new MakeIssuerKey());
         go(desk, "desk/keys");
         press(desk, "For wallets", "Ask a colleague to approve");
         approve(desk, "wallets will not accept it", "certificates-order-key");
@@ -87,7 +87,7 @@ class TownCertificatesIT extends TownBrowser {
     /** Looks at the order that has just been prepared, and has a colleague approve it. */
     private void approve(Page desk, String sentence, String name) throws IOException {
         desk.waitForSelector("[role=alert] .note.warn, .note.warn b");
-        Summary order = approveLatest();
+        Summary order = approveLatest(Town.CERTIFICATE_OFFICER);
         assertThat(order.failed()).isZero();
         go(desk, "desk/order?id=" + order.order().toHex());
         look(desk, sentence, name);

@@ -50,7 +50,7 @@ class TownPollsIT extends TownBrowser {
     @Test
     void twoOfficersTakeAPollFromItsDraftToItsLettersAndWithdrawIt() throws Exception {
         speak("nl");
-        Page author = officer(0);
+        Page author = staff(town.organisation(DemoTown.TOWN), Town.POLL_OFFICER, 0, "polls");
         String poll = draft(author);
         chooseVoters(author);
         tick(author, "sure");
@@ -58,7 +58,7 @@ class TownPollsIT extends TownBrowser {
         read(author, "This poll waits for a colleague|Deze peiling wacht op goedkeuring");
 
         speak("en");
-        Page colleague = officer(1);
+        Page colleague = staff(town.organisation(DemoTown.TOWN), Town.POLL_OFFICER, 1, "polls");
         approve(colleague, poll);
         desk.consent(poll, DemoTown.NEIGHBOUR);
         town.catchUp();
@@ -90,7 +90,7 @@ class TownPollsIT extends TownBrowser {
         press(page, "Save the draft|Concept opslaan");
         read(page, "The draft is saved|Het concept is opgeslagen");
         String poll = page.url().replaceFirst(".*id=", "");
-        assertThat(town.officer(0).call(new ShowPoll(poll)).outline().closes())
+        assertThat(town.pollOfficer(0).call(new ShowPoll(poll)).outline().closes())
                 .isEqualTo(today.plusDays(21).atTime(21, 0).atZone(Town.ZONE).toInstant());
 
         press(page, "Try a sample ballot|Probeer een proefstembiljet");
@@ -153,7 +153,7 @@ class TownPollsIT extends TownBrowser {
 
     private void approveAndReturn(Page page, String poll) {
         page.waitForSelector(".note.warn b");
-        approveLatest();
+        approveLatest(Town.POLL_OFFICER);
         go(page, "polls/letters?id=" + poll);
     }
 
@@ -182,10 +182,10 @@ class TownPollsIT extends TownBrowser {
         tick(page, "sure");
         press(page, "Withdraw|Intrekken");
         page.waitForSelector(".note.warn b");
-        approveLatest();
+        approveLatest(Town.POLL_OFFICER);
         DemoWait.await(
                 "the destruction",
-                () -> town.officer(0)
+                () -> town.pollOfficer(0)
                         .call(new FollowPoll(poll))
                         .codesDestroyed()
                         .isPresent());

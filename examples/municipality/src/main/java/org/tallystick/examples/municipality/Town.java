@@ -26,14 +26,26 @@ public final class Town {
     /** The town's time zone. */
     public static final ZoneId ZONE = ZoneId.of("Europe/Amsterdam");
 
-    /** The role of the town's staff. Their office is issuer, payer, controller and gatekeeper. */
-    public static final String OFFICER = "officer";
+    /** The role of the staff for benefits. Their office is issuer, payer, controller and gatekeeper. */
+    public static final String OFFICER = "benefits-officer";
+
+    /** The role of the staff for certificates and the notary. Their office is certifier and controller. */
+    public static final String CERTIFICATE_OFFICER = "certificate-officer";
+
+    /** The role of the staff for polls. Their office is organiser and controller. */
+    public static final String POLL_OFFICER = "poll-officer";
 
     /** The role of the auditor's staff, at the auditor's own node. */
     public static final String AUDITOR = "auditor";
 
-    /** Officers. */
+    /** Benefits officers. */
     public static final Access OFFICERS = Access.confirmedStaff(OFFICER);
+
+    /** Certificate officers. */
+    public static final Access CERTIFICATE_OFFICERS = Access.confirmedStaff(CERTIFICATE_OFFICER);
+
+    /** Poll officers. */
+    public static final Access POLL_OFFICERS = Access.confirmedStaff(POLL_OFFICER);
 
     /** Auditors. */
     public static final Access AUDITORS = Access.staff(AUDITOR);
@@ -51,7 +63,7 @@ public final class Town {
         this.pinKey = pinKey;
     }
 
-    /** A kind of order that one officer prepares and another approves. */
+    /** A kind of order that one benefits officer prepares and another approves. */
     public static OrderKind orderKind(String name) {
         return OrderKind.of(name, OFFICER);
     }

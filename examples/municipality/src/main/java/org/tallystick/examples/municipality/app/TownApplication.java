@@ -229,15 +229,16 @@ public final class TownApplication extends Application {
             application.department(CarePart.STAFF_ROLES, () -> CarePart.install(organisation, application));
         }
         if (subjects.contains(TownSubject.PAPERS)) {
-            application.oversight(Town.OFFICER);
+            application.oversight(Town.CERTIFICATE_OFFICER);
             application.department(
-                    List.of(Town.OFFICER),
+                    List.of(Town.CERTIFICATE_OFFICER),
                     () -> DOCUMENT_PARTS.forEach(part -> part.accept(organisation, application)));
         }
         if (subjects.contains(TownSubject.POLLS)) {
-            application.oversight(Town.OFFICER);
+            application.oversight(Town.POLL_OFFICER);
             application.department(
-                    List.of(Town.OFFICER), () -> POLL_PARTS.forEach(part -> part.accept(organisation, application)));
+                    List.of(Town.POLL_OFFICER),
+                    () -> POLL_PARTS.forEach(part -> part.accept(organisation, application)));
         }
     }
 

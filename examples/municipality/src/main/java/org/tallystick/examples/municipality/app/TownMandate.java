@@ -59,8 +59,7 @@ public final class TownMandate {
         if (subjects.contains(TownSubject.POLLS)) {
             PollsPart.addMandate(mandate);
         }
-        // Benefits, certificates and polls share the officers' office.
-        return mandate.calls().stream().distinct().toList();
+        return mandate.calls();
     }
 
     /** Adds the permissions for agreements, in addition to those for the service and sign-in. */
@@ -71,7 +70,9 @@ public final class TownMandate {
     private static List<String> staffRolesOf(Set<TownSubject> subjects) {
         return subjects.stream()
                 .flatMap(subject -> switch (subject) {
-                    case BENEFITS, PAPERS, POLLS -> Stream.of(Town.OFFICER);
+                    case BENEFITS -> Stream.of(Town.OFFICER);
+                    case PAPERS -> Stream.of(Town.CERTIFICATE_OFFICER);
+                    case POLLS -> Stream.of(Town.POLL_OFFICER);
                     case AGREEMENTS -> Organisation.STAFF_ROLES.stream();
                     case CARE -> CarePart.STAFF_ROLES.stream();
                 })

@@ -21,7 +21,7 @@ import org.tallystick.model.Hash;
 
 /** Finds, revokes and erases the certificates that the town has issued. */
 record CertificateRegister(Kit kit) {
-    static final OrderKind ERASING = Town.orderKind("erase-certificates");
+    static final OrderKind ERASING = OrderKind.of("erase-certificates", Town.CERTIFICATE_OFFICER);
 
     private static final int MAX_RESULTS = 50;
 

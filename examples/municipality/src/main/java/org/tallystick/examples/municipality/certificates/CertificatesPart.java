@@ -77,17 +77,17 @@ public final class CertificatesPart {
     private static void installKinds(KindOrders kinds, Definition application) {
         application.order(kinds.kind());
         application.read(ListCertificateKinds.class, EVERY_KEY, (query, request) -> kinds.list());
-        application.write(DefineCertificateKind.class, Town.OFFICERS, kinds::define);
+        application.write(DefineCertificateKind.class, Town.CERTIFICATE_OFFICERS, kinds::define);
     }
 
     private static void installKeys(IssuerKeys keys, KeyOrders orders, Definition application) {
         orders.kinds().forEach(application::order);
-        application.read(ListIssuerKeys.class, Town.OFFICERS, (query, request) -> keys.list());
-        application.write(MakeIssuerKey.class, Town.OFFICERS, (wish, request) -> keys.generate());
-        application.write(AdmitIssuerKey.class, Town.OFFICERS, orders::admit);
-        application.act(RetireIssuerKey.class, Town.OFFICERS, keys::retire);
-        application.act(ReportKeyStolen.class, Town.OFFICERS, keys::reportStolen);
-        application.write(VouchForCertificates.class, Town.OFFICERS, orders::vouch);
+        application.read(ListIssuerKeys.class, Town.CERTIFICATE_OFFICERS, (query, request) -> keys.list());
+        application.write(MakeIssuerKey.class, Town.CERTIFICATE_OFFICERS, (wish, request) -> keys.generate());
+        application.write(AdmitIssuerKey.class, Town.CERTIFICATE_OFFICERS, orders::admit);
+        application.act(RetireIssuerKey.class, Town.CERTIFICATE_OFFICERS, keys::retire);
+        application.act(ReportKeyStolen.class, Town.CERTIFICATE_OFFICERS, keys::reportStolen);
+        application.write(VouchForCertificates.class, Town.CERTIFICATE_OFFICERS, orders::vouch);
     }
 
     private static void installIssuing(
@@ -98,26 +98,29 @@ public final class CertificatesPart {
         application.write(AskForCertificate.class, REQUESTERS, requests::ask);
         application.read(CollectCertificate.class, EVERY_KEY, requests::collect);
         application.write(RenewCertificate.class, REQUESTERS, issuing::renew);
-        application.read(ListCertificateRequests.class, Town.OFFICERS, (query, request) -> requests.list());
-        application.write(AnswerCertificateRequest.class, Town.OFFICERS, requests::answer);
-        application.act(TurnDownCertificateRequests.class, Town.OFFICERS, requests::turnDown);
-        application.write(IssueCertificates.class, Town.OFFICERS, issuing::onPaper);
+        application.read(ListCertificateRequests.class, Town.CERTIFICATE_OFFICERS, (query, request) -> requests.list());
+        application.write(AnswerCertificateRequest.class, Town.CERTIFICATE_OFFICERS, requests::answer);
+        application.act(TurnDownCertificateRequests.class, Town.CERTIFICATE_OFFICERS, requests::turnDown);
+        application.write(IssueCertificates.class, Town.CERTIFICATE_OFFICERS, issuing::onPaper);
     }
 
     private static void installRegister(CertificateRegister register, Definition application) {
         application.order(CertificateRegister.ERASING);
-        application.read(FindCertificates.class, Town.OFFICERS, (query, request) -> register.find(query));
-        application.read(ShowCertificate.class, Town.OFFICERS, (query, request) -> register.show(query.id()));
-        application.act(RevokeCertificates.class, Town.OFFICERS, register::revoke);
-        application.write(EraseCertificate.class, Town.OFFICERS, register::erase);
+        application.read(FindCertificates.class, Town.CERTIFICATE_OFFICERS, (query, request) -> register.find(query));
+        application.read(
+                ShowCertificate.class, Town.CERTIFICATE_OFFICERS, (query, request) -> register.show(query.id()));
+        application.act(RevokeCertificates.class, Town.CERTIFICATE_OFFICERS, register::revoke);
+        application.write(EraseCertificate.class, Town.CERTIFICATE_OFFICERS, register::erase);
         application.write(
-                EraseExpiredCertificates.class, Town.OFFICERS, (wish, request) -> register.eraseExpired(request));
+                EraseExpiredCertificates.class,
+                Town.CERTIFICATE_OFFICERS,
+                (wish, request) -> register.eraseExpired(request));
     }
 
     /** Adds the permissions for issuing certificates, in addition to those for the service and sign-in. */
     public static void addMandate(Mandate mandate) {
-        mandate.office(Town.OFFICER)
-                .officeRole(Town.OFFICER, Certificates.CERTIFIER, Amount.of(MAX_CATALOGUE_ENTRIES))
+        mandate.office(Town.CERTIFICATE_OFFICER)
+                .officeRole(Town.CERTIFICATE_OFFICER, Certificates.CERTIFIER, Amount.of(MAX_CATALOGUE_ENTRIES))
                 .serviceRole(Certificates.REVOKER, Amount.of(MAX_REVOCATIONS));
     }
 }

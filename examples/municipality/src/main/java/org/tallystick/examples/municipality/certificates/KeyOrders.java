@@ -56,8 +56,10 @@ final class KeyOrders {
         this.kit = kit;
         this.keys = keys;
         this.address = address;
-        this.admitting = Town.orderKind("admit-issuer-key").notes(this::admissionNotes);
-        this.vouching = Town.orderKind("vouch-for-certificates").notes(this::vouchingNotes);
+        this.admitting =
+                OrderKind.of("admit-issuer-key", Town.CERTIFICATE_OFFICER).notes(this::admissionNotes);
+        this.vouching =
+                OrderKind.of("vouch-for-certificates", Town.CERTIFICATE_OFFICER).notes(this::vouchingNotes);
     }
 
     List<OrderKind> kinds() {

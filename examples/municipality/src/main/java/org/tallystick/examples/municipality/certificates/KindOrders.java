@@ -30,7 +30,8 @@ final class KindOrders {
 
     KindOrders(Organisation organisation) {
         this.organisation = organisation;
-        this.defining = Town.orderKind("define-certificate").notes(this::notes);
+        this.defining =
+                OrderKind.of("define-certificate", Town.CERTIFICATE_OFFICER).notes(this::notes);
     }
 
     OrderKind kind() {

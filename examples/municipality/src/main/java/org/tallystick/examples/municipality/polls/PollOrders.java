@@ -48,8 +48,9 @@ final class PollOrders {
     /** More voters than this at one address warrant review: it may be a care home, or they may be fictitious. */
     static final int MANY_AT_ONE_ADDRESS = 10;
 
-    final OrderKind proposing = Town.orderKind("propose-poll").notes(this::notesOnProposal);
-    final OrderKind withdrawing = Town.orderKind("withdraw-poll").notes(this::notesOnWithdrawal);
+    final OrderKind proposing = OrderKind.of("propose-poll", Town.POLL_OFFICER).notes(this::notesOnProposal);
+    final OrderKind withdrawing =
+            OrderKind.of("withdraw-poll", Town.POLL_OFFICER).notes(this::notesOnWithdrawal);
 
     private final PollStore store;
     private final Kit kit;

@@ -87,8 +87,9 @@ final class PollPost {
         }
     }
 
-    final OrderKind printing =
-            Town.orderKind("print-poll-letters").openFor(PERMIT_LIFETIME).notes(this::notesOn);
+    final OrderKind printing = OrderKind.of("print-poll-letters", Town.POLL_OFFICER)
+            .openFor(PERMIT_LIFETIME)
+            .notes(this::notesOn);
 
     private final Organisation organisation;
     private final PollStore store;

@@ -79,46 +79,50 @@ public final class PollsPart {
     private static void installDrafts(PollDrafts drafts, Definition application) {
         application.keep(PollStore.PollDraft.KIND);
         application.keep(VoterRoll.KIND);
-        application.read(ListPolls.class, Town.OFFICERS, (query, request) -> drafts.list(query));
-        application.read(ShowPoll.class, Town.OFFICERS, (query, request) -> drafts.show(query.poll()));
-        application.write(SavePollDraft.class, Town.OFFICERS, drafts::save);
-        application.act(DropPollDraft.class, Town.OFFICERS, drafts::drop);
+        application.read(ListPolls.class, Town.POLL_OFFICERS, (query, request) -> drafts.list(query));
+        application.read(ShowPoll.class, Town.POLL_OFFICERS, (query, request) -> drafts.show(query.poll()));
+        application.write(SavePollDraft.class, Town.POLL_OFFICERS, drafts::save);
+        application.act(DropPollDraft.class, Town.POLL_OFFICERS, drafts::drop);
         application.read(
-                InspectResidents.class, Town.OFFICERS.sequential(), (query, request) -> ResidentList.inspect(query));
+                InspectResidents.class,
+                Town.POLL_OFFICERS.sequential(),
+                (query, request) -> ResidentList.inspect(query));
         application.write(
                 CountResidents.class,
-                Town.OFFICERS.sequential(),
+                Town.POLL_OFFICERS.sequential(),
                 (wish, request) -> ResidentList.read(wish.list()).count());
-        application.write(ChooseVoters.class, Town.OFFICERS.sequential(), drafts::chooseVoters);
+        application.write(ChooseVoters.class, Town.POLL_OFFICERS.sequential(), drafts::chooseVoters);
         application.read(
                 ShowVoterRoll.class,
-                Town.OFFICERS,
+                Town.POLL_OFFICERS,
                 (query, request) -> drafts.store().roll(query.poll()).map(Version::value));
-        application.read(FindVoters.class, Town.OFFICERS, (query, request) -> drafts.find(query));
+        application.read(FindVoters.class, Town.POLL_OFFICERS, (query, request) -> drafts.find(query));
     }
 
     private static void installOrders(PollOrders orders, PollWatch watch, Definition application) {
         application.order(orders.proposing);
         application.order(orders.withdrawing);
-        application.write(ProposePoll.class, Town.OFFICERS, orders::propose);
-        application.write(WithdrawPoll.class, Town.OFFICERS, orders::withdraw);
-        application.read(FollowPoll.class, Town.OFFICERS, (query, request) -> watch.follow(query.poll()));
-        application.read(ProveVotersErased.class, Town.OFFICERS, (query, request) -> watch.proveErasure(query.poll()));
+        application.write(ProposePoll.class, Town.POLL_OFFICERS, orders::propose);
+        application.write(WithdrawPoll.class, Town.POLL_OFFICERS, orders::withdraw);
+        application.read(FollowPoll.class, Town.POLL_OFFICERS, (query, request) -> watch.follow(query.poll()));
+        application.read(
+                ProveVotersErased.class, Town.POLL_OFFICERS, (query, request) -> watch.proveErasure(query.poll()));
     }
 
     private static void installLetters(PollPost post, Definition application) {
         application.keep(PollPost.CodeHandout.KIND);
         application.keep(PrintPermit.KIND);
         application.order(post.printing);
-        application.read(ShowPollLetters.class, Town.OFFICERS, (query, request) -> post.log(query.poll(), request));
-        application.write(AskToPrintParts.class, Town.OFFICERS, post::askToPrint);
-        application.write(AskToReprintLetter.class, Town.OFFICERS, post::askToReprint);
-        application.write(PrintPollLetters.class, Town.OFFICERS, post::print);
-        application.write(ReprintPollLetter.class, Town.OFFICERS, post::reprint);
+        application.read(
+                ShowPollLetters.class, Town.POLL_OFFICERS, (query, request) -> post.log(query.poll(), request));
+        application.write(AskToPrintParts.class, Town.POLL_OFFICERS, post::askToPrint);
+        application.write(AskToReprintLetter.class, Town.POLL_OFFICERS, post::askToReprint);
+        application.write(PrintPollLetters.class, Town.POLL_OFFICERS, post::print);
+        application.write(ReprintPollLetter.class, Town.POLL_OFFICERS, post::reprint);
     }
 
     /** Adds the permissions for polls, in addition to those for the service and sign-in. */
     public static void addMandate(Mandate mandate) {
-        mandate.office(Town.OFFICER).officeRole(Town.OFFICER, Poll.ORGANISER, Amount.of(MAX_POLLS));
+        mandate.office(Town.POLL_OFFICER).officeRole(Town.POLL_OFFICER, Poll.ORGANISER, Amount.of(MAX_POLLS));
     }
 }

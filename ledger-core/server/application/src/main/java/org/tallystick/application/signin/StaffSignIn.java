@@ -45,7 +45,7 @@ public final class StaffSignIn {
     public static final List<NodeApplication.Option> OPTIONS = SignInOptions.ALL;
 
     /** The maximum number of staff roles per organisation. */
-    public static final int MAX_ROLES = 8;
+    public static final int MAX_ROLES = 16;
 
     private static final int DEVICE_WRITES_PER_MINUTE = 10;
 

@@ -13,7 +13,7 @@ public final class CertificateDemoData {
     /** Seeds the data and returns a URL for each role. The town must be running. */
     public static List<RoleLink> seed(DemoTown town) {
         CertificateDesk desk = new CertificateDesk(town).open();
-        if (town.officer(0).call(new FindCertificates("")).isEmpty()) {
+        if (town.certificateOfficer(0).call(new FindCertificates("")).isEmpty()) {
             List<CertificateView> issued = desk.onPaper(List.of(
                     CertificateDesk.extract(
                             "Sanne de Boer", LocalDate.of(1991, 4, 12), "Molenpad 8, 9999 KS Kerfstede"),

@@ -33,6 +33,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.certificates.CertificateOperations;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmittedKey;
@@ -106,7 +107,7 @@ public final class CertificateDesk {
     public CertificateDesk open() {
         if (officer().call(new ListCertificateKinds()).stream()
                 .noneMatch(kind -> kind.name().equals(EXTRACT))) {
-            town.carryOut(extractKind(YEAR_IN_DAYS));
+            town.carryOut(Town.CERTIFICATE_OFFICER, extractKind(YEAR_IN_DAYS));
         }
         if (keys().stream().noneMatch(key -> key.standing() == KeyStanding.SIGNING && key.isHeld())) {
             admitKey(YEAR_IN_DAYS, YEAR_IN_DAYS);
@@ -131,6 +132,7 @@ public final class CertificateDesk {
         Bytes certified =
                 authority.certify(AUTHORITY_NAME, terms).chain().get(0).der();
         town.carryOut(
+                Town.CERTIFICATE_OFFICER,
                 new AdmitIssuerKey(publicKey, signingDays, validityDays, ChainPem.write("CERTIFICATE", certified)));
         return keys().get(0).number();
     }
@@ -163,7 +165,7 @@ public final class CertificateDesk {
     /** Two officers vouch for all certificates of a stolen key that are in the town's dossiers, and neither revoked nor expired. */
     public void vouch(int key) {
         Instant reported = town.query(new KeyOf(key)).flatMap(IssuerKey::stolen).orElseThrow();
-        town.carryOut(new VouchForCertificates(key, reported));
+        town.carryOut(Town.CERTIFICATE_OFFICER, new VouchForCertificates(key, reported));
     }
 
     /** Has one officer issue any number of printed certificates. Results are in input order. */
@@ -256,7 +258,7 @@ public final class CertificateDesk {
     }
 
     private ApplicationClient officer() {
-        return town.officer(0);
+        return town.certificateOfficer(0);
     }
 
     private static <T> Stream<List<T>> inBatches(List<T> items, int size) {

@@ -27,8 +27,8 @@ public record DemoTopology(List<DemoMember> members) {
 
     private static final DemoMember TOWN = DemoMember.plain(DemoTown.TOWN, "Kerfstede", DemoTown.NEIGHBOUR);
     private static final DemoMember TOWN_WITH_BENEFITS = TOWN.with(BENEFITS, Town.OFFICER, DemoTown.OFFICERS)
-            .withPapers(List.of())
-            .withPolls(List.of());
+            .withPapers(DemoTown.CERTIFICATE_OFFICERS)
+            .withPolls(DemoTown.POLL_OFFICERS);
     private static final DemoMember AUDITOR = DemoMember.plain(DemoTown.AUDITOR, "Kerfstede", DemoTown.NEIGHBOUR)
             .with(BENEFITS, Town.AUDITOR, List.of(DemoTown.AUDITOR_NAME));
     private static final DemoMember NEIGHBOUR = DemoMember.plain(DemoTown.NEIGHBOUR, "Lindewaard", DemoTown.TOWN);
@@ -96,12 +96,12 @@ public record DemoTopology(List<DemoMember> members) {
 
         /** Returns a copy with certificates and the notary, adding the given officers. */
         public DemoMember withPapers(List<String> officers) {
-            return with(PAPERS, Town.OFFICER, officers);
+            return with(PAPERS, Town.CERTIFICATE_OFFICER, officers);
         }
 
         /** Returns a copy with polls, adding the given officers. */
         public DemoMember withPolls(List<String> officers) {
-            return with(POLLS, Town.OFFICER, officers);
+            return with(POLLS, Town.POLL_OFFICER, officers);
         }
 
         /** Returns a copy that pays for care, which needs no extra staff. */

@@ -59,8 +59,14 @@ public final class DemoTown implements AutoCloseable {
     /** The organisation that runs the application to audit the town. */
     public static final String AUDITOR = "auditor";
 
-    /** The names of the town's officers. */
+    /** The names of the town's benefits officers. */
     public static final List<String> OFFICERS = List.of("Olga Visser", "Omar Haddad", "Otto de Wit");
+
+    /** The names of the town's certificate officers. */
+    public static final List<String> CERTIFICATE_OFFICERS = List.of("Carla Dijkstra", "Cem Yilmaz", "Chris van Loon");
+
+    /** The names of the town's poll officers. */
+    public static final List<String> POLL_OFFICERS = List.of("Paula Veenstra", "Pieter Roos", "Priya Ramdin");
 
     /** The name of the auditor's only staff member. */
     public static final String AUDITOR_NAME = "Anna Kuiper";
@@ -461,14 +467,30 @@ public final class DemoTown implements AutoCloseable {
         return organisation(TOWN).staff(OFFICERS.get(index));
     }
 
+    /** Like {@link #officer}, for one of the {@link #CERTIFICATE_OFFICERS}. */
+    public ApplicationClient certificateOfficer(int index) {
+        return organisation(TOWN).staff(Town.CERTIFICATE_OFFICER, index);
+    }
+
+    /** Like {@link #officer}, for one of the {@link #POLL_OFFICERS}. */
+    public ApplicationClient pollOfficer(int index) {
+        return organisation(TOWN).staff(Town.POLL_OFFICER, index);
+    }
+
     /** Returns a client for the auditor on the auditor's node, with a session valid for at least an hour. */
     public ApplicationClient auditor() {
         return organisation(AUDITOR).staff(AUDITOR_NAME);
     }
 
-    /** The first officer prepares an order, and the second approves it; see {@link DemoOrganisation#carryOut}. */
+    /** The first benefits officer prepares an order, and the second approves it; see {@link DemoOrganisation#carryOut}. */
     public <R> R carryOut(Operation.Write<R> operation) {
-        return DemoOrganisation.carryOut(officer(0), officer(1), operation);
+        return carryOut(Town.OFFICER, operation);
+    }
+
+    /** The town's first staff member with the role prepares an order, and the second approves it. */
+    public <R> R carryOut(String role, Operation.Write<R> operation) {
+        DemoOrganisation town = organisation(TOWN);
+        return DemoOrganisation.carryOut(town.staff(role, 0), town.staff(role, 1), operation);
     }
 
     @Override

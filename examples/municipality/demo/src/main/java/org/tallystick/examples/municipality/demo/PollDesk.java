@@ -27,6 +27,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Blob;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.LetterPart;
@@ -146,9 +147,9 @@ public final class PollDesk {
 
     /** One officer drafts a poll for {@link #residents}, and a second approves it. Returns its id. */
     public String propose(PollOutline outline, int voters) {
-        String poll = town.officer(0).call(new SavePollDraft(Optional.empty(), outline));
-        town.officer(0).call(new ChooseVoters(poll, residents(voters), List.of(DISTRICT)));
-        town.carryOut(new ProposePoll(poll));
+        String poll = town.pollOfficer(0).call(new SavePollDraft(Optional.empty(), outline));
+        town.pollOfficer(0).call(new ChooseVoters(poll, residents(voters), List.of(DISTRICT)));
+        town.carryOut(Town.POLL_OFFICER, new ProposePoll(poll));
         return poll;
     }
 
@@ -193,10 +194,11 @@ public final class PollDesk {
 
     /** Prints all letters and returns them with names and addresses. */
     public List<PollLetter> letters(String poll) {
-        List<LetterPart> parts = town.officer(0).call(new ShowPollLetters(poll)).parts();
-        town.carryOut(new AskToPrintParts(poll, 1, parts.size()));
+        List<LetterPart> parts =
+                town.pollOfficer(0).call(new ShowPollLetters(poll)).parts();
+        town.carryOut(Town.POLL_OFFICER, new AskToPrintParts(poll, 1, parts.size()));
         return parts.stream()
-                .flatMap(part -> town.officer(0).call(new PrintPollLetters(poll, part.part())).stream())
+                .flatMap(part -> town.pollOfficer(0).call(new PrintPollLetters(poll, part.part())).stream())
                 .toList();
     }
 

@@ -72,7 +72,7 @@ final class HarnessCounter {
                 new Mandate(HarnessKit.TOWN, kit.service(), ledger.harness().custodians(HarnessKit.TOWN));
         CertificatesPart.addMandate(mandate);
         ledger.decide(mandate.calls());
-        ledger.appoint(HarnessKit.TOWN, Town.OFFICER, officer, colleague);
+        ledger.appoint(HarnessKit.TOWN, Town.CERTIFICATE_OFFICER, officer, colleague);
         restart();
         carryOut(CertificateDesk.extractKind(90));
         admitKey();

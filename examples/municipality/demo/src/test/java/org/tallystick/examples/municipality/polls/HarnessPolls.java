@@ -77,7 +77,7 @@ final class HarnessPolls {
                 .cancellableWithin((int) CANCELLATION_PERIOD.toHours());
         PollsPart.addMandate(mandate);
         ledger.decide(mandate.calls());
-        ledger.appoint(HarnessKit.TOWN, Town.OFFICER, officer, colleague);
+        ledger.appoint(HarnessKit.TOWN, Town.POLL_OFFICER, officer, colleague);
         for (String organisation : TRUSTEES) {
             AccountId mayor = new Office("mayor", organisation).account();
             ledger.decide(List.of(

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.examples.municipality.SharedTown;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.PollDesk;
@@ -27,7 +28,7 @@ class PollRegistrarIT {
     private final PollDesk desk = new PollDesk(town);
 
     private PollProgress follow(OpenPoll poll) {
-        return town.officer(0).call(new FollowPoll(poll.id()));
+        return town.pollOfficer(0).call(new FollowPoll(poll.id()));
     }
 
     @Test
@@ -36,9 +37,9 @@ class PollRegistrarIT {
         OpenPoll poll = desk.open(desk.outline("Lindelaan", "", Duration.ofMinutes(30), 1, question), 3);
         Path seed = town.home(DemoTown.TOWN).resolve("poll-seeds").resolve(poll.id() + ".seed");
         assertThat(seed).exists();
-        town.carryOut(new AskToReprintLetter(poll.id(), 2));
+        town.carryOut(Town.POLL_OFFICER, new AskToReprintLetter(poll.id(), 2));
         String reprinted =
-                town.officer(0).call(new ReprintPollLetter(poll.id(), 2)).code();
+                town.pollOfficer(0).call(new ReprintPollLetter(poll.id(), 2)).code();
         desk.vote(poll.id(), reprinted, List.of(List.of(1)));
 
         Head counted = desk.finish(poll.id());
@@ -54,7 +55,8 @@ class PollRegistrarIT {
                         .filter(receipt -> receipt.missing().isEmpty())
                         .isPresent());
         assertThat(follow(poll).namesErased().orElseThrow().words()).hasSize(2);
-        assertThat(town.officer(0).call(new FindVoters(poll.id(), "Lindelaan"))).isEmpty();
-        assertThat(town.officer(0).call(new ProveVotersErased(poll.id()))).isNotNull();
+        assertThat(town.pollOfficer(0).call(new FindVoters(poll.id(), "Lindelaan")))
+                .isEmpty();
+        assertThat(town.pollOfficer(0).call(new ProveVotersErased(poll.id()))).isNotNull();
     }
 }

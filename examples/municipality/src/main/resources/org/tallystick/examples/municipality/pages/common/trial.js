@@ -7,7 +7,9 @@ import { town } from './town.js';
 
 /** The pages for each staff role. */
 const PAGES = {
-  officer: 'office',
+  'benefits-officer': 'office',
+  'certificate-officer': 'desk',
+  'poll-officer': 'polls',
   'budget-holder': 'contracts',
   manager: 'contracts',
   'team-lead': 'contracts',
@@ -16,7 +18,6 @@ const PAGES = {
   midwife: 'midwife',
 };
 
-/** Officers have three sets of pages. */
 const OFFICERS_PAGES = ['office', 'desk', 'polls'];
 
 const WIDE_SCREEN = '(min-width: 40rem)';
@@ -43,10 +44,10 @@ async function addColleagues(line, roleId) {
   const signedIn = await staffSignIn();
   for (const { name, groups } of await persons) {
     const role = /** @type {keyof typeof PAGES} */ (groups[0]);
-    if (role === 'officer' && !OFFICERS_PAGES.includes(roleId)) {
+    if (OFFICERS_PAGES.includes(PAGES[role]) && !OFFICERS_PAGES.includes(roleId)) {
       continue;
     }
-    const href = demoSignInLink(name, nextAddress(role === 'officer' ? roleId : PAGES[role], roleId));
+    const href = demoSignInLink(name, nextAddress(PAGES[role], roleId));
     const isCurrent = name === signedIn?.name && 'true';
     line.append(el('a', { href, 'aria-current': isCurrent }, name, ' ', el('small', t(`trial.${role}`))));
   }
@@ -68,7 +69,7 @@ function otherOrganisations(roleId) {
  * @returns {HTMLElement | false} nothing outside a trial of several organisations, or on pages that are not for staff
  */
 export function trialBar(roleId) {
-  if (town.region.length === 0 || ![...Object.values(PAGES), ...OFFICERS_PAGES].includes(roleId)) {
+  if (town.region.length === 0 || !Object.values(PAGES).includes(roleId)) {
     return false;
   }
   const colleagues = el('p', el('span', t('trial.here')));

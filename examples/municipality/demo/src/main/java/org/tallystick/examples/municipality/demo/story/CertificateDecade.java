@@ -111,9 +111,9 @@ public final class CertificateDecade {
         List<Applicant> all = IntStream.range(0, Math.max(plan.certificates(), plan.documents()))
                 .mapToObj(Applicant::new)
                 .toList();
-        TextSearch search = new TextSearch(
-                Stream.concat(DemoTown.OFFICERS.stream(), all.stream().flatMap(Applicant::personalData))
-                        .toList());
+        TextSearch search = new TextSearch(Stream.concat(
+                        DemoTown.CERTIFICATE_OFFICERS.stream(), all.stream().flatMap(Applicant::personalData))
+                .toList());
         all.forEach(applicant -> search.add(applicant.lease().digest().toBytes()));
         boolean finds = search.count(all.get(0).address()) > 0
                 && search.count(all.get(0).lease().digest().toBytes()) > 0;

@@ -36,8 +36,8 @@ public record CertificatePlan(int months, int certificates, int revoked, int doc
 
     /** The town, running only the {@code PAPERS} subject, plus plain nodes. */
     DemoTopology topology() {
-        DemoMember town =
-                DemoMember.plain(DemoTown.TOWN, "Kerfstede", DemoTown.NEIGHBOUR).withPapers(DemoTown.OFFICERS);
+        DemoMember town = DemoMember.plain(DemoTown.TOWN, "Kerfstede", DemoTown.NEIGHBOUR)
+                .withPapers(DemoTown.CERTIFICATE_OFFICERS);
         Stream<DemoMember> others = Stream.concat(INITIAL_VALIDATORS.stream(), latecomers().stream())
                 .filter(id -> !id.equals(town.id()))
                 .map(id -> DemoMember.plain(id, id, DemoTown.TOWN));

@@ -23,6 +23,7 @@ import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.certificates.contract.CertificateRecords.ValueType;
 import org.tallystick.certificates.contract.CertificateRecords.Wording;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmittedKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
@@ -68,7 +69,9 @@ final class CertificateYears {
 
     /** Two officers define both kinds, and admit the first key. */
     void open() {
-        town.carryOut(CertificateDesk.extractKind(scene.plan().days(VALIDITY)));
+        town.carryOut(
+                Town.CERTIFICATE_OFFICER,
+                CertificateDesk.extractKind(scene.plan().days(VALIDITY)));
         defineResidence("Verklaring van woonplaats");
         admitKey();
     }
@@ -79,8 +82,10 @@ final class CertificateYears {
                 new ArrayList<>(CertificateDesk.extractKind(1).fields().subList(0, 3));
         fields.add(Field.of("birthplace", new Wording("Geboorteplaats", "Place of birth"), ValueType.TEXT));
         Wording titles = new Wording(title, "Proof of residence");
-        town.carryOut(new DefineCertificateKind(
-                RESIDENCE, titles, fields, scene.plan().days(VALIDITY)));
+        town.carryOut(
+                Town.CERTIFICATE_OFFICER,
+                new DefineCertificateKind(
+                        RESIDENCE, titles, fields, scene.plan().days(VALIDITY)));
     }
 
     private void admitKey() {

@@ -152,7 +152,7 @@ public final class PollScenario {
     /** Each poll has a seed at each trustee, and one at the registrar. */
     private PollSecrets gatherSecrets(List<ScenarioPoll> polls, TillTraffic till) throws IOException {
         PollSecrets secrets = new PollSecrets(
-                Stream.concat(DemoTown.OFFICERS.stream(), till.personalData().stream())
+                Stream.concat(DemoTown.POLL_OFFICERS.stream(), till.personalData().stream())
                         .toList(),
                 polls.stream().flatMap(poll -> poll.letters().stream()).toList());
         for (String organisation : town.topology().ids()) {
@@ -224,14 +224,14 @@ public final class PollScenario {
                 () -> polls.stream().map(this::follow).allMatch(PollScenario::isErased));
         long left = polls.stream()
                 .filter(poll ->
-                        town.officer(0).call(new ShowVoterRoll(poll.id())).isPresent())
+                        town.pollOfficer(0).call(new ShowVoterRoll(poll.id())).isPresent())
                 .count();
         results.mustBeZero("lists_left", left);
         log.accept("the seeds are erased, and both custodians have confirmed the erasure of the lists");
     }
 
     private PollProgress follow(ScenarioPoll poll) {
-        return town.officer(0).call(new FollowPoll(poll.id()));
+        return town.pollOfficer(0).call(new FollowPoll(poll.id()));
     }
 
     private static boolean isErased(PollProgress poll) {
