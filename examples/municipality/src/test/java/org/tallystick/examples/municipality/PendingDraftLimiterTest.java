@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.application.Dossiers.Stage;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Request;
+import org.tallystick.application.SignedInResident;
 import org.tallystick.application.Staff;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
@@ -23,6 +24,11 @@ class PendingDraftLimiterTest {
     private static final String FULL = "ListFull";
 
     private record AnonymousRequest(List<String> origin) implements Request {
+        @Override
+        public SignedInResident resident() {
+            throw new UnsupportedOperationException();
+        }
+
         @Override
         public AccountId caller() {
             return new AccountId(Hash.ZERO);

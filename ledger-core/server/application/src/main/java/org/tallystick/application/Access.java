@@ -81,6 +81,11 @@ public final class Access {
                 0);
     }
 
+    /** Allows keys with which a resident is signed in; the handler gets her from {@link Request#resident}. */
+    public static Access resident() {
+        return new Access((kit, caller) -> kit.residents().signedIn(caller).isPresent(), Set.of(), 0);
+    }
+
     /** Allows callers that match a predicate. The predicate runs on the handler's thread and may block. */
     public static Access of(Predicate<AccountId> rule) {
         return new Access((kit, caller) -> rule.test(caller), Set.of(), 0);

@@ -81,6 +81,9 @@ public interface Kit {
         return new Notifications(this);
     }
 
+    /** The residents who are signed in at this node. */
+    ResidentSessions residents();
+
     /** The tables of the projection. */
     SqlTables lists();
 }

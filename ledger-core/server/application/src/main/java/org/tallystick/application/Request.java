@@ -21,4 +21,10 @@ public interface Request {
      * their own thread.
      */
     Optional<Staff> staff();
+
+    /**
+     * Returns the resident who is signed in with the caller's key. Use it under {@link Access#resident}; under other rules, ask
+     * {@link ResidentSessions#signedIn}. Rejects the request with {@code NotAllowed} if the key has no session.
+     */
+    SignedInResident resident();
 }

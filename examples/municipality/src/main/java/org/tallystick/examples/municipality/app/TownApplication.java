@@ -15,6 +15,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Pages;
 import org.tallystick.application.QrOperations;
 import org.tallystick.application.bootstrap.Application;
+import org.tallystick.application.signin.ResidentSignIn;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.ballot.contract.Poll;
 import org.tallystick.certificates.contract.Certificates;
@@ -159,6 +160,7 @@ public final class TownApplication extends Application {
                         TownMandate.OPTIONS,
                         BooksPart.OPTIONS,
                         PollsPart.OPTIONS,
+                        ResidentSignIn.OPTIONS,
                         StaffSignIn.OPTIONS)
                 .flatMap(List::stream)
                 .toList();
@@ -189,6 +191,7 @@ public final class TownApplication extends Application {
         installParts(new Organisation(kit, settings.name(), settings.publicUrl()), subjects, application);
 
         StaffSignIn.fromSettings(setup.values()).install(application);
+        ResidentSignIn.install(application);
         application.files(Pages.beside(Town.class.getResource("pages/app.js")));
         VotePart.serveProtocol(application);
         boolean isTrial = setup.values().text("sign-in.provider").equals("made-up");

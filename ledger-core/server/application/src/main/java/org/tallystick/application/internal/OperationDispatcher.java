@@ -28,6 +28,7 @@ import org.tallystick.application.DossierContract.ReceivedAs;
 import org.tallystick.application.KitOperations.SignedWrite;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Request;
+import org.tallystick.application.SignedInResident;
 import org.tallystick.application.Staff;
 import org.tallystick.application.internal.ApplicationDefinition.RegisteredOperation;
 import org.tallystick.application.internal.CallerTransactionQuotas.OperationUser;
@@ -61,6 +62,11 @@ final class OperationDispatcher {
         @Override
         public Optional<Staff> staff() {
             return person.map(known -> kit.staff(kit.organisation(), known));
+        }
+
+        @Override
+        public SignedInResident resident() {
+            return kit.residents().signedIn(caller).orElseThrow(() -> Operation.rejection("NotAllowed"));
         }
 
         boolean isEnrolled() {

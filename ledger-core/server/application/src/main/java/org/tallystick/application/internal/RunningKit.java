@@ -16,9 +16,11 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Orders;
 import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.ResidentSessions;
 import org.tallystick.application.Staff;
 import org.tallystick.application.Staff.StaffName;
 import org.tallystick.application.WorkQueue;
+import org.tallystick.application.internal.signin.ResidentSessionTable;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
@@ -41,6 +43,7 @@ final class RunningKit implements Kit {
     private final DossierReadTracker readTracker = new DossierReadTracker();
     private final HandlerExceptionMapper exceptionMapper = new HandlerExceptionMapper();
     private final WorkQueue workQueue = new WorkQueue(this);
+    private final ResidentSessionTable residentSessions = new ResidentSessionTable(this::now, this::secret);
     private final VersionReader reader;
     private final DossierWriter writer;
 
@@ -113,6 +116,11 @@ final class RunningKit implements Kit {
     @Override
     public Optional<Hash> personOf(AccountId key) {
         return query(new ApprovalsContract.PersonOf(organisation(), key));
+    }
+
+    @Override
+    public ResidentSessions residents() {
+        return residentSessions;
     }
 
     HandlerExceptionMapper exceptionMapper() {

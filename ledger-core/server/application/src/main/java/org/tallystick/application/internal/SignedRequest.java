@@ -11,6 +11,7 @@ import org.tallystick.application.Orders;
 import org.tallystick.application.Orders.Step;
 import org.tallystick.application.Request;
 import org.tallystick.application.Secrets;
+import org.tallystick.application.SignedInResident;
 import org.tallystick.application.Staff;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.application.internal.DossierWriter.Filer;
@@ -43,6 +44,11 @@ final class SignedRequest extends ServiceClerk implements WriteRequest {
     @Override
     public Optional<Staff> staff() {
         return from.staff();
+    }
+
+    @Override
+    public SignedInResident resident() {
+        return from.resident();
     }
 
     /** The service chooses the statement's number and the order's expiry, so the order id is known before signing. */

@@ -10,6 +10,7 @@ import org.tallystick.application.internal.openid.ClaimNames;
 import org.tallystick.application.internal.openid.ClientCredentials;
 import org.tallystick.application.internal.openid.OpenIdSettings;
 import org.tallystick.application.internal.openid.ProviderHttp;
+import org.tallystick.application.internal.openid.TokenDecrypter;
 import org.tallystick.internal.runtime.SystemRuntime;
 
 /**
@@ -18,11 +19,11 @@ import org.tallystick.internal.runtime.SystemRuntime;
  */
 public final class OpenIdProvider implements IdentityProvider {
     private final RelyingParty relyingParty;
-    private final ClientCredentials client;
+    private final OpenIdSettings settings;
 
     private OpenIdProvider(OpenIdSettings settings) {
         this.relyingParty = new RelyingParty(settings, SystemRuntime.CLOCK);
-        this.client = settings.client();
+        this.settings = settings;
     }
 
     /**
@@ -36,9 +37,9 @@ public final class OpenIdProvider implements IdentityProvider {
         return new Builder(issuer, clientId);
     }
 
-    /** The client's public key as a JSON Web Key Set, to be registered at the provider. */
+    /** The client's public keys as a JSON Web Key Set, to be registered at the provider. */
     public String publicKeys() {
-        return client.publicKeys();
+        return settings.publicKeys();
     }
 
     @Override
@@ -59,6 +60,7 @@ public final class OpenIdProvider implements IdentityProvider {
         private final URI issuer;
         private final String clientId;
         private Optional<ClientCredentials> client = Optional.empty();
+        private Optional<TokenDecrypter> decrypter = Optional.empty();
         private List<String> scopes = List.of("profile");
         private List<String> levels = List.of();
         private ClaimNames claims = new ClaimNames("sub", "name", "groups");
@@ -105,6 +107,17 @@ public final class OpenIdProvider implements IdentityProvider {
             return ClientCredentials.ofSecret(clientId, requireText(secret, "the client's secret"));
         }
 
+        /**
+         * Requires ID tokens that are signed and then encrypted with RSA-OAEP or RSA-OAEP-256.
+         *
+         * @param pem another key than that of {@link #clientKey}, in the same format; read immediately
+         * @throws UncheckedIOException if the file cannot be read, or is accessible to all users
+         */
+        public Builder decryptionKey(Path pem) {
+            decrypter = Optional.of(TokenDecrypter.ofFile(pem));
+            return this;
+        }
+
         /** Sets the scopes to request in addition to {@code openid}; by default {@code profile}. */
         public Builder scopes(String... names) {
             scopes = requireWords(names, "a scope");
@@ -129,6 +142,11 @@ public final class OpenIdProvider implements IdentityProvider {
             return this;
         }
 
+        /** Like {@link #claims}, for a provider that states neither a name nor groups. The subject stands in for both. */
+        public Builder subjectOnly(String subject) {
+            return claims(subject, subject, subject);
+        }
+
         /** Sets the maximum time since the user authenticated at the provider, up to 30 days. By default the provider decides. */
         public Builder maxAge(Duration age) {
             maxAge = Optional.of(requireWithin(age, Duration.ofSeconds(1), MAX_AGE_LIMIT, "the maximum age"));
@@ -149,7 +167,8 @@ public final class OpenIdProvider implements IdentityProvider {
         public OpenIdProvider build() {
             ClientCredentials credentials =
                     client.orElseThrow(() -> new IllegalStateException("the client requires a key or a secret"));
-            return new OpenIdProvider(new OpenIdSettings(issuer, credentials, scopes, levels, claims, maxAge, timeout));
+            return new OpenIdProvider(
+                    new OpenIdSettings(issuer, credentials, scopes, levels, claims, maxAge, timeout, decrypter));
         }
 
         private static String requireText(String text, String what) {

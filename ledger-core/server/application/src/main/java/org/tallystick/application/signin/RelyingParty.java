@@ -118,7 +118,7 @@ final class RelyingParty implements IdentityProvider {
         try {
             return identify(provider, attempt, redeem(provider, attempt, code));
         } catch (IOException e) {
-            warn("Staff cannot sign in: {} is not available: {}", e.toString());
+            warn("Users cannot sign in: {} is not available: {}", e.toString());
             throw SignInFailure.PROVIDER_UNAVAILABLE.exception();
         } catch (BadJOSEException | JOSEException e) {
             warn("A token of {} was rejected: {}", e.getMessage());

@@ -5,12 +5,14 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.internal.signin.SignInFailure;
 import org.tallystick.application.signin.IdentityProvider.Attempt;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 /**
  * Creates and validates sign-in attempts statelessly, so there is no table for unauthenticated clients to fill, and attempts
@@ -25,10 +27,11 @@ final class SignInAttempts {
     private static final Pattern STATE = Pattern.compile("((\\d{1,12})\\.[0-9a-f]{32})\\.[0-9a-f]{64}");
     private static final int RANDOM_DIGITS = 32;
 
-    private final Secrets secrets;
+    private final Function<String, Hash> secrets;
     private final URI redirectUri;
 
-    SignInAttempts(Secrets secrets, URI redirectUri) {
+    /** @param secrets derives a keyed hash from a text */
+    SignInAttempts(Function<String, Hash> secrets, URI redirectUri) {
         this.secrets = secrets;
         this.redirectUri = redirectUri;
     }
@@ -57,6 +60,6 @@ final class SignInAttempts {
     }
 
     private String derive(String use, AccountId key, String ticket) {
-        return secrets.derive(use + " " + key + " " + ticket).toHex();
+        return secrets.apply(use + " " + key + " " + ticket).toHex();
     }
 }

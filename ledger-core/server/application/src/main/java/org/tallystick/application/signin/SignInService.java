@@ -74,7 +74,7 @@ final class SignInService {
 
     private SignInAttempts attempts() {
         URI returnTo = URI.create(kit.address().toString().replaceFirst("/$", "") + "/" + REDIRECT_PAGE);
-        return new SignInAttempts(signInKey.secrets(), returnTo);
+        return new SignInAttempts(signInKey.secrets()::derive, returnTo);
     }
 
     SignInStart begin(BeginSignIn begin, Request request) {

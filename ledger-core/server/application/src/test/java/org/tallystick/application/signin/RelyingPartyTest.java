@@ -67,7 +67,8 @@ class RelyingPartyTest {
                         List.of("substantial"),
                         new ClaimNames("sub", "name", "groups"),
                         Optional.empty(),
-                        Duration.ofMinutes(1)),
+                        Duration.ofMinutes(1),
+                        Optional.empty()),
                 Clock.systemUTC());
     }
 
@@ -292,6 +293,6 @@ class RelyingPartyTest {
             System.setErr(standardError);
         }
 
-        assertThat(log.toString(StandardCharsets.UTF_8)).containsOnlyOnce("Staff cannot sign in");
+        assertThat(log.toString(StandardCharsets.UTF_8)).containsOnlyOnce("Users cannot sign in");
     }
 }

@@ -23,7 +23,7 @@ class SignInAttemptsTest {
 
     private static SignInAttempts onLedger(Hash chainId) {
         Secrets secrets = Secrets.of(PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]), chainId);
-        return new SignInAttempts(secrets, URI.create("https://town.example.org/app/kit/sign-in.html"));
+        return new SignInAttempts(secrets::derive, URI.create("https://town.example.org/app/kit/sign-in.html"));
     }
 
     private static void assertRejected(SignInAttempts attempts, AccountId key, String state, Instant now) {

@@ -156,6 +156,8 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
                         .collect(Collectors.joining(",")),
                 "application.second-holder",
                 member.secondCustodian(),
+                "application.resident-sign-in.provider",
+                "made-up",
                 "application.sign-in.provider",
                 "made-up",
                 "application.sign-in.made-up-persons",

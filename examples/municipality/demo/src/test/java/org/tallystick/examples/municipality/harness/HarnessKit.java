@@ -51,6 +51,7 @@ public final class HarnessKit implements Kit {
     private final String organisation;
     private final HarnessOrders orders;
     private final WorkQueue workQueue = new WorkQueue(this);
+    private final HarnessResidentSessions residentSessions = new HarnessResidentSessions(this);
     private String rootOfSecrets = "secret";
 
     /** The town's own. */
@@ -183,6 +184,11 @@ public final class HarnessKit implements Kit {
     @Override
     public Optional<Hash> personOf(AccountId key) {
         return query(new PersonOf(organisation, key));
+    }
+
+    @Override
+    public HarnessResidentSessions residents() {
+        return residentSessions;
     }
 
     @Override

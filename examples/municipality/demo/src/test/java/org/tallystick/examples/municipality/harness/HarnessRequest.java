@@ -11,9 +11,11 @@ import org.tallystick.application.DossierContract.VersionId;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Step;
+import org.tallystick.application.SignedInResident;
 import org.tallystick.application.Staff;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
@@ -28,6 +30,11 @@ record HarnessRequest(HarnessKit kit, Map<Class<?>, Kind<?>> kinds, AccountId ca
     @Override
     public Optional<Staff> staff() {
         return kit.personOf(caller).map(person -> new Staff(person, ""));
+    }
+
+    @Override
+    public SignedInResident resident() {
+        return kit.residents().signedIn(caller).orElseThrow(() -> Operation.rejection("NotAllowed"));
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.tallystick.application.internal.openid;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
-import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.util.Base64URL;
@@ -22,7 +21,6 @@ import java.security.Security;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
@@ -51,14 +49,22 @@ public abstract sealed class ClientCredentials {
      */
     public static ClientCredentials ofKey(String clientId, String pem) {
         try {
+            return new SigningKey(clientId, parseRsaKey(pem));
+        } catch (JOSEException e) {
+            throw new IllegalStateException("this JDK has no SHA-256", e);
+        }
+    }
+
+    static RSAPrivateCrtKey parseRsaKey(String pem) {
+        try {
             byte[] encoded = Base64.getDecoder().decode(pem.replaceAll("-----[A-Z ]+-----|\\s", ""));
             KeyFactory factory = KeyFactory.getInstance("RSA", Security.getProvider("SunRsaSign"));
             if (factory.generatePrivate(new PKCS8EncodedKeySpec(encoded)) instanceof RSAPrivateCrtKey key
                     && key.getModulus().bitLength() >= MIN_RSA_BITS) {
-                return new SigningKey(clientId, key);
+                return key;
             }
             throw new GeneralSecurityException("the key is too short or incomplete");
-        } catch (GeneralSecurityException | JOSEException | IllegalArgumentException e) {
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "the client's key must be RSA of at least 2048 bits, in PEM without a passphrase;"
                             + " generate one with: openssl genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:3072",
@@ -83,11 +89,6 @@ public abstract sealed class ClientCredentials {
 
     public final ClientID id() {
         return id;
-    }
-
-    /** The JSON Web Key Set to register with the provider; it has no keys if a shared secret is used. */
-    public final String publicKeys() {
-        return publicKey().map(JWKSet::new).orElse(new JWKSet(List.of())).toString();
     }
 
     abstract Optional<RSAKey> publicKey();

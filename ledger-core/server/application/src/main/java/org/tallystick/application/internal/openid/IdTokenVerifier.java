@@ -50,7 +50,9 @@ public final class IdTokenVerifier {
                 new JWSVerificationKeySelector<>(ALGORITHMS, new ImmutableJWKSet<>(strongKeys)),
                 null);
         validator.setMaxClockSkew((int) MAX_CLOCK_SKEW.toSeconds());
-        IDTokenClaimsSet claims = validator.validate(token, new Nonce(nonce));
+        JWT signed =
+                settings.decrypter().isPresent() ? settings.decrypter().get().decrypt(token) : token;
+        IDTokenClaimsSet claims = validator.validate(signed, new Nonce(nonce));
         requireOnlyThisClient(claims);
         requireTimely(claims);
         requireLevel(claims);

@@ -49,7 +49,7 @@ public final class ProviderDiscovery {
                 last = new CachedMetadata(Optional.of(read()), clock.instant().plus(CACHE_TTL));
             } catch (IOException | ParseException | IllegalArgumentException e) {
                 log.warn(
-                        "Staff cannot sign in: the metadata of {} is not usable: {}",
+                        "Users cannot sign in: the metadata of {} is not usable: {}",
                         issuer,
                         SafeText.line(e.toString()));
                 last = new CachedMetadata(Optional.empty(), clock.instant().plus(FAILURE_BACKOFF));

@@ -13,6 +13,8 @@ public enum SignInFailure {
     PROVIDER_REFUSED("ProviderRefused"),
     BAD_TOKEN("BadToken"),
     LEVEL_TOO_LOW("LevelTooLow"),
+    /** The broker did not state a valid citizen service number. */
+    NO_BSN("NoBsn"),
     NO_ROLE("NoStaffRole"),
     SHUT_OUT("PersonShutOut"),
     /** The key is enrolled under another person. */

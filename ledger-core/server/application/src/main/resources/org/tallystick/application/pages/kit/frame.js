@@ -41,6 +41,7 @@ export function showPage(application, page, message) {
     skipLink(main),
     application.banner?.(page.roleId),
     page.hasStorage && signInBar(),
+    page.isOpen && page.role.bar?.(),
     topBar(application, page.role),
     page.isOpen && navigation(page),
   );

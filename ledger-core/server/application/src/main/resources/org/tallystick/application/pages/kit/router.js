@@ -31,6 +31,7 @@ import { SECOND } from './time.js';
  * @property {boolean} [narrow] one column with large controls, for a phone
  * @property {(code?: string) => Promise<void>} [start] connects with the role's key; the code is the secret parameter
  *   `code` of the address, which is then taken out of it
+ * @property {() => Child} [bar] a line for the header, shown while the gate is open
  * @property {() => Promise<Screen | undefined>} [gate] runs before each screen; one that it returns is shown instead
  */
 

@@ -41,7 +41,7 @@ class ClientCredentialsTest {
     @Tag("slow")
     void signsEachAssertionAnewWithTheKeyThatItPublishes() throws Exception {
         ClientCredentials client = ClientCredentials.ofKey("town", pem("RSA", 2048));
-        RSAKey published = JWKSet.parse(client.publicKeys()).getKeys().get(0).toRSAKey();
+        RSAKey published = client.publicKey().orElseThrow();
         SignedJWT assertion = assertionOf(client);
 
         assertThat(published.isPrivate()).isFalse();
@@ -70,7 +70,8 @@ class ClientCredentialsTest {
         OpenIdProvider provider =
                 OpenIdProvider.at(ENDPOINT, "town").clientKey(file).build();
         String renewed = pem("RSA", 2048);
-        String expected = ClientCredentials.ofKey("town", renewed).publicKeys();
+        String expected =
+                new JWKSet(ClientCredentials.ofKey("town", renewed).publicKey().orElseThrow()).toString();
 
         Files.writeString(file, renewed);
         assertThat(provider.publicKeys()).isEqualTo(expected);

@@ -56,7 +56,8 @@ class IdTokenVerifierTest {
                     List.of("substantial", "high"),
                     new ClaimNames("sub", "name", "groups"),
                     Optional.of(Duration.ofHours(1)),
-                    Duration.ofSeconds(5)),
+                    Duration.ofSeconds(5),
+                    Optional.empty()),
             Clock.systemUTC());
 
     private static JWTClaimsSet.Builder good() {

@@ -122,10 +122,10 @@ final class PersonalDataSearch {
         }
     }
 
-    /** Skips the list of demo staff, which replaces the identity provider. */
+    /** Skips the lists of demo staff and residents, which replace the identity providers. */
     private long countInSettings(Path file) throws IOException {
         return Files.readAllLines(file).stream()
-                .filter(line -> !line.startsWith("application.sign-in.made-up-persons="))
+                .filter(line -> !line.matches("application\\.(resident-)?sign-in\\.made-up-persons=.*"))
                 .mapToLong(texts::count)
                 .sum();
     }

@@ -18,7 +18,7 @@ const BUSY_BACKOFF_MILLIS = 1_000;
  * @param {() => Promise<Answer>} request
  * @returns {Promise<Answer>}
  */
-async function withRetries(request) {
+export async function withRetries(request) {
   for (let tries = 1; ; tries++) {
     try {
       return await request();
