@@ -17,6 +17,7 @@ import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
 import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
 import org.tallystick.contracts.agreement.TermsRecords.SupplierWithKey;
+import org.tallystick.examples.municipality.register.PopulationRegister;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -49,6 +50,12 @@ public final class Organisation {
     private final Kit kit;
     private final String name;
     private final URI publicUrl;
+    private final PopulationRegister populationRegister;
+
+    /** Creates the context for an organisation without access to the population register. */
+    public Organisation(Kit kit, String name, URI publicUrl) {
+        this(kit, name, publicUrl, PopulationRegister.notConnected());
+    }
 
     /**
      * Creates the context for the application kit's organisation.
@@ -56,10 +63,11 @@ public final class Organisation {
      * @param name the display name
      * @param publicUrl the URL of its web UI, ending with {@code /app/}
      */
-    public Organisation(Kit kit, String name, URI publicUrl) {
+    public Organisation(Kit kit, String name, URI publicUrl, PopulationRegister populationRegister) {
         this.kit = kit;
         this.name = name;
         this.publicUrl = publicUrl;
+        this.populationRegister = populationRegister;
     }
 
     /** A kind of order that one budget holder prepares and another approves. */
@@ -80,6 +88,11 @@ public final class Organisation {
     /** Returns the organisation's name on the ledger, which is also the scope of its roles. */
     public String id() {
         return kit.organisation();
+    }
+
+    /** Returns the population register, to which only a municipality is connected. */
+    public PopulationRegister register() {
+        return populationRegister;
     }
 
     /** The organisation as a party to agreements. */

@@ -16,6 +16,7 @@ import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.register.PopulationRegister;
 import org.tallystick.model.AccountId;
 
 /** Shared context for all parts of the application. Stateless and thread-safe; methods may block. */
@@ -56,11 +57,13 @@ public final class Town {
     private final Kit kit;
     private final TownSettings settings;
     private final Optional<Signer> pinKey;
+    private final PopulationRegister populationRegister;
 
-    public Town(Kit kit, TownSettings settings, Optional<Signer> pinKey) {
+    public Town(Kit kit, TownSettings settings, Optional<Signer> pinKey, PopulationRegister populationRegister) {
         this.kit = kit;
         this.settings = settings;
         this.pinKey = pinKey;
+        this.populationRegister = populationRegister;
     }
 
     /** A kind of order that one benefits officer prepares and another approves. */
@@ -91,6 +94,11 @@ public final class Town {
     /** Returns the town's name, address and bank account. */
     public TownSettings settings() {
         return settings;
+    }
+
+    /** Returns the population register. The auditor's node is not connected to it. */
+    public PopulationRegister register() {
+        return populationRegister;
     }
 
     /** Returns the town's id in the contract, even on the auditor's node. */

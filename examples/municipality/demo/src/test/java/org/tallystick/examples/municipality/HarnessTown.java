@@ -28,10 +28,12 @@ import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.examples.municipality.app.TownApplication;
 import org.tallystick.examples.municipality.app.TownMandate;
 import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.FakePopulation;
 import org.tallystick.examples.municipality.harness.HarnessKit;
 import org.tallystick.examples.municipality.harness.HarnessRace;
 import org.tallystick.examples.municipality.harness.HarnessService;
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
+import org.tallystick.examples.municipality.register.PopulationRegister;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.testkit.ContractTestHarness;
@@ -55,6 +57,7 @@ public final class HarnessTown {
     private final TownHarnessLedger ledger = new TownHarnessLedger();
     private final HarnessKit kit = new HarnessKit(ledger);
     private final HarnessService service = new HarnessService(kit);
+    private final FakePopulation population = new FakePopulation(kit::now);
     private final Town town;
     private final AccountId preparer = account("first officer");
     private final AccountId approver = account("second officer");
@@ -71,7 +74,7 @@ public final class HarnessTown {
                 .office(Town.OFFICER, Entitlement.ISSUER, Entitlement.PAYER, MembersContract.GATEKEEPER)
                 .calls());
         ledger.appoint(HarnessKit.TOWN, Town.OFFICER, preparer, approver);
-        town = new Town(kit, SETTINGS, Optional.of(harness.signer(account("pin key"))));
+        town = new Town(kit, SETTINGS, Optional.of(harness.signer(account("pin key"))), population.register());
         TownApplication.installParts(town, service);
     }
 
@@ -80,7 +83,8 @@ public final class HarnessTown {
             ledger.appoint(DemoTown.AUDITOR, Town.AUDITOR, account("auditor"));
             HarnessKit own = kit.auditedBy(DemoTown.AUDITOR);
             auditorsService = new HarnessService(own);
-            TownApplication.installParts(new Town(own, SETTINGS, Optional.empty()), auditorsService);
+            TownApplication.installParts(
+                    new Town(own, SETTINGS, Optional.empty(), PopulationRegister.notConnected()), auditorsService);
         }
         return auditorsService;
     }
@@ -107,6 +111,11 @@ public final class HarnessTown {
     /** What the parts of the town's own node share. */
     public Town town() {
         return town;
+    }
+
+    /** The contents of its population register, at first empty. */
+    public FakePopulation population() {
+        return population;
     }
 
     /** The account of a name. */

@@ -11,6 +11,7 @@ import org.tallystick.application.Dossiers;
 import org.tallystick.application.Kit;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
+import org.tallystick.examples.municipality.register.PopulationRegister;
 import org.tallystick.model.AccountId;
 
 /** A kit whose ledger and dossiers are empty, and requests whose drafts are only counted. For handlers that take registrations. */
@@ -52,7 +53,7 @@ public final class SimulatedDesk {
 
     /** It has no settings. */
     public Town town() {
-        return new Town(kit(), null, Optional.empty());
+        return new Town(kit(), null, Optional.empty(), PopulationRegister.notConnected());
     }
 
     /** Of a caller who is not staff. */

@@ -51,6 +51,8 @@ import org.tallystick.examples.municipality.paper.Pins;
 import org.tallystick.examples.municipality.parties.PartiesPart;
 import org.tallystick.examples.municipality.payouts.PayoutsPart;
 import org.tallystick.examples.municipality.polls.PollsPart;
+import org.tallystick.examples.municipality.register.PopulationRegister;
+import org.tallystick.examples.municipality.register.RegisterSettings;
 import org.tallystick.examples.municipality.requests.RequestsPart;
 import org.tallystick.examples.municipality.results.ResultsPart;
 import org.tallystick.examples.municipality.schemes.SchemesPart;
@@ -159,6 +161,7 @@ public final class TownApplication extends Application {
                         TownSettings.OPTIONS,
                         TownMandate.OPTIONS,
                         BooksPart.OPTIONS,
+                        RegisterSettings.OPTIONS,
                         PollsPart.OPTIONS,
                         ResidentSignIn.OPTIONS,
                         StaffSignIn.OPTIONS)
@@ -185,10 +188,12 @@ public final class TownApplication extends Application {
         boolean isOperator = kit.organisation().equals(kit.responsible());
         TownSettings settings =
                 hasBenefits ? TownSettings.read(setup, isOperator) : TownSettings.withoutBenefits(setup);
+        PopulationRegister register = RegisterSettings.read(setup.values());
+        application.warnings(register::warnings);
         if (hasBenefits) {
-            defineBenefits(application, settings, isOperator);
+            defineBenefits(application, settings, register, isOperator);
         }
-        installParts(new Organisation(kit, settings.name(), settings.publicUrl()), subjects, application);
+        installParts(new Organisation(kit, settings.name(), settings.publicUrl(), register), subjects, application);
 
         StaffSignIn.fromSettings(setup.values()).install(application);
         ResidentSignIn.install(application);
@@ -202,11 +207,12 @@ public final class TownApplication extends Application {
                 (about, request) -> factsOf(kit, settings, subjects, isTrial, region));
     }
 
-    private static void defineBenefits(Definition application, TownSettings settings, boolean isOperator) {
+    private static void defineBenefits(
+            Definition application, TownSettings settings, PopulationRegister register, boolean isOperator) {
         Kit kit = application.kit();
         Optional<Signer> pinKey =
                 isOperator ? Optional.of(pinKey(application.setup().values(), kit)) : Optional.empty();
-        Town town = new Town(kit, settings, pinKey);
+        Town town = new Town(kit, settings, pinKey, register);
         application.oversight(isOperator ? Town.OFFICER : Town.AUDITOR);
         // The web UI renders all QR codes locally, because they contain secrets.
         QrOperations.install(application, Access.of(caller -> false), town.shops());

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
+import org.tallystick.examples.municipality.http.BoundedBody;
 import org.tallystick.node.SettingException;
 import tools.jackson.databind.JsonNode;
 

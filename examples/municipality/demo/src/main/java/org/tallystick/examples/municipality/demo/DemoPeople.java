@@ -123,6 +123,11 @@ public final class DemoPeople {
                 children);
     }
 
+    /** Returns the BSN of the parent of a {@link #family}. */
+    public static String parentBsn(int number) {
+        return bsnFrom(999_000_000 + 100 * number + 80);
+    }
+
     private static String bsnFrom(int lowest) {
         return Stream.iterate(lowest, next -> next + 1)
                 .flatMap(digits -> CellValues.bsn(digits.toString()).stream())

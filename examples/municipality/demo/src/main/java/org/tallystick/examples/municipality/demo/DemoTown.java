@@ -88,6 +88,8 @@ public final class DemoTown implements AutoCloseable {
     private final DemoBootstrap bootstrap;
     private final LocalCluster cluster;
     private final FakeFinanceServer finance;
+    private final FakePopulation population = new FakePopulation(this::now);
+    private final FakeRegisterServer registerServer;
     private final Map<String, NodeSettings> settings = new ConcurrentHashMap<>();
     private final Map<String, URI> gateways = new ConcurrentHashMap<>();
     private final Map<String, DemoOrganisation> organisations = new ConcurrentHashMap<>();
@@ -122,6 +124,7 @@ public final class DemoTown implements AutoCloseable {
             this.bootstrap = DemoBootstrap.in(this.directory, topology, clock.instant());
             this.cluster = bootstrap.cluster();
             this.finance = new FakeFinanceServer(0);
+            this.registerServer = new FakeRegisterServer(population);
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -177,6 +180,7 @@ public final class DemoTown implements AutoCloseable {
         progress.accept("Writing the keys and settings of each organisation");
         topology.ids().parallelStream().forEach(name -> bootstrap.install(name, home(name)));
         finance.connect(this);
+        registerServer.connect(this);
         if (topology.equals(DemoTopology.ALL_SUBJECTS)) {
             bootstrap.linkPages(this::home);
         }
@@ -192,6 +196,8 @@ public final class DemoTown implements AutoCloseable {
         }
         progress.accept("Waiting for consensus");
         cluster.awaitRunning(topology.ids().indexOf(FOUNDATION));
+        DemoResident.addAll(
+                population, Town.day(Instant.ofEpochMilli(ledger().genesis().timestamp())));
         progress.accept("Checking the governors' mandates");
         bootstrap.admitMembers(ledger());
         for (String name : topology.withApplication().stream().sorted().toList()) { // the auditor's node comes first
@@ -355,6 +361,11 @@ public final class DemoTown implements AutoCloseable {
         return finance;
     }
 
+    /** The contents of the town's population register, which this JVM serves. */
+    public FakePopulation population() {
+        return population;
+    }
+
     /** Returns the network topology. */
     public DemoTopology topology() {
         return topology;
@@ -498,6 +509,7 @@ public final class DemoTown implements AutoCloseable {
         topology.ids().forEach(this::stop);
         cluster.close();
         finance.close();
+        registerServer.close();
         try {
             lock.close();
         } catch (IOException e) {

@@ -1,4 +1,8 @@
 export default {
+  'reason.RegisterUnavailable':
+    'De basisregistratie personen reageert niet. Er is niets gewijzigd. Probeer het over een paar minuten opnieuw.',
+  'reason.RegisterNotConnected':
+    'Deze server is niet aangesloten op de basisregistratie personen. Vraag het de beheerder.',
   'files.hint': 'Sleep hierheen, of druk om te kiezen',
   'files.many': '{count:number} bestanden',
   'frame.needHelp': 'Hulp nodig? Bel of kom langs: {help}.',

@@ -1,4 +1,4 @@
-package org.tallystick.examples.municipality.books;
+package org.tallystick.examples.municipality.http;
 
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpResponse.BodySubscriber;
@@ -9,8 +9,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Subscription;
 
 /** Size-limited HTTP response body. An oversized body is abandoned and treated as empty. */
-final class BoundedBody implements BodySubscriber<byte[]> {
-    static final int MAX_BYTES = 256 << 10;
+public final class BoundedBody implements BodySubscriber<byte[]> {
+    /** The maximum size of a body. */
+    public static final int MAX_BYTES = 256 << 10;
 
     private final ByteArrayOutputStream received = new ByteArrayOutputStream();
     private final CompletableFuture<byte[]> body = new CompletableFuture<>();

@@ -1,0 +1,154 @@
+package org.tallystick.examples.municipality.register;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.tallystick.examples.municipality.http.BoundedBody;
+import org.tallystick.node.SettingException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Sends queries over HTTP with a bearer token, a timeout and a size limit. Follows no redirects. Thread-safe. */
+final class HttpRegisterTransport implements RegisterTransport {
+    /** Limits the handler threads that an unresponsive register can hold. */
+    private static final int MAX_CONCURRENT = 16;
+
+    private static final Duration MAX_QUEUE_TIME = Duration.ofSeconds(1);
+    private static final int OK = 200;
+    private static final int UNAUTHORIZED = 401;
+
+    /** The client of an OAuth 2.0 client credentials grant (RFC 6749, section 4.4). The scope can be empty. */
+    record OAuthClient(URI tokenUrl, String id, String scope) {}
+
+    private final URI endpoint;
+    private final Optional<Supplier<String>> secretSource;
+    private final Optional<OAuthClient> oauthClient;
+    private final Duration timeout;
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT, true);
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private volatile Optional<String> accessToken = Optional.empty();
+
+    /**
+     * @param secretSource reads the OAuth client's secret or, without a client, the bearer token; throws {@link SettingException}
+     * @param timeout for one entire exchange
+     */
+    HttpRegisterTransport(
+            URI endpoint,
+            Optional<Supplier<String>> secretSource,
+            Optional<OAuthClient> oauthClient,
+            Duration timeout) {
+        this.endpoint = endpoint;
+        this.secretSource = secretSource;
+        this.oauthClient = oauthClient;
+        this.timeout = timeout;
+    }
+
+    @Override
+    public JsonNode send(JsonNode query) throws IOException {
+        try {
+            if (!permits.tryAcquire(MAX_QUEUE_TIME.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new IOException(MAX_CONCURRENT + " queries are waiting for a response");
+            }
+            try {
+                HttpResponse<byte[]> response = post(query);
+                if (response.statusCode() == UNAUTHORIZED && oauthClient.isPresent()) {
+                    accessToken = Optional.empty(); // it has expired
+                    response = post(query);
+                }
+                return bodyOf(response, "the register");
+            } finally {
+                permits.release();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the node is stopping", e);
+        }
+    }
+
+    private HttpResponse<byte[]> post(JsonNode query) throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(endpoint)
+                .header("Content-Type", "application/json; charset=utf-8")
+                .POST(BodyPublishers.ofString(query.toString()));
+        if (secretSource.isPresent()) {
+            String token = oauthClient.isPresent() ? accessToken(oauthClient.get()) : secret();
+            if (!token.matches("[!-~]+")) { // the HTTP client's own error would quote it
+                throw new IOException("the bearer token is empty or has invalid characters");
+            }
+            request.header("Authorization", "Bearer " + token);
+        }
+        return exchange(request);
+    }
+
+    private String accessToken(OAuthClient oauth) throws IOException, InterruptedException {
+        Optional<String> cached = accessToken;
+        if (cached.isPresent()) {
+            return cached.get();
+        }
+        String form = "grant_type=client_credentials" + field("client_id", oauth.id())
+                + field("client_secret", secret()) + field("scope", oauth.scope());
+        HttpRequest.Builder request = HttpRequest.newBuilder(oauth.tokenUrl())
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(BodyPublishers.ofString(form));
+        String token = bodyOf(exchange(request), "the token endpoint")
+                .path("access_token")
+                .asString("");
+        accessToken = Optional.of(token).filter(text -> text.matches("[!-~]+"));
+        return token;
+    }
+
+    private static String field(String name, String value) {
+        return value.isEmpty() ? "" : "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
+    }
+
+    private String secret() throws IOException {
+        try {
+            return secretSource.orElseThrow().get();
+        } catch (SettingException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** The client's own timeout covers only the headers. */
+    private HttpResponse<byte[]> exchange(HttpRequest.Builder builder) throws IOException, InterruptedException {
+        HttpRequest request = builder.header("Accept", "application/json").build();
+        CompletableFuture<HttpResponse<byte[]>> response = client.sendAsync(request, head -> new BoundedBody());
+        try {
+            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw new IOException(request.uri() + " did not respond within " + timeout.toMillis() + " ms", e);
+        } catch (ExecutionException e) {
+            throw new IOException(
+                    request.uri() + " is unreachable ("
+                            + e.getCause().getClass().getSimpleName() + ")",
+                    e);
+        } finally {
+            response.cancel(true);
+        }
+    }
+
+    private static JsonNode bodyOf(HttpResponse<byte[]> response, String server) throws IOException {
+        if (response.statusCode() != OK) {
+            throw new IOException(server + " responded with status " + response.statusCode());
+        }
+        try {
+            return JsonMapper.shared().readValue(response.body(), JsonNode.class);
+        } catch (JacksonException e) {
+            throw new IOException(server + " sent no JSON, or more than " + BoundedBody.MAX_BYTES + " bytes");
+        }
+    }
+}
