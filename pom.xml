@@ -138,6 +138,7 @@
     <hbci4j.version>3.1.88</hbci4j.version>
     <iban4j.version>3.2.11-RELEASE</iban4j.version>
     <jna.version>5.18.1</jna.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
     <nimbus.version>11.39</nimbus.version>
     <zxing.version>3.5.4</zxing.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -421,6 +422,11 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>oauth2-oidc-sdk</artifactId>
         <version>${nimbus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>angus-mail</artifactId>
+        <version>${angus-mail.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.zxing</groupId>

@@ -24,6 +24,10 @@
       <artifactId>oauth2-oidc-sdk</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.eclipse.angus</groupId>
+      <artifactId>angus-mail</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>
     </dependency>
@@ -98,6 +102,11 @@
                     <include>net.minidev:json-smart</include>
                     <include>net.minidev:accessors-smart</include>
                     <include>com.github.stephenc.jcip:jcip-annotations</include>
+                    <!-- E-mail -->
+                    <include>org.eclipse.angus:angus-mail</include>
+                    <include>org.eclipse.angus:angus-activation</include>
+                    <include>jakarta.mail:jakarta.mail-api</include>
+                    <include>jakarta.activation:jakarta.activation-api</include>
                     <!-- QR codes -->
                     <include>com.google.zxing:core</include>
                   </includes>

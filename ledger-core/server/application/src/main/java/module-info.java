@@ -9,12 +9,15 @@ module org.tallystick.application {
     requires transitive org.tallystick.node;
     requires com.google.zxing;
     requires com.nimbusds.jose.jwt;
+    requires jakarta.mail;
     requires json.smart;
     requires oauth2.oidc.sdk;
+    requires org.eclipse.angus.mail;
     requires org.slf4j;
 
     exports org.tallystick.application;
     exports org.tallystick.application.bootstrap;
+    exports org.tallystick.application.mail;
     exports org.tallystick.application.signin;
 
     opens org.tallystick.application to // the records of its contract

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -46,6 +47,11 @@ public interface Definition extends Operations {
      */
     default void pendingTasks(Access access, Function<AccountId, List<PendingTask>> source) {
         kit().workQueue().add(access, source);
+    }
+
+    /** Returns the staff roles that the access rules of the operations registered so far name. */
+    default Set<String> staffRoles() {
+        return Set.of();
     }
 
     /** Lets the staff with these roles see all orders and the journal. */

@@ -56,9 +56,9 @@ public final class Notifications {
     /**
      * An address that its owner has yet to confirm with the code mailed to it.
      *
-     * @param salt from which the service derives the code
+     * @param salt from which the service derives the code; empty once the code is used or withdrawn
      */
-    public record AddressRequest(Contact contact, Hash salt, Instant at) {}
+    public record AddressRequest(Contact contact, Optional<Hash> salt, Instant at) {}
 
     /**
      * An unsent mail.
@@ -137,6 +137,11 @@ public final class Notifications {
                                 mailbox.plus(contact, notification, kit.now()).after(marker))
                         .orElse(mailbox));
         return result.contact().isPresent() && result.events().contains(marker);
+    }
+
+    /** Returns the recipient for the shared mailbox of the staff with a role, from {@code application.mail.staff}. */
+    public Hash team(String role) {
+        return kit.secret("kit mail team " + role);
     }
 
     /** Returns whether a recipient has a verified address. An address that the mail server rejects for good is removed. */

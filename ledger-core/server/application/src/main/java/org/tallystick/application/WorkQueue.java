@@ -58,6 +58,15 @@ public final class WorkQueue {
                 .toList();
     }
 
+    /** Returns whether work waits for the staff with a role. The sources receive the service's account as the key. Blocks. */
+    public boolean hasTasksFor(String role) {
+        return kit.orders().awaitingApproval().stream()
+                        .anyMatch(order -> order.office().approverRole().equals(role))
+                || sources.stream()
+                        .filter(source -> source.access().staffRoles().contains(role))
+                        .anyMatch(source -> !read(source, kit.service()).isEmpty());
+    }
+
     private List<PendingTask> approvalsOf(AccountId key) {
         Optional<Hash> person = kit.personOf(key);
         if (person.isEmpty() || !kit.organisation().equals(kit.responsible())) {

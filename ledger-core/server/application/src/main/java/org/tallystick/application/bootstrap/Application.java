@@ -1,16 +1,21 @@
 package org.tallystick.application.bootstrap;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.Definition;
 import org.tallystick.application.DossierContract;
+import org.tallystick.application.Kit;
 import org.tallystick.application.KitOptions;
 import org.tallystick.application.Notifications;
 import org.tallystick.application.internal.ApplicationService;
+import org.tallystick.application.mail.MailService;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 import org.tallystick.node.NodeApplication;
 
 /**
@@ -36,6 +41,14 @@ public abstract class Application implements NodeApplication {
 
     /** Adds application-specific grants to the mandate, in particular an {@linkplain Mandate#office office}, which orders require. */
     protected void amendMandate(Mandate mandate) {}
+
+    /**
+     * Returns the {@linkplain Notifications recipient} whose e-mail address a key may see and set, or empty to deny it. Called
+     * concurrently; may block.
+     */
+    protected Optional<Hash> mailRecipient(Kit kit, AccountId caller) {
+        return Optional.empty();
+    }
 
     /** Returns the application's contracts, in addition to the kit's. */
     protected List<Contract<?>> ownContracts() {
@@ -74,7 +87,9 @@ public abstract class Application implements NodeApplication {
                         KitOptions.FIRST_SERVICE_KEY,
                         "",
                         "The file or HSM with the original service key, if the key has been rotated"));
-        return concat(hasStaff() ? concat(kitOptions, StaffSignIn.OPTIONS) : kitOptions, ownOptions());
+        return concat(
+                hasStaff() ? concat(kitOptions, StaffSignIn.OPTIONS) : kitOptions,
+                concat(MailService.OPTIONS, ownOptions()));
     }
 
     @Override
@@ -90,8 +105,8 @@ public abstract class Application implements NodeApplication {
             if (hasStaff()) {
                 StaffSignIn.fromSettings(setup.values()).install(application);
             }
-            application.department(List.of(), () -> application.keep(Notifications.KIND));
             define(application);
+            MailService.install(application, caller -> mailRecipient(application.kit(), caller));
         });
     }
 

@@ -145,6 +145,11 @@ final class ApplicationDefinition implements Definition {
         knownCallers.add(callers);
     }
 
+    @Override
+    public Set<String> staffRoles() {
+        return Set.copyOf(staffRoles);
+    }
+
     /** Whether a key currently has a staff role. May block. */
     boolean hasStaffRole(AccountId caller) {
         return staffRoles.stream().anyMatch(role -> kit.hasRole(caller, role));

@@ -49,6 +49,9 @@ import org.tallystick.support.AtomicFiles;
  * @param cluster has a node for each organisation
  */
 record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
+    /** The folder beside the nodes' directories to which they deliver e-mail. */
+    static final String MAIL_FOLDER = "mail";
+
     private static final String PASSPHRASE = "made-up town";
 
     /** Creates the network, or resumes the one in the directory. */
@@ -98,6 +101,12 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
         if (member.hasApplication()) {
             settings.putAll(ofApplication(member));
             settings.putAll(ofSubjects(member));
+            settings.put("application.mail.from", member.name() + " <no-reply@" + member.id() + ".example>");
+            if (DemoTownNode.read(home)
+                    .getProperty("application.mail.server", "")
+                    .isEmpty()) {
+                settings.put("application.mail.folder", "../" + MAIL_FOLDER);
+            }
         } else {
             settings.put("projection", "false");
         }

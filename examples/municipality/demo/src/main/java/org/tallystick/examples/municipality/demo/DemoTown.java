@@ -366,6 +366,11 @@ public final class DemoTown implements AutoCloseable {
         return population;
     }
 
+    /** The e-mail that the organisations have sent. */
+    public DemoMail mail() {
+        return new DemoMail(directory.resolve(DemoBootstrap.MAIL_FOLDER));
+    }
+
     /** Returns the network topology. */
     public DemoTopology topology() {
         return topology;

@@ -16,6 +16,21 @@ export default {
   'common.tryAgain': 'Try again',
   'common.yes': 'Yes',
 
+  'email.address': 'E-mail address',
+  'email.change': 'Use another address',
+  'email.code': 'Code from the e-mail',
+  'email.codeSent': 'We have sent a code to {address}.',
+  'email.confirm': 'Confirm',
+  'email.none': 'Get an e-mail when there is news for you. It contains no personal details.',
+  'email.remove': 'Stop the e-mails',
+  'email.sendCode': 'Send me a code',
+  'email.title': 'E-mail',
+  'email.verified': 'We send news to {address}.',
+  'reason.BadEmailAddress': 'Enter an address such as name@example.nl.',
+  'reason.EmailUnavailable': 'We cannot send e-mail. You will get letters.',
+  'reason.TooManyEmailCodes': 'You have asked for too many codes. Try again tomorrow.',
+  'reason.WrongEmailCode': 'This code is wrong or too old. Use the code in our last e-mail, or ask for a new one.',
+
   'browser.mayForget':
     'This browser may forget you, and a private window always does. Keep your code, so that you can get back in.',
   'form.moneyExample': 'For example 12.50',

@@ -7,6 +7,7 @@ export { keepsStorage } from './browser.js';
 export { browserQrDecoder, scanWithCamera } from './camera.js';
 export { beforeAndAfter, defineFieldFormats, differences } from './changes.js';
 export * from './codes.js';
+export { emailSettings } from './email.js';
 export * from './errors.js';
 export * from './files.js';
 export * from './formats.js';

@@ -16,6 +16,21 @@ export default {
   'common.tryAgain': 'Probeer opnieuw',
   'common.yes': 'Ja',
 
+  'email.address': 'E-mailadres',
+  'email.change': 'Ander adres gebruiken',
+  'email.code': 'Code uit de e-mail',
+  'email.codeSent': 'Wij hebben een code gestuurd naar {address}.',
+  'email.confirm': 'Bevestigen',
+  'email.none': 'Krijg een e-mail als er nieuws voor u is. Daarin staan geen persoonlijke gegevens.',
+  'email.remove': 'E-mails stoppen',
+  'email.sendCode': 'Stuur mij een code',
+  'email.title': 'E-mail',
+  'email.verified': 'Wij sturen nieuws naar {address}.',
+  'reason.BadEmailAddress': 'Vul een adres in zoals naam@example.nl.',
+  'reason.EmailUnavailable': 'Wij kunnen geen e-mail sturen. U krijgt brieven.',
+  'reason.TooManyEmailCodes': 'U hebt te veel codes gevraagd. Probeer het morgen opnieuw.',
+  'reason.WrongEmailCode': 'Deze code is fout of te oud. Gebruik de code uit onze laatste e-mail, of vraag een nieuwe.',
+
   'browser.mayForget':
     'Deze browser kan u vergeten, en een privévenster doet dat altijd. Bewaar uw code, dan kunt u er weer in.',
   'form.moneyExample': 'Bijvoorbeeld 12,50',
