@@ -68,7 +68,8 @@ class CareLogIT extends TownBrowser {
     void aWeekOfCareBecomesAnInvoiceAndItsDetailsStayOffChain() throws IOException {
         agree();
         for (int mother : List.of(901, 902)) {
-            desk.week(CareDesk.mother(mother, DemoTopology.INSURER, born.minusDays(20)), 0, CareDesk.FULL_WEEK);
+            desk.week(
+                    CareDesk.mother(mother, DemoTopology.INSURER, born.minusDays(20)), mother % 2, CareDesk.FULL_WEEK);
         }
         speak("en");
         Page office = staff(home, CarePart.OFFICE, 0, "care");

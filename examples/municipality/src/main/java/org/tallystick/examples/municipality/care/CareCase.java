@@ -15,6 +15,7 @@ import org.tallystick.examples.municipality.care.Indication.Assessment;
 import org.tallystick.examples.municipality.care.Indication.ExtraHours;
 import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
 import org.tallystick.examples.municipality.care.MotherKeys.PrintedLetter;
+import org.tallystick.examples.municipality.care.RetainedShifts.Shift;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -51,12 +52,17 @@ public record CareCase(
             Index.of(CareCase.class, "phase", kept -> List.of(kept.course().phase()));
     static final Index<CareCase> OPEN_BY_PERSON = Index.of(
             CareCase.class, "person", kept -> kept.isOpen() ? kept.team().persons() : List.of());
+    static final Index<CareCase> BY_CARER_WEEK = Index.of(
+            CareCase.class,
+            "carer week",
+            kept -> CarerSchedule.weeksOf(Shift.allOf(kept.log().claims())));
     static final Kind<CareCase> KIND = Kind.of(CareCase.class)
             .with(BY_KEY)
             .with(BY_ARRIVAL)
             .with(BY_INSURED)
             .with(BY_PHASE)
             .with(OPEN_BY_PERSON)
+            .with(BY_CARER_WEEK)
             .searchedBy(kept -> List.of(kept.mother().name(), kept.mother().insured()));
 
     /**

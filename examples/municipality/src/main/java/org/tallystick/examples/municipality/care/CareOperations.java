@@ -131,6 +131,9 @@ public final class CareOperations {
     /** Returns the case linked to the caller's phone. */
     public record MyCare() implements Operation.Read<MotherView> {}
 
+    /** A long poll for the {@link MotherView#version}. It may return {@code seen}; the phone then asks again. */
+    public record WatchMyCare(int seen) implements Operation.Read<Integer> {}
+
     /** Gives consent and accepts or rejects visits. The consent covers the insurer and the resulting log summary. */
     public record SignCareLog(@MaxItems(50) List<VisitAnswer> answers, Signed<CareConsent> consent)
             implements Operation.Write<MotherView> {}
@@ -147,11 +150,13 @@ public final class CareOperations {
     /**
      * A case, with all the data the mother's phone needs to compute what it signs.
      *
+     * @param version of the case, for {@link WatchMyCare}
      * @param colleagues the organisations she can transfer to
      * @param letters when each letter was printed
      */
     public record MotherView(
             CaseView care,
+            int version,
             String supplier,
             CareParty insurer,
             String insured,

@@ -26,8 +26,10 @@ import org.tallystick.examples.municipality.care.CareOperations.ShowCareCase;
 import org.tallystick.examples.municipality.care.CareOperations.SignCareLog;
 import org.tallystick.examples.municipality.care.CareOperations.TakeOverCare;
 import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
+import org.tallystick.examples.municipality.care.CareOperations.WatchMyCare;
 import org.tallystick.examples.municipality.care.CareOperations.WishCareMove;
 import org.tallystick.examples.municipality.care.CareOperations.WithdrawCareConsent;
+import org.tallystick.model.Hash;
 
 /** The care log. */
 public final class CarePart {
@@ -62,15 +64,20 @@ public final class CarePart {
         CareParties parties = new CareParties(kit);
         BilledCare billed = new BilledCare(kit);
         CareViews views = new CareViews(kit, cases, parties, billed);
+        CarerSchedule schedule = new CarerSchedule(kit, cases);
+        CaseWatchers watchers = new CaseWatchers();
+        application.onClose(watchers);
         application.keep(CareCase.KIND);
+        application.keep(RetainedShifts.KIND);
         application.keep(Handover.KIND);
         application.keep(CareBill.KIND);
         application.keep(RefusedCases.KIND);
         application.oversight(OFFICE);
-        installStaff(application, new CareSteps(kit, cases, parties, billed, new Handovers(kit)), views);
-        installMothers(application, new MotherHandler(kit, cases, parties), views);
+        installStaff(
+                application, new CareSteps(kit, cases, parties, billed, new Handovers(kit), schedule), views, watchers);
+        installMothers(application, new MotherHandler(kit, cases, parties), views, watchers);
 
-        CaseErasures erasures = new CaseErasures(kit, cases, billed);
+        CaseErasures erasures = new CaseErasures(kit, cases, billed, schedule);
         application.order(erasures.kind());
         application.write(EraseCareCase.class, OFFICES, erasures::prepare);
 
@@ -81,7 +88,7 @@ public final class CarePart {
         application.every(ARCHIVE_INTERVAL, billing::archiveBilled);
     }
 
-    private static void installStaff(Definition application, CareSteps steps, CareViews views) {
+    private static void installStaff(Definition application, CareSteps steps, CareViews views, CaseWatchers watchers) {
         CareCases cases = steps.cases();
         BiFunction<StoredCase, Request, CaseView> view = (kept, request) ->
                 steps.actorOf(request, kept.now()).isOffice() ? views.forOffice(kept) : views.forTeam(kept);
@@ -91,7 +98,9 @@ public final class CarePart {
         application.write(
                 TakeOverCare.class, OFFICES, (take, request) -> views.forOffice(steps.takeOver(take, request)));
         application.write(
-                ChangeCare.class, ALL_STAFF, (change, request) -> view.apply(steps.change(change, request), request));
+                ChangeCare.class,
+                ALL_STAFF,
+                (change, request) -> view.apply(watchers.changed(steps.change(change, request)), request));
         application.read(ShowCareCase.class, ALL_STAFF, (show, request) -> view.apply(cases.get(show.id()), request));
         application.read(
                 ListCareCases.class,
@@ -113,12 +122,18 @@ public final class CarePart {
                         .toList());
     }
 
-    private static void installMothers(Definition application, MotherHandler desk, CareViews views) {
+    private static void installMothers(
+            Definition application, MotherHandler desk, CareViews views, CaseWatchers watchers) {
         Access known = Access.of(desk::isKnown);
         application.reserveCapacityFor(known);
         Access mothers =
                 known.or(Access.anyone(MAX_UNKNOWN_KEYS_PER_MINUTE)).rateLimitPerKey(MAX_MOTHER_CALLS_PER_MINUTE);
         application.read(MyCare.class, mothers, (query, request) -> views.forMother(desk.ofPhone(request)));
+        application.readLater(WatchMyCare.class, mothers, (watch, request) -> {
+            Hash id = desk.ofPhone(request).id();
+            return watchers.watch(
+                    id, watch.seen(), () -> desk.cases().get(id).version().number());
+        });
         application.act(UseCareLetter.class, mothers, desk::useLetter);
         application.write(SignCareLog.class, mothers, (sign, request) -> views.forMother(desk.sign(sign, request)));
         application.write(

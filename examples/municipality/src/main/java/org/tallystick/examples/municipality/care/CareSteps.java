@@ -44,7 +44,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** Authorises access to a case and its steps, and files the result. */
-record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare billed, Handovers handovers) {
+record CareSteps(
+        Kit kit, CareCases cases, CareParties parties, BilledCare billed, Handovers handovers, CarerSchedule schedule) {
     private static final int MAX_REASON = 200;
 
     /** The caller and their roles on a case. */
@@ -113,16 +114,14 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
                 care = withExtra(care, extra, actor, request.caller());
                 calls.add(new FileWord(extra.word()));
             } else {
-                care = step instanceof OfficeStep
-                        ? byOffice(kept.id(), care, step, actor)
-                        : byTeam(kept.id(), care, step, actor);
+                care = step instanceof OfficeStep ? byOffice(kept.id(), care, step, actor) : byTeam(care, step, actor);
             }
         }
         if (actor.isOffice()) {
             noticeOrDecoy(kept.now(), care)
                     .ifPresent(hash -> calls.add(new FileNotice(new CareKey(kit.organisation(), hash))));
         }
-        StoredCase saved = kept.save(care, request, calls.toArray(Call<?>[]::new));
+        StoredCase saved = schedule.save(kept, care, request, calls.toArray(Call<?>[]::new));
         if (change.steps().contains(new HandCaseOver())) {
             handovers.send(care, request);
         }
@@ -147,7 +146,7 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
         return !kit.query(new TimeStopped(now)).equals(kit.query(new TimeStopped(now.plusSeconds(1))));
     }
 
-    private CareCase byTeam(Hash id, CareCase care, CareStep step, CareActor actor) {
+    private CareCase byTeam(CareCase care, CareStep step, CareActor actor) {
         if (step instanceof AssessAgain again) {
             return care.assessed(again.assessment(), again.born(), cases.today());
         } else if (step instanceof EnterHospitalDay stay) {
@@ -167,19 +166,7 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
                 actor.isOffice(),
                 Answer.OPEN,
                 Optional.empty());
-        CareCase next = care.withLine(line);
-        if (!next.equals(care)) {
-            requireNotElsewhere(id, line);
-        }
-        return next;
-    }
-
-    private void requireNotElsewhere(Hash id, VisitLine line) {
-        boolean isElsewhere = cases.with(CareCase.OPEN_BY_PERSON, line.carer()).stream()
-                .filter(other -> !other.id().equals(id))
-                .flatMap(other -> other.now().log().claims().stream())
-                .anyMatch(other -> other.carer().equals(line.carer()) && other.overlaps(line));
-        Operation.require(!isElsewhere, "CarerElsewhere");
+        return care.withLine(line);
     }
 
     private CareCase withExtra(CareCase care, GiveExtraHours extra, CareActor actor, AccountId key) {

@@ -60,6 +60,7 @@ record CareViews(Kit kit, CareCases cases, CareParties parties, BilledCare bille
         CareCase care = kept.now();
         return new MotherView(
                 forTeam(kept),
+                kept.version().number(),
                 kit.organisation(),
                 parties.named(care.mother().insurer()),
                 care.mother().insured(),

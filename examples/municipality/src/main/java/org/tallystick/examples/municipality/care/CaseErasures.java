@@ -15,7 +15,7 @@ import org.tallystick.examples.municipality.care.CareOperations.EraseCareCase;
 import org.tallystick.model.Hash;
 
 /** Erases a case, with four-eyes approval by the care office. */
-record CaseErasures(Kit kit, CareCases cases, BilledCare billed) {
+record CaseErasures(Kit kit, CareCases cases, BilledCare billed, CarerSchedule schedule) {
     OrderKind kind() {
         return OrderKind.of("erase-care", CarePart.OFFICE).notes(this::notes);
     }
@@ -32,6 +32,7 @@ record CaseErasures(Kit kit, CareCases cases, BilledCare billed) {
         if (care.course().phase() == Phase.CLOSED) {
             kept.save(care.in(Phase.DONE), request);
         }
+        schedule.retainShiftsOf(kept, request);
         List<Hash> ids = new ArrayList<>(List.of(erase.id()));
         care.course()
                 .departure()

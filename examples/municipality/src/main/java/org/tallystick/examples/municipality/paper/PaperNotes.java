@@ -74,7 +74,8 @@ final class PaperNotes {
         long granted = register.quantity(right, town.right(right).budget().granted())
                 .units()
                 .units();
-        if (order.kind().equals("issue-coupons") && 2 * units > granted) {
+        if (order.kind().equals("issue-coupons")
+                && 2 * (units + register.unitsOnOtherCoupons(right, order.order())) > granted) {
             notes.add(Note.warning("paper.mostOfRight"));
         }
         return notes;

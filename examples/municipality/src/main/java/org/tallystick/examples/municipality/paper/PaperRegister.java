@@ -76,6 +76,18 @@ record PaperRegister(Town town) {
         return loads;
     }
 
+    /** Returns what other orders have put on an entitlement's coupons, except on blocked ones. */
+    long unitsOnOtherCoupons(AccountId right, Hash order) {
+        String coupons =
+                "select account from ledger_entitlement_cards where right_ = ? and medium = 'COUPON' and state <> 'BLOCKED'";
+        String loaded = "select sum(amount_units) from ledger_entitlement_put_on_paper_events where card = ?";
+        return accounts(coupons, right).stream()
+                .filter(account -> !card(account).order().equals(order))
+                .flatMap(account -> town.kit().lists().select(loaded, row -> row.getLong(1), account).stream())
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
     SchemeView schemeOf(AccountId right) {
         return town.schemes().get(town.right(right).scheme());
     }

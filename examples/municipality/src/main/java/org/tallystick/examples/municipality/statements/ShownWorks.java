@@ -112,7 +112,8 @@ final class ShownWorks {
         }
         List<PlacedSheet> others = sheetsOfSuppliers.computeIfAbsent(
                 row.supplier(),
-                supplier -> new SheetsOfMonths(rows, lines).around(signer.party(), supplier, basis, entry.period()));
+                supplier -> new SheetsOfMonths(rows, lines::sheetOf)
+                        .around(signer.party(), supplier, basis, entry.period()));
         return WorkerWarnings.of(new PlacedSheet(sheet, basis, entry.period()), others);
     }
 

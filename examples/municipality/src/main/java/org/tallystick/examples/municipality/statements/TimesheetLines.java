@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality.statements;
 
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.examples.municipality.Organisation;
@@ -15,6 +17,7 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.lines.LineFault;
 import org.tallystick.examples.municipality.lines.LineKind;
 import org.tallystick.examples.municipality.lines.Timesheet;
+import org.tallystick.examples.municipality.statements.WorkerWarnings.PlacedSheet;
 import org.tallystick.model.Hash;
 
 /** The line kind for {@link Timesheet}s. */
@@ -25,6 +28,11 @@ final class TimesheetLines implements LineKind {
     // Timesheets cached by commitment, from this node's dossiers and from suppliers' dossiers.
     private final Map<Hash, Timesheet> own = new HashMap<>();
     private final Map<Hash, Timesheet> received = new HashMap<>();
+
+    private final Map<Comparison, List<PlacedSheet>> elsewhere = new HashMap<>();
+
+    /** A cache key. It has the number of received sheets, since each further one may belong to the comparison. */
+    private record Comparison(Hash agreement, Party supplier, YearMonth period, int receivedSheets) {}
 
     TimesheetLines(Organisation organisation, WorkRows rows) {
         this.organisation = organisation;
@@ -49,7 +57,27 @@ final class TimesheetLines implements LineKind {
             }
         }
         LocalDate prepared = Town.day(work.trail().preparer().at());
-        return TimesheetCheck.faultOf(sheetOf(work).orElseThrow(), entry, rows.basisOf(entry), prepared);
+        Timesheet sheet = sheetOf(work).orElseThrow();
+        WorkBasis basis = rows.basisOf(entry);
+        return TimesheetCheck.faultOf(sheet, entry, basis, prepared).or(() -> faultOfTotal(work, sheet, basis));
+    }
+
+    /**
+     * Adds the worker's time under the other agreements that this node can see. Acknowledged lines have passed this check, and
+     * a later work statement must not block them.
+     */
+    private Optional<LineFault> faultOfTotal(WorkRow work, Timesheet sheet, WorkBasis basis) {
+        WorkEntry entry = work.entry();
+        if (!TimesheetCheck.hasWorker(entry) || work.trail().acknowledged().isPresent()) {
+            return Optional.empty();
+        }
+        Party viewer = isHost(work) ? work.supplier() : work.client();
+        List<PlacedSheet> others = elsewhere.computeIfAbsent(
+                new Comparison(entry.agreement(), work.supplier(), entry.period(), received.size()),
+                absent -> new SheetsOfMonths(rows, this::sheetOf)
+                        .elsewhere(viewer, work.supplier(), basis, entry.period()));
+        return Optional.of(LineFault.IMPOSSIBLE_TIME)
+                .filter(fault -> WorkerWarnings.isImpossible(new PlacedSheet(sheet, basis, entry.period()), others));
     }
 
     @Override

@@ -99,7 +99,7 @@ record WorkDrafts(Organisation organisation, WorkRows rows) {
                 .toList();
         Party supplier = basis.terms().supplier();
         List<PlacedSheet> all = new ArrayList<>(drafted);
-        all.addAll(new SheetsOfMonths(rows, lines).around(supplier, supplier, basis, period));
+        all.addAll(new SheetsOfMonths(rows, lines::sheetOf).around(supplier, supplier, basis, period));
         return drafted.stream()
                 .flatMap(placed -> WorkerWarnings.of(placed, all).stream())
                 .toList();

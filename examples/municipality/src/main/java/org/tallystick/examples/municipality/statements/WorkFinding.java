@@ -20,6 +20,8 @@ public enum WorkFinding {
     IMPOSSIBLE_DAY(Weight.BLOCKS),
     /** A worker's hours exceed the length of the period. */
     IMPOSSIBLE_TOTAL(Weight.BLOCKS),
+    /** With other agreements' work statements, a worker's hours exceed the length of a day or period. */
+    IMPOSSIBLE_ELSEWHERE(Weight.BLOCKS),
     /** A worker has more lines than fit in a work statement. */
     TOO_MANY_LINES(Weight.BLOCKS),
     /** The work statements together exceed the agreement's remaining amount. */
@@ -46,7 +48,7 @@ public enum WorkFinding {
     LONG_DAY(Weight.WARNS),
     /** A worker has more than 60 hours a week. */
     LONG_WEEKS(Weight.WARNS),
-    /** Including other agreements' work statements, the worker's hours exceed the length of a day or the period. */
+    /** Including other agreements' work statements, the worker has more than 60 hours a week. */
     BUSY_ELSEWHERE(Weight.WARNS),
     /** The client has disputed exactly these lines. */
     DISPUTED_BEFORE(Weight.WARNS);

@@ -36,7 +36,7 @@ record WorkSigner(Party party, Hash person, boolean isBudgetHolder, boolean isMa
         return isBudgetHolder || isManager;
     }
 
-    /** Returns the maximum cents that this caller may sign per work statement. */
+    /** Returns the maximum cents that this caller may sign per period. */
     long mandate(AgreementTerms terms) {
         SigningLimits limits = party.equals(terms.client()) ? terms.clientMandates() : terms.supplierMandates();
         return Math.max(

@@ -124,7 +124,7 @@ public final class WorkViews {
      * One period of an agreement.
      *
      * @param budgetLeft of the client's year; only the client gets it
-     * @param mandate the most that the caller signs in one statement
+     * @param mandate the most that the caller signs in this period
      * @param isStopped whether the contract is paused, which suspends the response period
      */
     public record WorkPeriodView(

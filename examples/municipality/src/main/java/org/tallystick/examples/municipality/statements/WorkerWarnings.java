@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.tallystick.examples.municipality.agreements.Wording;
 import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
 import org.tallystick.examples.municipality.statements.WorkerNames.ComparedName;
 
-/** Warnings about possible but unusual working time. The preparer and both sides' approvers get the same warnings. */
+/** Remarks about a worker's time, in one work statement and across agreements. The preparer and both sides' approvers get the same warnings. */
 final class WorkerWarnings {
     // The per-shift and per-week limits of the Dutch Working Hours Act.
     private static final long LONG_DAY = 12 * Timesheet.PARTS;
@@ -30,6 +31,20 @@ final class WorkerWarnings {
 
         boolean isBeside(PlacedSheet other) {
             return basis.agreement().equals(other.basis.agreement()) && period.equals(other.period);
+        }
+
+        /** Whether its period lies within the other's. */
+        boolean isWithin(PlacedSheet other) {
+            return !period.isBefore(other.period) && !end().isAfter(other.end());
+        }
+
+        /** The length of its whole period. */
+        long days() {
+            return ChronoUnit.DAYS.between(period.atDay(1), end()) + 1;
+        }
+
+        private LocalDate end() {
+            return basis.terms().cycle().endOf(period);
         }
 
         WorkedTime time() {
@@ -54,7 +69,9 @@ final class WorkerWarnings {
         if (placed.time().hours() * DAYS_PER_WEEK > LONG_WEEK * Math.max(days, DAYS_PER_WEEK)) {
             warnings.add(WorkFinding.LONG_WEEKS.about(worker, ""));
         }
-        if (isBusyElsewhere(placed, others)) {
+        if (isImpossible(placed, others)) {
+            warnings.add(WorkFinding.IMPOSSIBLE_ELSEWHERE.about(worker, ""));
+        } else if (isBusyElsewhere(placed, others)) {
             warnings.add(WorkFinding.BUSY_ELSEWHERE.about(worker, ""));
         }
         return warnings;
@@ -68,23 +85,38 @@ final class WorkerWarnings {
         return hours.keySet().stream().filter(day -> hours.get(day) > LONG_DAY).findFirst();
     }
 
-    /** A total is combined only with totals for the same period, and the long-week limit then applies. */
+    /** Whether the worker's time under all agreements exceeds the length of one of these days, or of a period that includes this one. */
+    static boolean isImpossible(PlacedSheet placed, List<PlacedSheet> others) {
+        List<PlacedSheet> all = ofWorker(placed, others);
+        return timeOf(all.stream()).impossibleDays().stream()
+                        .anyMatch(placed.time().byDay()::containsKey)
+                || all.stream()
+                        .filter(placed::isWithin)
+                        .anyMatch(span -> timeWithin(span, all).total() > span.days() * WorkedTime.DAY);
+    }
+
     private static boolean isBusyElsewhere(PlacedSheet placed, List<PlacedSheet> others) {
+        long hours = timeWithin(placed, ofWorker(placed, others)).hours();
+        return hours > placed.time().hours() && hours * DAYS_PER_WEEK > LONG_WEEK * placed.days();
+    }
+
+    /** Returns a sheet, and the sheets of its worker under other agreements or for other periods. */
+    private static List<PlacedSheet> ofWorker(PlacedSheet placed, List<PlacedSheet> others) {
         String key = placed.name().key();
-        LocalDate end = placed.basis().terms().cycle().endOf(placed.period());
-        WorkedTime own = placed.time();
-        WorkedTime all = own;
-        long hoursOfPeriod = own.hours();
-        for (PlacedSheet other : others) {
-            if (!other.isBeside(placed) && other.name().key().equals(key)) {
-                all = all.plus(other.time());
-                boolean isWithin = !other.period().isBefore(placed.period())
-                        && !other.basis().terms().cycle().endOf(other.period()).isAfter(end);
-                hoursOfPeriod += isWithin ? other.time().hours() : 0;
-            }
-        }
-        long days = ChronoUnit.DAYS.between(placed.period().atDay(1), end) + 1;
-        return all.impossibleDays().stream().anyMatch(own.byDay()::containsKey)
-                || (hoursOfPeriod > own.hours() && hoursOfPeriod * DAYS_PER_WEEK > LONG_WEEK * days);
+        return Stream.concat(
+                        Stream.of(placed),
+                        others.stream()
+                                .filter(other -> !other.isBeside(placed)
+                                        && other.name().key().equals(key)))
+                .toList();
+    }
+
+    /** A total has no days, so it counts only towards a period that includes its own. */
+    private static WorkedTime timeWithin(PlacedSheet span, List<PlacedSheet> sheets) {
+        return timeOf(sheets.stream().filter(sheet -> sheet.isWithin(span)));
+    }
+
+    private static WorkedTime timeOf(Stream<PlacedSheet> sheets) {
+        return sheets.map(PlacedSheet::time).reduce(WorkedTime::plus).orElseThrow();
     }
 }

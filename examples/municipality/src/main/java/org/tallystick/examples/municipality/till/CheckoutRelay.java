@@ -20,6 +20,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
 import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.LongPolls;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.till.CheckoutOperations.AnswerTill;
 import org.tallystick.examples.municipality.till.CheckoutOperations.AskHolder;

@@ -12,6 +12,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.examples.municipality.LongPolls;
 import org.tallystick.examples.municipality.till.CheckoutOperations.PhoneView;
 import org.tallystick.examples.municipality.till.CheckoutOperations.Stage;
 import org.tallystick.examples.municipality.till.CheckoutOperations.TillQuestion;

@@ -22,6 +22,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.LongPolls;
 import org.tallystick.examples.municipality.till.CheckoutOperations.PhoneView;
 import org.tallystick.examples.municipality.till.CheckoutOperations.Stage;
 import org.tallystick.examples.municipality.till.CheckoutOperations.TillQuestion;

@@ -118,6 +118,13 @@ final class AgreementHashes {
         return finish(ofPeriod("silence", entry));
     }
 
+    /** Counts the cents of a period that one person has signed for a party. Credits have their own counter. */
+    static Hash signedCents(WorkEntry entry, Party party, Hash person) {
+        return finish(ofPeriod(entry.isCredit() ? "signed credits" : "signed work", entry)
+                .text(party.name())
+                .hash(person));
+    }
+
     /** Key that stores the number (plus one) of the member that acknowledged a work statement. */
     static Hash acknowledger(Hash work) {
         return finish(writerFor("acknowledger").hash(work));

@@ -21,6 +21,7 @@ import org.tallystick.contracts.agreement.WorkRecords.BeyondMandate;
 import org.tallystick.contracts.agreement.WorkRecords.NotInFunction;
 import org.tallystick.contracts.agreement.WorkRecords.Signoff;
 import org.tallystick.contracts.agreement.WorkRecords.UnconfirmedDevice;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -83,8 +84,8 @@ record Signatories(AgreementTables tables) {
         return person;
     }
 
-    /** Requires a confirmed person with a role whose mandate in the terms covers the amount. */
-    static Signoff mandated(CallContext context, Party member, AccountId key, SigningLimits limits, Amount amount)
+    /** Requires a confirmed person with a role whose mandate covers this work and what the person has signed for its period. */
+    Signoff mandated(CallContext context, Party member, AccountId key, SigningLimits limits, WorkRow work)
             throws ContractRevert {
         Signoff person = confirmedPerson(context, member, key, DECIDERS);
         Amount highest = Amount.ZERO;
@@ -94,7 +95,8 @@ record Signatories(AgreementTables tables) {
                 highest = limit;
             }
         }
-        require(isAtMost(amount, highest), new BeyondMandate(highest));
+        long signed = tables.count(context, AgreementHashes.signedCents(work.entry(), member, person.person()));
+        require(isAtMost(work.amount().plus(Amount.of(signed)), highest), new BeyondMandate(highest));
         return person;
     }
 

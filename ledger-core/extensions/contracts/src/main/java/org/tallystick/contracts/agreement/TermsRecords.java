@@ -153,7 +153,7 @@ public final class TermsRecords {
         public static final Indexing NONE = new Indexing(Decimal.ZERO, 2000);
     }
 
-    /** The maximum amount per work statement that each role of a party may sign; zero for no mandate. */
+    /** The maximum total per period that one person in each role of a party may sign; zero for no mandate. */
     public record SigningLimits(
             @Unit(CENTS) Amount budgetHolder, @Unit(CENTS) Amount manager) {}
 

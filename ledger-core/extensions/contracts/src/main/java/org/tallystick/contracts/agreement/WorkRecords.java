@@ -348,7 +348,7 @@ public final class WorkRecords {
     /** The signer has no confirmed device. */
     public record UnconfirmedDevice() implements Reason {}
 
-    /** The amount exceeds the mandates of the signer's roles. */
+    /** With what the signer has signed for the same agreement and period, the amount exceeds the mandates of the signer's roles. */
     public record BeyondMandate(@Unit(CENTS) Amount maximum) implements Reason {}
 
     /** A work statement cannot be approved by the person who prepared it. */

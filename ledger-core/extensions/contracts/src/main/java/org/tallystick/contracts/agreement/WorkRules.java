@@ -209,7 +209,7 @@ record WorkRules(
         Signoff person = Signatories.person(context, work.supplier(), key, Signatories.PREPARERS);
         require(!isSame(person, work.trail().preparer()), new PreparerApproves());
         SigningLimits mandates = mandatesFor(context, work).supplierMandates();
-        Signoff approver = Signatories.mandated(context, work.supplier(), key, mandates, work.amount());
+        Signoff approver = signatories.mandated(context, work.supplier(), key, mandates, work);
         if (!work.entry().isCredit()) {
             AgreementRow row = tables.agreement(context, work.entry().agreement());
             requirePeriod(context, work.entry().period(), row, tables.termsOf(context, work));
@@ -232,7 +232,7 @@ record WorkRules(
         Signatories.requireClerk(context, work.client());
         works.requireState(context, work, work.state().awaitsClient());
         SigningLimits mandates = mandatesFor(context, work).clientMandates();
-        Signoff person = Signatories.mandated(context, work.client(), key, mandates, work.amount());
+        Signoff person = signatories.mandated(context, work.client(), key, mandates, work);
         WorkTrail trail = work.trail();
         require(
                 !isSame(person, trail.preparer())

@@ -29,7 +29,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * The only writer of work statements. Each row contributes to the totals of its agreement and year, and to three counters. An
+ * The only writer of work statements. Each row contributes to the totals of its agreement and year, and to several counters. An
  * update replaces the old contribution with the new one, so the aggregates always equal the sums over the rows.
  */
 record WorkStatementStore(AgreementTables tables) {
@@ -96,7 +96,31 @@ record WorkStatementStore(AgreementTables tables) {
         if (silentCents(before) != silentCents(after)) {
             tables.add(context, AgreementHashes.silentCents(after.entry()), silentCents(after) - silentCents(before));
         }
+        countSignatures(context, before, after);
         return after;
+    }
+
+    /** Updates the totals that mandates limit. A signature counts until its work is disputed, withdrawn, outdated or credited. */
+    private void countSignatures(CallContext context, WorkRow before, WorkRow after) {
+        long approved = approvedCents(after) - approvedCents(before);
+        if (approved != 0 && !after.supplier().isOutside()) {
+            Hash approver = after.trail().approver().orElseThrow().person();
+            tables.add(context, AgreementHashes.signedCents(after.entry(), after.supplier(), approver), approved);
+        }
+        long accepted = acceptedCents(after) - acceptedCents(before);
+        if (accepted != 0 && after.trail().decider().isPresent()) {
+            Hash decider = after.trail().decider().orElseThrow().person();
+            tables.add(context, AgreementHashes.signedCents(after.entry(), after.client(), decider), accepted);
+        }
+    }
+
+    private static long approvedCents(WorkRow work) {
+        return work.state().awaitsClient() ? work.amount().units() : acceptedCents(work);
+    }
+
+    private static long acceptedCents(WorkRow work) {
+        boolean isAccepted = work.state() == WorkState.ACCEPTED || work.state() == WorkState.BILLED;
+        return isAccepted ? work.uncredited().units() : 0;
     }
 
     /** Accepts a work statement (not a credit), explicitly or tacitly, and schedules its invoice. */

@@ -64,6 +64,28 @@ class SignatoriesTest extends WorkFixture {
     }
 
     @Test
+    void aMandateCoversTheTotalOfAPeriodSoSplittingDoesNotEvadeIt() throws ContractRevert {
+        begin(draft -> {
+            draft.supplierMandates = new SigningLimits(Amount.UNLIMITED, Amount.of(TEN_HOURS));
+            draft.clientMandates = draft.supplierMandates;
+        });
+        Hash first = prepared(hours(JANUARY, "Anna", 6));
+        Hash second = prepared(hours(JANUARY, "A.", 6));
+        Hash third = prepared(hours(JANUARY, "An", 6));
+        BeyondMandate beyond = new BeyondMandate(Amount.of(TEN_HOURS));
+
+        approveBy(supplier.manager, first);
+        assertReverts(beyond, () -> approveBy(supplier.manager, second));
+        dispute(first);
+        approveBy(supplier.manager, second);
+        approveBy(supplier.budgetHolder, third);
+
+        acceptBy(client.manager, second);
+        assertReverts(beyond, () -> acceptBy(client.manager, third));
+        acceptBy(client.budgetHolder, third);
+    }
+
+    @Test
     void aFunctionNeedsNoAmountOfItsOwnSinceSignInGivesNone() throws ContractRevert {
         Hash work = approved(hours("Anna"));
         harness.decide(new AccessContract.Grant(

@@ -112,12 +112,6 @@ class CareStepsTest {
     }
 
     @Test
-    void aCarerIsWithOneFamilyAtATime() {
-        harness.change(harness.carer, care, HarnessCare.visit(3, 8));
-        harness.rejects("CarerElsewhere", harness.carer, harness.begin(1), HarnessCare.visit(3, 4));
-    }
-
-    @Test
     void stepsAreTakenAllOrNoneAndARepeatedVisitFilesNothing() {
         EnterVisit visit = HarnessCare.visit(3, 8);
         harness.home.rejects(

@@ -40,6 +40,7 @@ import org.tallystick.examples.municipality.care.CareStep.AssessAgain;
 import org.tallystick.examples.municipality.care.CareStep.CloseCase;
 import org.tallystick.examples.municipality.care.CareStep.EnterVisit;
 import org.tallystick.examples.municipality.care.CareStep.GiveExtraHours;
+import org.tallystick.examples.municipality.care.CareStep.SetCareTeam;
 import org.tallystick.examples.municipality.care.Indication.Feeding;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
 import org.tallystick.examples.municipality.demo.CareDesk;
@@ -61,6 +62,7 @@ final class HarnessCare {
     final AccountId colleague;
     final AccountId midwife;
     final OfferedTerms terms;
+    private int carers = 2;
 
     /** A case with the keys of its letter and its phone. */
     record HarnessCase(Hash id, Hash onLedger, AccountId letter, AccountId phone) {}
@@ -115,10 +117,17 @@ final class HarnessCare {
         return care;
     }
 
-    /** A closed case with one accepted visit. */
+    /** Replaces the team's carer with one who has no other case, and returns her. */
+    AccountId assignNewCarer(HarnessCase care) {
+        AccountId own = home.staff(CarePart.CARER, carers++);
+        change(office, care, new SetCareTeam(new CareTeam(List.of(own.hash()), Optional.of(midwife.hash()))));
+        return own;
+    }
+
+    /** A closed case with one accepted visit, by a carer who has no other case. */
     HarnessCase closed(int mother, int quarters) {
         HarnessCase care = begin(mother);
-        change(carer, care, visit(3, quarters));
+        change(assignNewCarer(care), care, visit(3, quarters));
         answer(care, true);
         change(office, care, new CloseCase());
         return care;

@@ -107,6 +107,14 @@ class PaperOrdersTest {
     }
 
     @Test
+    void couponsOfEarlierOrdersCountTowardsTheWarning() {
+        Draft first = town.carryOut(coupons(1, Quantity.cents(10_000)));
+        assertThat(town.warnings(first)).isEmpty();
+        assertThat(town.warnings(town.officer(coupons(1, Quantity.cents(5_001)))))
+                .containsExactly("paper.mostOfRight");
+    }
+
+    @Test
     void theApproverIsWarnedOfCouponsForMostOfARightOrForAFamilyWithAPhone() {
         Draft half = town.officer(coupons(3, Quantity.cents(5_000)));
         town.reject(half);

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Secrets;
+import org.tallystick.contracts.agreement.WorkRecords.DecideWork;
 import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
@@ -96,6 +97,22 @@ class WorkRelayTest {
     }
 
     @Test
+    void aWorkersDayHas24HoursUnderAllAgreementsTogether() {
+        HarnessWork other = new HarnessWork(work.region, "village", terms -> terms);
+        WorkDraft second = other.draft("Anna;Clerk;1-2-2027;13");
+        work.approved("Anna;Clerk;1-2-2027;12");
+        work.region.settle();
+        assertThat(other.draft("Anna;Clerk;1-2-2027;13").batches()).isEmpty();
+
+        List<Hash> works = other.prepare(second);
+        DecideStatements approval = other.verdict(village.manager(), WorkDecision.APPROVE, works);
+        village.rejects("LinesDiffer", village.manager(), approval);
+        village.clerk().call(new DecideWork(approval.signed()));
+        work.region.settle();
+        assertThat(other.states(works)).containsExactly(WorkState.DISPUTED);
+    }
+
+    @Test
     void anApproverNeedsTheMandateAndTheFunction() {
         List<Hash> works = work.prepare("Anna;Adviser;;70");
         village.rejects(
@@ -113,7 +130,8 @@ class WorkRelayTest {
     @Test
     void whatFittedWhenItWasPreparedCanExceedTheMaximumWhenItIsApproved() {
         List<Hash> late = work.prepare("Anna;Adviser;;60");
-        work.approved("Bram;Adviser;;60", "Cees;Adviser;;60");
+        List<Hash> others = work.prepare("Bram;Adviser;;60", "Cees;Adviser;;60");
+        village.call(village.budgetHolder(0), work.verdict(village.budgetHolder(0), WorkDecision.APPROVE, others));
         village.rejects("AboveAgreed", village.manager(), work.verdict(village.manager(), WorkDecision.APPROVE, late));
     }
 

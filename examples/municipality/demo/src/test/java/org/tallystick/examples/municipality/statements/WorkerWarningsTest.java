@@ -45,7 +45,9 @@ class WorkerWarningsTest {
         assertThat(warnings("Anna;Clerk;;160", placed(elsewhere, "Anna;Clerk;;160")))
                 .containsExactly(WorkFinding.BUSY_ELSEWHERE);
         assertThat(warnings("Anna;Clerk;1-2-2027;9", placed(elsewhere, "Anna;Clerk;1-2-2027;16")))
-                .containsExactly(WorkFinding.BUSY_ELSEWHERE);
+                .containsExactly(WorkFinding.IMPOSSIBLE_ELSEWHERE);
+        assertThat(warnings("Anna;Clerk;;200", placed(elsewhere, "Anna;Clerk;;500")))
+                .containsExactly(WorkFinding.IMPOSSIBLE_ELSEWHERE);
         assertThat(warnings(
                         "Anna;Clerk;;80", placed(elsewhere, "Anna;Clerk;;80"), placed(elsewhere, "Bram;Clerk;;200")))
                 .isEmpty();

@@ -194,7 +194,7 @@ export default {
   'form.baseYear': 'Year of the prices above',
   'form.baseYearHint': 'Empty for the year of the first day.',
   'form.mandatesHint':
-    'Up to which amount each function approves one statement of work. With 0 it cannot. An outside supplier signs ' +
+    'Up to which amount each function approves work in one period. With 0 it cannot. An outside supplier signs ' +
     'without a limit.',
   'form.upToMaximum': 'The maximum',
   'form.budgetHolder': 'Budget holder (€)',
@@ -323,7 +323,7 @@ export default {
   'text.answer': 'The client accepts a statement, or disputes it with a reason. Only accepted work is owed.',
   'text.cutOff': 'Work of a year is stated at the latest {count} days after 31 December of that year.',
   'text.cutOff.one': 'Work of a year is stated at the latest {count} day after 31 December of that year.',
-  'text.mandates': 'These functions may sign one statement of work:',
+  'text.mandates': 'One person in these functions may sign statements of work up to this total per period:',
   'text.mandate.budgetHolder': 'Budget holder of {side}',
   'text.mandate.manager': 'Manager of {side}',
   'text.upTo': 'up to {amount:money}',

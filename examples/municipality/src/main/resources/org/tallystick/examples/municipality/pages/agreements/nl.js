@@ -198,7 +198,7 @@ export default {
   'form.baseYear': 'Jaar van de prijzen hierboven',
   'form.baseYearHint': 'Leeg voor het jaar van de eerste dag.',
   'form.mandatesHint':
-    'Tot welk bedrag elke functie één prestatieverklaring goedkeurt. Bij 0 kan dat niet. Een externe leverancier ' +
+    'Tot welk bedrag elke functie werk in één periode goedkeurt. Bij 0 kan dat niet. Een externe leverancier ' +
     'tekent zonder grens.',
   'form.upToMaximum': 'Het maximum',
   'form.budgetHolder': 'Budgethouder (€)',
@@ -329,7 +329,7 @@ export default {
     'De opdrachtgever aanvaardt een verklaring, of betwist die met een reden. Alleen aanvaard werk is verschuldigd.',
   'text.cutOff': 'Werk van een jaar wordt uiterlijk {count} dagen na 31 december van dat jaar verklaard.',
   'text.cutOff.one': 'Werk van een jaar wordt uiterlijk {count} dag na 31 december van dat jaar verklaard.',
-  'text.mandates': 'Deze functies mogen één prestatieverklaring tekenen:',
+  'text.mandates': 'Eén persoon in deze functies mag per periode prestatieverklaringen tekenen tot dit totaal:',
   'text.mandate.budgetHolder': 'Budgethouder van {side}',
   'text.mandate.manager': 'Manager van {side}',
   'text.upTo': 'tot en met {amount:money}',

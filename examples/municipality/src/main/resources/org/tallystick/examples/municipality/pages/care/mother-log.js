@@ -5,7 +5,7 @@
 import { town } from '../common/town.js';
 import { button, card, codeField, el, form, note, output, redraw, row, saveAndRedraw } from '../kit/kit.js';
 import { hoursCard, visitText, visitsCard } from './case-parts.js';
-import { requireCare, signConsent, useLetter } from './mother-phone.js';
+import { awaitChange, requireCare, signConsent, useLetter } from './mother-phone.js';
 import { t } from './texts.js';
 
 /** @returns {Child} */
@@ -80,9 +80,15 @@ function questionCard(view, visit) {
   );
 }
 
-/** @returns {Promise<Child>} */
-export async function drawLog() {
+/**
+ * Draws the log, and draws it again when it changes.
+ * @param {Record<string, string>} _parameters
+ * @param {AbortSignal} signal
+ * @returns {Promise<Child>}
+ */
+export async function drawLog(_parameters, signal) {
   const view = await requireCare();
+  awaitChange(view, signal).then((hasChanged) => hasChanged && redraw(t('log.changed')));
   const { care } = view;
   const open = care.visits.filter(({ line }) => line.answer === 'OPEN');
   const others = care.visits.filter((visit) => !open.includes(visit));

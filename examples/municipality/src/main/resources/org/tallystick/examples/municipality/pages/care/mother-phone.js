@@ -16,6 +16,8 @@ import {
 } from '../kit/kit.js';
 import { consentFields } from './hashes.js';
 
+const RETRY_MILLIS = 5_000;
+
 /** Each letter has its own key, so a wrong code never overwrites a working key. */
 const keyName = (/** @type {string} */ letter) => `mother ${letter}`;
 const lastLetterKey = () => storageKey('mother letter');
@@ -50,6 +52,30 @@ export async function myCare() {
 /** @returns {Promise<MotherView>} */
 export async function requireCare() {
   return (await myCare()) ?? refuse('CarePhoneUnknown');
+}
+
+/**
+ * Resolves when the case has a newer version than the view, or is no longer this phone's. A failed poll is retried.
+ * @param {MotherView} view
+ * @param {AbortSignal} signal
+ * @returns {Promise<boolean>} false if the reader has left the screen
+ */
+export async function awaitChange({ version }, signal) {
+  while (!signal.aborted) {
+    try {
+      if ((await read('WatchMyCare', { seen: version })) !== version) {
+        break;
+      }
+    } catch (error) {
+      if (/** @type {{reason?: string}} */ (error).reason === 'CarePhoneUnknown') {
+        break;
+      }
+      await new Promise((resolve) => {
+        setTimeout(resolve, RETRY_MILLIS);
+      });
+    }
+  }
+  return !signal.aborted;
 }
 
 /**

@@ -62,6 +62,7 @@
 /**
  * @typedef {object} MotherView
  * @property {CaseView} care
+ * @property {number} version
  * @property {string} supplier
  * @property {CareParty} insurer
  * @property {string} insured

@@ -86,7 +86,7 @@ export default {
     'The preparer has seen the codes, and they are like cash. Check that the family has asked for them.',
   'note.paper.replacesCard': 'The earlier card is blocked.',
   'note.paper.hasPhone': 'This family has activated a phone, so it may not need paper.',
-  'note.paper.mostOfRight': 'These coupons are worth more than half of the whole right.',
+  'note.paper.mostOfRight': 'With earlier coupons, these are worth more than half of the whole right.',
   'note.paper.reverses.MONEY': '{shop} gives back the {units:money} that a coupon paid on {day:day}.',
   'note.paper.reverses.USES': '{shop} gives back the visits that a coupon paid on {day:day}: {units:number}.',
   'reason.NotThatMuchFree': 'That is more than is available. Choose less, or block other paper first.',

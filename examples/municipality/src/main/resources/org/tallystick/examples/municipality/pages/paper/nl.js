@@ -85,7 +85,7 @@ export default {
     'Wie dit klaarzette, heeft de codes gezien, en die zijn als contant geld. Ga na of het gezin erom vroeg.',
   'note.paper.replacesCard': 'De vorige pas wordt geblokkeerd.',
   'note.paper.hasPhone': 'Dit gezin heeft een telefoon geactiveerd en heeft misschien geen papier nodig.',
-  'note.paper.mostOfRight': 'Deze bonnen zijn meer waard dan de helft van het hele tegoed.',
+  'note.paper.mostOfRight': 'Met eerdere bonnen zijn deze meer waard dan de helft van het hele tegoed.',
   'note.paper.reverses.MONEY': '{shop} geeft de {units:money} terug die op {day:day} met een bon is betaald.',
   'note.paper.reverses.USES':
     '{shop} geeft het aantal keer terug dat op {day:day} met een bon is betaald: {units:number}.',

@@ -45,7 +45,7 @@ export default {
   'period.account': 'account {account}',
   'period.costCentre': 'cost centre {costCentre}',
   'period.mandate': 'Your mandate',
-  'period.mandateOf': '{mandate:money} for one statement',
+  'period.mandateOf': '{mandate:money} per period',
   'period.stopped':
     'Agreements are stopped for now. Nothing can be signed, and the term of silence stands still until the stop ends.',
   'period.empty': 'This period has no statements yet.',
@@ -82,7 +82,7 @@ export default {
   'fault.CARE_TWICE': 'Hours of one birth have been billed before, perhaps by another organisation.',
   'fault.OTHER_SUMS': 'The lines add up to another total than the statement.',
   'fault.DAY_OUTSIDE': 'A day lies outside the period, or had not come yet.',
-  'fault.IMPOSSIBLE_TIME': 'The lines have more hours than the day or the period.',
+  'fault.IMPOSSIBLE_TIME': 'With the worker’s other statements, the lines have more hours than the day or the period.',
 
   'quantity.HOUR': '{quantity} h',
   'quantity.DAY': '{quantity} days',
@@ -213,6 +213,8 @@ export default {
     'This period also has “{detail}”. If that is the same person, there must be one statement under one name.',
   'finding.LONG_DAY': 'More than 12 hours on {detail:day}. Is that right?',
   'finding.LONG_WEEKS': 'More than 60 hours a week. Is that right?',
+  'finding.IMPOSSIBLE_ELSEWHERE':
+    'With other agreements, this worker has more hours than the day or the period. Give namesakes a staff number.',
   'finding.BUSY_ELSEWHERE':
     'With the statements under other agreements, this name has too many hours. Are they stated twice?',
   'finding.DISPUTED_BEFORE':
@@ -255,7 +257,7 @@ export default {
     'You do not have the function for this, have left, or are signed out. ' +
     'Sign in again, or ask a colleague who has it.',
   'reason.BeyondMandate':
-    'This is beyond your mandate of {maximum:money} for one statement. Ask a colleague with a higher mandate.',
+    'With what you have signed, this is beyond your mandate of {maximum:money} per period. Ask a colleague.',
   'reason.PreparerApproves': 'You have prepared this statement, so a colleague must approve it.',
   'reason.WrongWorkState':
     'Another person has dealt with one of these statements meanwhile. Reload the page, and look again.',

@@ -45,7 +45,7 @@ export default {
   'period.account': 'rekening {account}',
   'period.costCentre': 'kostenplaats {costCentre}',
   'period.mandate': 'Uw mandaat',
-  'period.mandateOf': '{mandate:money} per verklaring',
+  'period.mandateOf': '{mandate:money} per periode',
   'period.stopped':
     'Overeenkomsten zijn nu stilgezet. ' +
     'Tekenen kan niet, en de termijn voor stilzwijgende aanvaarding staat zolang stil.',
@@ -83,7 +83,8 @@ export default {
   'fault.CARE_TWICE': 'Uren van één geboorte zijn al gedeclareerd, misschien door een andere organisatie.',
   'fault.OTHER_SUMS': 'De regels tellen op tot een ander totaal dan de verklaring.',
   'fault.DAY_OUTSIDE': 'Een dag valt buiten de periode, of moest nog komen.',
-  'fault.IMPOSSIBLE_TIME': 'De regels hebben meer uren dan de dag of de periode.',
+  'fault.IMPOSSIBLE_TIME':
+    'Met de andere verklaringen van de medewerker hebben de regels meer uren dan de dag of de periode.',
 
   'quantity.HOUR': '{quantity} uur',
   'quantity.DAY': '{quantity} dagen',
@@ -220,6 +221,8 @@ export default {
     'Deze periode heeft ook “{detail}”. Is dat dezelfde persoon, dan hoort er één verklaring onder één naam te zijn.',
   'finding.LONG_DAY': 'Meer dan 12 uur op {detail:day}. Klopt dat?',
   'finding.LONG_WEEKS': 'Meer dan 60 uur per week. Klopt dat?',
+  'finding.IMPOSSIBLE_ELSEWHERE':
+    'Met andere overeenkomsten erbij heeft deze medewerker meer uren dan de dag of de periode. Geef naamgenoten een personeelsnummer.',
   'finding.BUSY_ELSEWHERE':
     'Met de verklaringen onder andere overeenkomsten heeft deze naam te veel uren. Zijn ze dubbel verklaard?',
   'finding.DISPUTED_BEFORE':
@@ -267,7 +270,7 @@ export default {
     'U hebt hiervoor niet de functie, bent uit dienst of bent afgemeld. ' +
     'Meld u opnieuw aan, of vraag een collega die de functie heeft.',
   'reason.BeyondMandate':
-    'Dit gaat boven uw mandaat van {maximum:money} per verklaring. Vraag een collega met een hoger mandaat.',
+    'Met wat u al tekende gaat dit boven uw mandaat van {maximum:money} per periode. Vraag een collega.',
   'reason.PreparerApproves': 'U hebt deze verklaring opgesteld, dus een collega moet haar goedkeuren.',
   'reason.WrongWorkState':
     'Een ander heeft een van deze verklaringen intussen afgehandeld. Laad de pagina opnieuw en kijk nog eens.',

@@ -1,4 +1,4 @@
-package org.tallystick.examples.municipality.till;
+package org.tallystick.examples.municipality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package org.tallystick.examples.municipality.till;
+package org.tallystick.examples.municipality;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -10,13 +10,14 @@ import java.util.concurrent.TimeUnit;
  * Times out long polls on a thread that stops with the application. The JDK's shared timer would outlive it and leak its class
  * loader. Thread-safe.
  */
-final class LongPolls implements AutoCloseable {
+public final class LongPolls implements AutoCloseable {
     private static final int CLOSE_TIMEOUT_SECONDS = 10;
 
     private final Duration length;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, LongPolls::newThread);
 
-    LongPolls(Duration length) {
+    /** Creates a timer for polls of the given length. Its thread starts with the first poll. */
+    public LongPolls(Duration length) {
         this.length = length;
         timer.setRemoveOnCancelPolicy(true);
     }
@@ -28,7 +29,7 @@ final class LongPolls implements AutoCloseable {
     }
 
     /** Returns a future that completes when the poll times out, unless the caller completes it first. */
-    CompletableFuture<Void> start() {
+    public CompletableFuture<Void> start() {
         CompletableFuture<Void> poll = new CompletableFuture<>();
         Future<?> end = timer.schedule(() -> poll.complete(null), length.toNanos(), TimeUnit.NANOSECONDS);
         poll.thenRun(() -> end.cancel(false));
