@@ -18,6 +18,7 @@ module org.tallystick.application {
     exports org.tallystick.application;
     exports org.tallystick.application.bootstrap;
     exports org.tallystick.application.mail;
+    exports org.tallystick.application.print;
     exports org.tallystick.application.signin;
 
     opens org.tallystick.application to // the records of its contract

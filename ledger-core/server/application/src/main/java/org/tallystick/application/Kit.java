@@ -84,6 +84,9 @@ public interface Kit {
     /** The residents who are signed in at this node. */
     ResidentSessions residents();
 
+    /** Sends letters and codes on paper. */
+    PrintService printService();
+
     /** The tables of the projection. */
     SqlTables lists();
 }

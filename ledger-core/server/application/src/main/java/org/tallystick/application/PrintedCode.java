@@ -20,6 +20,7 @@ public final class PrintedCode {
     private static final String ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
     private static final int LENGTH = 20;
     private static final int RANDOM_CHARACTERS = 18;
+    private static final int DIGITS_PER_SHARE = 5;
 
     /** x^5 + x^2 + 1, which makes the characters a finite field in which the powers of x are distinct for 31 positions. */
     private static final int FIELD_POLYNOMIAL = 0b100101;
@@ -40,7 +41,7 @@ public final class PrintedCode {
     /**
      * Derives a code from a secret, so that it can be reprinted without being stored.
      *
-     * @param kind what the application uses it for: a digit, or a capital other than I, L, O and U
+     * @param kind what the application uses it for: a capital other than I, L, O and U. Digits mark a {@link #share}
      * @throws IllegalArgumentException for another kind
      */
     public static PrintedCode of(char kind, Hash secret) {
@@ -53,6 +54,44 @@ public final class PrintedCode {
             characters.append(ALPHABET.charAt(Math.floorMod(bytes[index], ALPHABET.length())));
         }
         return new PrintedCode(characters.toString() + checkCharacter(characters.toString()));
+    }
+
+    /**
+     * Derives one of the two shares of a code. A share has the format of a code, and starts with a digit: 0 to 4 for the first
+     * share, 5 to 9 for the second. The two digits together encode the code's kind.
+     *
+     * @param kind of the code: a capital other than I, L, O and U
+     * @throws IllegalArgumentException for another kind
+     */
+    public static PrintedCode share(char kind, boolean isFirst, Hash secret) {
+        int capital = ALPHABET.indexOf(kind) - 2 * DIGITS_PER_SHARE;
+        if (capital < 0) {
+            throw new IllegalArgumentException("the kind of a code in shares must be a capital of " + ALPHABET);
+        }
+        int digit = isFirst ? capital / DIGITS_PER_SHARE : DIGITS_PER_SHARE + capital % DIGITS_PER_SHARE;
+        return of(ALPHABET.charAt(digit), secret);
+    }
+
+    /**
+     * Combines two {@linkplain #share shares} by exclusive or, so that either alone says nothing about the code's 90 bits.
+     *
+     * @throws IllegalArgumentException unless they are a first and a second share
+     */
+    public static PrintedCode ofShares(PrintedCode first, PrintedCode second) {
+        int low = second.valueAt(0) - DIGITS_PER_SHARE;
+        int kind = (2 + first.valueAt(0)) * DIGITS_PER_SHARE + low;
+        if (low < 0 || low >= DIGITS_PER_SHARE || kind >= ALPHABET.length()) {
+            throw new IllegalArgumentException("a code needs its first and its second share");
+        }
+        byte[] secret = new byte[Hash.SIZE];
+        for (int index = 0; index < RANDOM_CHARACTERS; index++) {
+            secret[index] = (byte) (first.valueAt(index + 1) ^ second.valueAt(index + 1));
+        }
+        return of(ALPHABET.charAt(kind), Hash.of(secret));
+    }
+
+    private int valueAt(int index) {
+        return ALPHABET.indexOf(text.charAt(index));
     }
 
     /** Parses user input, tolerating lower case, spaces, hyphens, O for 0, and I or L for 1. Empty if it is mistyped. */

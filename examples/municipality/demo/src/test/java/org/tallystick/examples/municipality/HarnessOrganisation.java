@@ -15,6 +15,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
+import org.tallystick.application.PostalLetter;
 import org.tallystick.application.Staff.StaffName;
 import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.contract.Call;
@@ -131,6 +132,11 @@ public final class HarnessOrganisation {
     /** The second budget holder rejects an order. */
     public void reject(Draft order) {
         service.reject(budgetHolder(1), order);
+    }
+
+    /** Returns all letters that the print service has received, oldest first. */
+    public List<PostalLetter> letters() {
+        return service.letters();
     }
 
     /** Returns the current state of an order. */

@@ -17,6 +17,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
+import org.tallystick.application.PostalLetter;
 import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
@@ -167,6 +168,11 @@ public final class HarnessTown {
     /** The second officer rejects an order. */
     public void reject(Draft order) {
         service.reject(approver, order);
+    }
+
+    /** Returns all letters that the print service has received, oldest first. */
+    public List<PostalLetter> letters() {
+        return service.letters();
     }
 
     /** Returns the current state of an order. */

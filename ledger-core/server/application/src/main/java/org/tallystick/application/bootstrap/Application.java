@@ -11,6 +11,7 @@ import org.tallystick.application.KitOptions;
 import org.tallystick.application.Notifications;
 import org.tallystick.application.internal.ApplicationService;
 import org.tallystick.application.mail.MailService;
+import org.tallystick.application.print.PrintFolder;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
@@ -89,7 +90,7 @@ public abstract class Application implements NodeApplication {
                         "The file or HSM with the original service key, if the key has been rotated"));
         return concat(
                 hasStaff() ? concat(kitOptions, StaffSignIn.OPTIONS) : kitOptions,
-                concat(MailService.OPTIONS, ownOptions()));
+                concat(concat(MailService.OPTIONS, PrintFolder.OPTIONS), ownOptions()));
     }
 
     @Override

@@ -25,6 +25,7 @@ import org.tallystick.application.Definition;
 import org.tallystick.application.KitOptions;
 import org.tallystick.application.Operation;
 import org.tallystick.application.internal.ApplicationDefinition.RegisteredOperation;
+import org.tallystick.application.print.PrintFolder;
 import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
 import org.tallystick.gateway.WebApplication;
@@ -97,6 +98,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 new ProjectedSqlTables(link, projection, new SqlConnections(projection.dataSource()));
         RunningKit kit = new RunningKit(link, audits.isEmpty() ? organisation : audits, gateway::uri, lists);
         ApplicationDefinition definition = new ApplicationDefinition(kit, setup);
+        kit.printService().install(definition, PrintFolder.fromSettings(values));
         application.accept(definition);
 
         ApplicationService service = new ApplicationService(kit, definition);

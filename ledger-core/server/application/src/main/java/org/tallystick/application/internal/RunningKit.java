@@ -21,6 +21,7 @@ import org.tallystick.application.Staff;
 import org.tallystick.application.Staff.StaffName;
 import org.tallystick.application.WorkQueue;
 import org.tallystick.application.internal.signin.ResidentSessionTable;
+import org.tallystick.application.print.PrintOutbox;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
@@ -44,6 +45,7 @@ final class RunningKit implements Kit {
     private final HandlerExceptionMapper exceptionMapper = new HandlerExceptionMapper();
     private final WorkQueue workQueue = new WorkQueue(this);
     private final ResidentSessionTable residentSessions = new ResidentSessionTable(this::now, this::secret);
+    private final PrintOutbox printOutbox = new PrintOutbox(this);
     private final VersionReader reader;
     private final DossierWriter writer;
 
@@ -182,6 +184,11 @@ final class RunningKit implements Kit {
 
     OrderStore ordersOf(String organisation) {
         return orders.get(organisation);
+    }
+
+    @Override
+    public PrintOutbox printService() {
+        return printOutbox;
     }
 
     @Override

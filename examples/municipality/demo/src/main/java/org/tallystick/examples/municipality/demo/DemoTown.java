@@ -90,6 +90,7 @@ public final class DemoTown implements AutoCloseable {
     private final FakeFinanceServer finance;
     private final FakePopulation population = new FakePopulation(this::now);
     private final FakeRegisterServer registerServer;
+    private final FakePrintService printService;
     private final Map<String, NodeSettings> settings = new ConcurrentHashMap<>();
     private final Map<String, URI> gateways = new ConcurrentHashMap<>();
     private final Map<String, DemoOrganisation> organisations = new ConcurrentHashMap<>();
@@ -123,6 +124,7 @@ public final class DemoTown implements AutoCloseable {
             this.clock = new SharedClock(this.directory);
             this.bootstrap = DemoBootstrap.in(this.directory, topology, clock.instant());
             this.cluster = bootstrap.cluster();
+            this.printService = new FakePrintService(this);
             this.finance = new FakeFinanceServer(0);
             this.registerServer = new FakeRegisterServer(population);
         } catch (IOException | RuntimeException e) {
@@ -181,6 +183,7 @@ public final class DemoTown implements AutoCloseable {
         topology.ids().parallelStream().forEach(name -> bootstrap.install(name, home(name)));
         finance.connect(this);
         registerServer.connect(this);
+        printService.connect();
         if (topology.equals(DemoTopology.ALL_SUBJECTS)) {
             bootstrap.linkPages(this::home);
         }
@@ -352,7 +355,7 @@ public final class DemoTown implements AutoCloseable {
         }
     }
 
-    private ApplicationClient visitorAt(String organisation) {
+    ApplicationClient visitorAt(String organisation) {
         return visitors.computeIfAbsent(organisation, name -> clientAt(name, key("visitor")));
     }
 
@@ -369,6 +372,11 @@ public final class DemoTown implements AutoCloseable {
     /** The e-mail that the organisations have sent. */
     public DemoMail mail() {
         return new DemoMail(directory.resolve(DemoBootstrap.MAIL_FOLDER));
+    }
+
+    /** The print service of all organisations, from which residents get their letters. */
+    public FakePrintService printService() {
+        return printService;
     }
 
     /** Returns the network topology. */

@@ -17,6 +17,7 @@ import org.tallystick.application.Dossiers;
 import org.tallystick.application.Kit;
 import org.tallystick.application.SqlTables;
 import org.tallystick.application.WorkQueue;
+import org.tallystick.application.print.PrintOutbox;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -52,6 +53,7 @@ public final class HarnessKit implements Kit {
     private final HarnessOrders orders;
     private final WorkQueue workQueue = new WorkQueue(this);
     private final HarnessResidentSessions residentSessions = new HarnessResidentSessions(this);
+    private final PrintOutbox printOutbox = new PrintOutbox(this);
     private String rootOfSecrets = "secret";
 
     /** The town's own. */
@@ -224,6 +226,11 @@ public final class HarnessKit implements Kit {
     @Override
     public HarnessOrders orders() {
         return orders;
+    }
+
+    @Override
+    public PrintOutbox printService() {
+        return printOutbox;
     }
 
     @Override

@@ -27,8 +27,11 @@ import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.PostalLetter;
+import org.tallystick.application.PrintService;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.examples.municipality.demo.FakePrintService;
 import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeApplication.Setup;
@@ -37,6 +40,7 @@ import org.tallystick.node.NodeApplication.Setup;
 public final class HarnessService implements Definition {
     private final HarnessKit kit;
     private final HarnessValues values;
+    private final HarnessPrinter printer = new HarnessPrinter();
     private final Map<Class<?>, Served> operations = new HashMap<>();
     private final Map<Class<?>, Kind<?>> kinds = new HashMap<>();
     private final Map<String, OrderKind> orderKinds = new HashMap<>();
@@ -56,6 +60,7 @@ public final class HarnessService implements Definition {
         this.kit = kit;
         this.values = new HarnessValues(options);
         keep(Notifications.KIND);
+        kit.printService().install(this, Optional.of(printer));
     }
 
     /** Runs a caller's operation. Any order that it drafts is signed immediately. */
@@ -119,6 +124,12 @@ public final class HarnessService implements Definition {
     /** Runs each repeated task once. */
     public void runTasks() {
         tasks.forEach(task -> task.accept(clerk()));
+    }
+
+    /** Runs the print outbox, and returns all letters that the print service has received, oldest first. */
+    public List<PostalLetter> letters() {
+        kit.printService().deliverQueued(clerk());
+        return printer.letters(FakePrintService.senderKeyOf(call(kit.service(), new PrintService.AboutPrinting())));
     }
 
     /** Acts as the service. */

@@ -72,6 +72,8 @@ export default {
     'We got no answer, so this may have worked. Press the button again right away: it will not happen twice.',
   'reason.OrderAltered':
     'These calls are not the ones that were prepared. Do not approve them, and tell your administrator.',
+  'reason.NoPrintService': 'Letters cannot be sent yet. Ask your administrator to connect a print service.',
+  'reason.NoShareForYou': 'Only the colleague who approved the order gets the second part, and only once.',
   'reason.NotFound': 'We cannot find this.',
   'reason.signer-withdrawn': 'A device that signed this order has been withdrawn. Reject it, and prepare it again.',
   'reason.NotConfirmed': 'Two colleagues must first confirm this browser. Its code is in the list of staff.',

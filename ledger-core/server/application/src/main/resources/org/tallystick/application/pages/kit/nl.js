@@ -75,6 +75,10 @@ export default {
     'Druk meteen nog eens op de knop: het gebeurt niet twee keer.',
   'reason.OrderAltered':
     'Deze stappen zijn niet de stappen die zijn voorbereid. Keur ze niet goed, en waarschuw uw beheerder.',
+  'reason.NoPrintService':
+    'Er kunnen nog geen brieven worden verstuurd. Vraag uw beheerder een printdienst aan te sluiten.',
+  'reason.NoShareForYou':
+    'Alleen de collega die de opdracht heeft goedgekeurd krijgt het tweede deel, en maar één keer.',
   'reason.NotFound': 'We kunnen dit niet vinden.',
   'reason.signer-withdrawn': 'Een apparaat dat deze opdracht tekende is ingetrokken. Wijs haar af, en begin opnieuw.',
   'reason.NotConfirmed': 'Twee collega’s moeten deze browser eerst bevestigen. De code staat bij de medewerkers.',
