@@ -84,6 +84,11 @@ public interface Kit {
     /** The residents who are signed in at this node. */
     ResidentSessions residents();
 
+    /** The devices of residents. */
+    default ResidentDevices devices() {
+        return new ResidentDevices(this);
+    }
+
     /** Sends letters and codes on paper. */
     PrintService printService();
 

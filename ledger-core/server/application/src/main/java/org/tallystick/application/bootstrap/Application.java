@@ -9,6 +9,7 @@ import org.tallystick.application.DossierContract;
 import org.tallystick.application.Kit;
 import org.tallystick.application.KitOptions;
 import org.tallystick.application.Notifications;
+import org.tallystick.application.SignedInResident;
 import org.tallystick.application.internal.ApplicationService;
 import org.tallystick.application.mail.MailService;
 import org.tallystick.application.print.PrintFolder;
@@ -44,11 +45,11 @@ public abstract class Application implements NodeApplication {
     protected void amendMandate(Mandate mandate) {}
 
     /**
-     * Returns the {@linkplain Notifications recipient} whose e-mail address a key may see and set, or empty to deny it. Called
-     * concurrently; may block.
+     * Returns the {@linkplain Notifications recipient} whose e-mail address a key may see and set, or empty to deny it. By
+     * default it is the signed-in resident's pseudonym. Called concurrently; may block.
      */
     protected Optional<Hash> mailRecipient(Kit kit, AccountId caller) {
-        return Optional.empty();
+        return kit.residents().signedIn(caller).map(SignedInResident::pseudonym);
     }
 
     /** Returns the application's contracts, in addition to the kit's. */

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.QueryResult;
+import org.tallystick.application.DeviceLog;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Kit;
@@ -69,6 +70,7 @@ final class RunningKit implements Kit {
         this.writer = new DossierWriter(dossiersOf(serviceAccount.organisation()), shares);
         dossierKinds.add(Kind.of(StaffName.class).listed().searchedBy(staff -> List.of(staff.name())));
         dossierKinds.add(Kind.of(FiledOrder.class).listed());
+        dossierKinds.add(DeviceLog.KIND);
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.tallystick.api.RevertedException;
 import org.tallystick.application.Access;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Definition;
+import org.tallystick.application.DeviceLog;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Notifications;
@@ -60,6 +61,7 @@ public final class HarnessService implements Definition {
         this.kit = kit;
         this.values = new HarnessValues(options);
         keep(Notifications.KIND);
+        keep(DeviceLog.KIND);
         kit.printService().install(this, Optional.of(printer));
     }
 
