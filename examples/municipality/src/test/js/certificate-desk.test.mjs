@@ -5,7 +5,7 @@ import {
   ageField,
   freeName,
 } from '../../main/resources/org/tallystick/examples/municipality/pages/certificates/kind-fields.js';
-import { alphanumericQrPattern } from '../../main/resources/org/tallystick/examples/municipality/pages/common/qr-pattern.js';
+import { alphanumericQrPattern } from '#kit/qr-pattern.js';
 
 /** @import { Field } from '../../main/resources/org/tallystick/examples/municipality/pages/certificates/parts.js' */
 

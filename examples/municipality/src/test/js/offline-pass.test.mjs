@@ -7,7 +7,7 @@ import {
   formatOfflinePass,
   parseOfflinePass,
 } from '../../main/resources/org/tallystick/examples/municipality/pages/till/offline-pass.js';
-import { qrPattern } from '../../main/resources/org/tallystick/examples/municipality/pages/common/qr-pattern.js';
+import { qrPattern } from '#kit/qr-pattern.js';
 
 const KEY = `ed25519:${'00'.repeat(32)}`;
 const PASS = { ...passOf(await accountOf(KEY)), signatures: [`${KEY}:${'ff'.repeat(64)}`] };

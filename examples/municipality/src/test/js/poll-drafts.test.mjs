@@ -1,6 +1,7 @@
+import '../../../../../ledger-core/server/application/src/test/js/browser.mjs';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { sturdyQrPattern } from '../../main/resources/org/tallystick/examples/municipality/pages/common/qr-pattern.js';
+import { sturdyQrPattern } from '#kit/qr-pattern.js';
 import {
   readQuestions,
   typedQuestions,

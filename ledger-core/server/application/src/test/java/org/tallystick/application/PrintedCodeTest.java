@@ -58,4 +58,18 @@ class PrintedCodeTest {
             assertThat(PrintedCode.parse(head)).isEmpty();
         }
     }
+
+    /** codes.test.mjs has the same shares. */
+    @Test
+    void twoSharesCombineToACodeOfAnyKind() {
+        PrintedCode first = PrintedCode.parse("07K2QW9XMD4TZ1HB8RCG").orElseThrow();
+        PrintedCode second = PrintedCode.parse("57J0MRCVK5DGMDW578XH").orElseThrow();
+        assertThat(PrintedCode.ofShares(first, second).text()).isEqualTo("A0123456789ABCDEFGH6");
+        assertThatIllegalArgumentException().isThrownBy(() -> PrintedCode.ofShares(second, first));
+        for (char kind : "ABCDEFGHJKMNPQRSTVWXYZ".toCharArray()) {
+            PrintedCode whole = PrintedCode.ofShares(
+                    PrintedCode.share(kind, true, Secrets.random()), PrintedCode.share(kind, false, Secrets.random()));
+            assertThat(whole.kind()).isEqualTo(kind);
+        }
+    }
 }

@@ -160,6 +160,7 @@ public final class TownApplication extends Application {
                         List.of(TownSubject.OPTION, TrialPlace.OPTION, CertificatesPart.KEYS, NotaryPart.AUTHORITIES),
                         TownSettings.OPTIONS,
                         TownMandate.OPTIONS,
+                        List.of(TrialLetterbox.OPTION),
                         BooksPart.OPTIONS,
                         RegisterSettings.OPTIONS,
                         PollsPart.OPTIONS,
@@ -200,6 +201,10 @@ public final class TownApplication extends Application {
         application.files(Pages.beside(Town.class.getResource("pages/app.js")));
         VotePart.serveProtocol(application);
         boolean isTrial = setup.values().text("sign-in.provider").equals("made-up");
+        TrialLetterbox.install(application, isTrial);
+        if (isOperator && !Set.of(TownSubject.AGREEMENTS, TownSubject.PAPERS).containsAll(subjects)) {
+            application.warnings(kit.printService()::setupWarnings);
+        }
         List<TrialPlace> region = isTrial ? setup.values().read(TrialPlace.OPTION.key(), TrialPlace::parse) : List.of();
         application.read(
                 AboutTown.class,

@@ -21,6 +21,8 @@ startApplication({
     mother: () => import('./care/mother-role.js'),
     desk: afterSignIn(t('desk.name'), () => import('./roles/desk.js')),
     papers: () => import('./certificates/role.js'),
+    print: () => import('./print/role.js'),
+    letterbox: () => import('./print/letterbox.js'),
     check: () => import('./check/role.js'),
     notary: () => import('./notary/role.js'),
     advice: () => import('./advice/role.js'),

@@ -82,16 +82,28 @@ public final class FakePrintService {
 
     /** Configures every organisation that runs the application. */
     void connect() {
-        try {
-            for (String organisation : town.topology().withApplication()) {
-                town.set(
+        town.topology()
+                .withApplication()
+                .forEach(organisation -> set(
                         organisation,
                         Map.of(
                                 "application.print.public-key",
                                 "../print-service/public.pem",
                                 "application.print.folder",
-                                "../print-service/" + organisation));
-            }
+                                "../print-service/" + organisation)));
+    }
+
+    /** Lets any visitor read the letters at {@code #/letterbox}. Call it before the nodes start. */
+    public void openLetterbox() {
+        town.topology()
+                .withApplication()
+                .forEach(organisation ->
+                        set(organisation, Map.of("application.trial-letterbox", "../print-service/private.pem")));
+    }
+
+    private void set(String organisation, Map<String, String> settings) {
+        try {
+            town.set(organisation, settings);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the settings", e);
         }

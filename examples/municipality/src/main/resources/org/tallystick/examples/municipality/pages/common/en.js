@@ -64,7 +64,6 @@ export default {
   'reason.EventsMissing':
     'This node lacks a part of the history, so this overview would be incomplete. Tell its administrator.',
   'reason.NoRight': 'This credit is not known. Check the code, or ask the town.',
-  'qr.label': 'QR code',
   'reason.NoPhoto': 'This file is not a picture. Choose a photo or a screenshot of the QR code.',
   'reason.NoQrCodeInPhoto': 'No QR code can be read in this picture. Take it from nearer, straight and in good light.',
 };

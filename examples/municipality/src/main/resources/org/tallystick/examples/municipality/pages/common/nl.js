@@ -65,7 +65,6 @@ export default {
   'reason.EventsMissing':
     'Deze node mist een deel van de geschiedenis, dus dit overzicht zou onvolledig zijn. Meld het aan de beheerder.',
   'reason.NoRight': 'Dit tegoed is niet bekend. Controleer de code, of vraag het de gemeente.',
-  'qr.label': 'QR-code',
   'reason.NoPhoto': 'Dit bestand is geen afbeelding. Kies een foto of schermafbeelding van de QR-code.',
   'reason.NoQrCodeInPhoto': 'Op deze foto is geen QR-code te lezen. Maak de foto van dichtbij, recht en in goed licht.',
 };

@@ -7,6 +7,9 @@ const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const LENGTH = 20;
 const RANDOM_CHARACTERS = 18;
 
+/** A first share starts with 0 to 4, a second with 5 to 9. The two digits together encode the code's kind. */
+const DIGITS_PER_SHARE = 5;
+
 /** x^5 + x^2 + 1, which makes the characters a finite field in which the powers of x are distinct for 31 positions. */
 const FIELD_POLYNOMIAL = 0b100101;
 
@@ -25,7 +28,7 @@ function checkCharacter(characters) {
 
 /**
  * Generates a random, unguessable code.
- * @param {string} kind its first character: a digit, or a capital other than I, L, O and U
+ * @param {string} kind its first character: a capital other than I, L, O and U
  * @returns {string}
  */
 export function newCode(kind) {
@@ -48,15 +51,54 @@ export function normalizeCode(typed) {
 
 /**
  * Normalises and validates a code, so that a typo does not use up an attempt on the server.
- * @param {string} typed
+ * @param {string} typed a code, or its two shares one after the other
  * @returns {string}
- * @throws MistypedCode
+ * @throws MistypedCode; OneShareOnly
  */
 export function parseCode(typed) {
   const code = normalizeCode(typed);
-  const isWellFormed = code.length === LENGTH && [...code].every((character) => ALPHABET.includes(character));
-  ensure(isWellFormed && code.endsWith(checkCharacter(code.slice(0, -1))), 'MistypedCode');
+  if (code.length === 2 * LENGTH) {
+    return combineShares([code.slice(0, LENGTH), code.slice(LENGTH)].sort());
+  }
+  ensure(isValid(code), 'MistypedCode');
+  ensure(!isShare(code), 'OneShareOnly');
   return code;
+}
+
+/** @param {string} code normalised */
+function isValid(code) {
+  const isWellFormed = code.length === LENGTH && [...code].every((character) => ALPHABET.includes(character));
+  return isWellFormed && code.endsWith(checkCharacter(code.slice(0, -1)));
+}
+
+/**
+ * Whether the text is one of the two shares of a code that was printed at a desk.
+ * @param {string} typed
+ * @returns {boolean}
+ */
+export function isShare(typed) {
+  const code = normalizeCode(typed);
+  return isValid(code) && /^\d/.test(code);
+}
+
+/**
+ * @param {string} share
+ * @returns {boolean}
+ */
+export function isFirstShare(share) {
+  return Number(normalizeCode(share)[0]) < DIGITS_PER_SHARE;
+}
+
+/** @param {string[]} shares the first and the second */
+function combineShares(shares) {
+  ensure(shares.every(isShare), 'MistypedCode');
+  ensure(isFirstShare(shares[0]) && !isFirstShare(shares[1]), 'OneShareOnly');
+  const [first, second] = shares.map((share) => Array.from(share, (character) => ALPHABET.indexOf(character)));
+  const kind = ALPHABET[(1 + first[0]) * DIGITS_PER_SHARE + second[0]];
+  ensure(kind, 'MistypedCode');
+  const random = first.map((value, index) => ALPHABET[value ^ second[index]]).slice(1, -1);
+  const characters = kind + random.join('');
+  return characters + checkCharacter(characters);
 }
 
 /**

@@ -40,6 +40,11 @@ export default {
   'frame.wrongClock': 'The clock of this device is wrong: it is {time}. Set it, and reload the page.',
   'order.waits': 'This waits for a colleague.',
   'order.nothingChangedYet': 'Nothing changes until another person has approved it.',
+  'share.needed': 'Now the other part',
+  'share.oneKnown':
+    'Your code has two parts, and you have scanned one. Scan the other with your camera, or type it here.',
+  'share.other': 'The other part',
+  'share.continue': 'Continue',
   'paper.print': 'Print',
   'paper.title': 'Ready to print',
 
@@ -74,6 +79,8 @@ export default {
     'These calls are not the ones that were prepared. Do not approve them, and tell your administrator.',
   'reason.NoPrintService': 'Letters cannot be sent yet. Ask your administrator to connect a print service.',
   'reason.NoShareForYou': 'Only the colleague who approved the order gets the second part, and only once.',
+  'reason.OneShareOnly': 'This is one of the two parts of your code. Type the other part after it.',
+  'reason.UnknownTemplate': 'This print station does not know one of the letters. Save the print station again.',
   'reason.NotFound': 'We cannot find this.',
   'reason.signer-withdrawn': 'A device that signed this order has been withdrawn. Reject it, and prepare it again.',
   'reason.NotConfirmed': 'Two colleagues must first confirm this browser. Its code is in the list of staff.',

@@ -41,6 +41,11 @@ export default {
     'De klok van dit apparaat staat verkeerd: het is {time}. Zet hem goed, en laad de pagina opnieuw.',
   'order.waits': 'Dit wacht op een collega.',
   'order.nothingChangedYet': 'Er verandert niets totdat een ander het heeft goedgekeurd.',
+  'share.needed': 'Nu het andere deel',
+  'share.oneKnown':
+    'Uw code heeft twee delen en u hebt er één gescand. Scan het andere met uw camera, of typ het hier.',
+  'share.other': 'Het andere deel',
+  'share.continue': 'Verder',
   'paper.print': 'Afdrukken',
   'paper.title': 'Klaar om af te drukken',
 
@@ -79,6 +84,8 @@ export default {
     'Er kunnen nog geen brieven worden verstuurd. Vraag uw beheerder een printdienst aan te sluiten.',
   'reason.NoShareForYou':
     'Alleen de collega die de opdracht heeft goedgekeurd krijgt het tweede deel, en maar één keer.',
+  'reason.OneShareOnly': 'Dit is één van de twee delen van uw code. Typ het andere deel erachter.',
+  'reason.UnknownTemplate': 'Dit printstation kent een van de brieven niet. Bewaar het printstation opnieuw.',
   'reason.NotFound': 'We kunnen dit niet vinden.',
   'reason.signer-withdrawn': 'Een apparaat dat deze opdracht tekende is ingetrokken. Wijs haar af, en begin opnieuw.',
   'reason.NotConfirmed': 'Twee collega’s moeten deze browser eerst bevestigen. De code staat bij de medewerkers.',

@@ -1,5 +1,6 @@
 // Letters, cards and coupons. On paper, paper.css hides the frame and everything with the class `screen`.
 import { el, facts } from '../../parts.js';
+import { refuse } from './errors.js';
 import { redraw } from './router.js';
 import { t } from './texts.js';
 import { codeBlock, find, showStep } from './widgets.js';
@@ -72,4 +73,40 @@ export function printBar(...beside) {
 export function showForPrinting(...paper) {
   const back = el('button', { onclick: () => redraw() }, t('common.back'));
   showStep(find(document, 'main'), el('h1', t('paper.title')), printBar(back), paper);
+}
+
+/**
+ * A letter from the print service's files, as `PostalLetter.java`.
+ * @typedef {object} PostalLetter
+ * @property {string} template
+ * @property {string[]} recipient
+ * @property {'en' | 'nl'} [language]
+ * @property {any} values
+ * @property {string[]} codes
+ */
+
+/** @typedef {(letter: Required<PostalLetter>) => Child | Promise<Child>} LetterTemplate */
+
+/** @type {Map<string, LetterTemplate>} */
+const templates = new Map();
+
+/**
+ * Registers the layout of the letters with a template name. It runs offline, at the print station, and must print the
+ * letter's own `recipient`.
+ * @param {string} name
+ * @param {LetterTemplate} template
+ */
+export function defineLetterTemplate(name, template) {
+  templates.set(name, template);
+}
+
+/**
+ * @param {PostalLetter} postal
+ * @param {'en' | 'nl'} language for a letter that has none
+ * @returns {Promise<Child>}
+ * @throws UnknownTemplate
+ */
+export async function renderLetter(postal, language) {
+  const template = templates.get(postal.template) ?? refuse('UnknownTemplate');
+  return template({ ...postal, language: postal.language ?? language });
 }

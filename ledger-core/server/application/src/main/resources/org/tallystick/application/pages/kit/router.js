@@ -6,6 +6,7 @@ import { browserObstacle } from './browser.js';
 import { explain, refuse } from './errors.js';
 import { showBusy, showPage } from './frame.js';
 import { isWaitingOrder, learnChainId, write } from './operations.js';
+import { completeCode, otherShareScreen } from './share-entry.js';
 import { settings } from './state.js';
 import { t } from './texts.js';
 import { SECOND } from './time.js';
@@ -167,7 +168,16 @@ async function buildPage(signal) {
     if (code && !signal.aborted) {
       history.replaceState(null, '', `#/${pathTo(`${roleId}/${path}`, others)}`);
     }
-    await enterRole(roleId, page.role, code);
+    const wholeCode = code && completeCode(code);
+    if (code && !wholeCode) {
+      await application.load?.(false);
+      page.screen = otherShareScreen(code, (whole) =>
+        redraw(undefined, pathTo(`${roleId}/${path}`, { ...others, code: whole })),
+      );
+      page.content = await page.screen.draw(others, signal);
+      return page;
+    }
+    await enterRole(roleId, page.role, wholeCode);
     const gate = await page.role.gate?.();
     await application.load?.(!gate);
     page.isOpen = !gate;

@@ -165,6 +165,7 @@ public final class TownCommand implements Callable<Integer> {
         BenefitsDemoData.startInThePast(home);
         try (DemoTown town = new DemoTown(home, DemoTopology.ALL_SUBJECTS, Set.of())) {
             town.anchorEvery(ANCHOR_INTERVAL, AUTHORITY_CERTIFICATES);
+            town.printService().openLetterbox();
             return serve(town);
         }
     }

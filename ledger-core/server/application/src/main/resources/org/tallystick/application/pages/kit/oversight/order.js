@@ -7,6 +7,7 @@ import { confirmation, form } from '../forms.js';
 import { wordsFor } from '../language.js';
 import { read } from '../operations.js';
 import { approveOrder, checkedCalls, rejectOrder } from '../orders.js';
+import { secondShareCard } from '../print/shares.js';
 import { aboutKit } from '../requests.js';
 import { redraw } from '../router.js';
 import { SECOND, pause } from '../time.js';
@@ -47,7 +48,13 @@ export async function drawOrder(parameters, signal) {
   const { summary } = view;
   const { calls, content } = await contentOf(view, parameters);
   const warningsFirst = view.notes.toSorted((first, second) => Number(second.isWarning) - Number(first.isWarning));
-  return [headCard(summary, signal), warningsFirst.map(showNote), content, await decisionCard(summary, calls)];
+  return [
+    headCard(summary, signal),
+    await secondShareCard(summary),
+    warningsFirst.map(showNote),
+    content,
+    await decisionCard(summary, calls),
+  ];
 }
 
 /**

@@ -1,5 +1,5 @@
 // Generates a QR code (ISO/IEC 18004) in the browser, so that it works offline and no server sees the code. Supports
-// only what the town needs: four sizes in byte mode, all sizes at level M, and one mask.
+// only four sizes in byte mode, all sizes at level M, and one mask.
 
 /**
  * @typedef {object} Version

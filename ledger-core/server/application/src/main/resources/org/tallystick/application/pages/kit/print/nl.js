@@ -1,0 +1,45 @@
+export default {
+  'station.title': 'Printstation',
+  'station.lead':
+    'Voor de printdienst. Bewaar deze pagina en open haar op een computer met uw geheime sleutel. Ze werkt zonder ' +
+    'verbinding en kan niets versturen. Bewaar haar opnieuw na elke software-update.',
+  'station.save': 'Bewaar het printstation',
+  'station.saved': 'Bewaard als print-station.html.',
+  'station.sender': 'Sleutel van de afzender',
+  'station.printer': 'Vingerafdruk van de sleutel van de printdienst',
+  'station.noKey': 'Er is geen printdienst aangesloten.',
+  'station.key': 'Uw geheime sleutel (PEM)',
+  'station.batches': 'Bestanden met brieven',
+  'station.language': 'Taal, tenzij de brief een eigen taal heeft',
+  'station.open': 'Open de brieven',
+  'station.opened': '{count} brieven. Doe elke brief in een eigen envelop.',
+  'station.opened.one': '1 brief.',
+  'station.repeated': '{count} van deze bestanden zijn hier al eerder geopend. Verstuur een brief niet twee keer.',
+  'station.repeated.one': 'Eén van deze bestanden is hier al eerder geopend. Verstuur een brief niet twee keer.',
+  'share.title': 'Uw code: deel {part} van 2',
+  'share.scan': 'U krijgt twee delen, van twee verschillende medewerkers. Scan ze allebei met uw telefoon.',
+  'share.type': 'Of ga naar {page} en typ beide delen achter elkaar.',
+  'share.keep': 'Laat nooit iemand beide delen zien, ook ons niet.',
+  'share.printNow': 'Druk dit nu af en geef het zelf aan de inwoner. U ziet het maar één keer.',
+  'share.askColleague':
+    'Een collega keurt de opdracht goed en drukt deel 2 af. Neem dat deel niet aan en bekijk het niet.',
+  'share.second': 'Deel 2 van de code',
+  'share.yours': 'Controleer het identiteitsbewijs. Geef deel 2 zelf aan de inwoner, nooit aan een collega.',
+  'share.show': 'Toon deel 2, één keer',
+  'reason.NotAPrinterKey':
+    'Dit bestand is geen onversleutelde geheime RSA-sleutel in PEM-formaat. Kies een ander bestand.',
+  'reason.ForgedBatch':
+    'Een bestand is beschadigd of niet door deze afzender ondertekend. Druk het niet af en meld het.',
+  'reason.BatchForOtherKey':
+    'Een bestand is voor een andere sleutel versleuteld. Kies de sleutel die de afzender van u heeft.',
+  'dossier.EncryptedLetters': 'Versleutelde brieven',
+  'dossier.PrintJob': 'Printopdracht',
+  'dossier.PrintRelease': 'Brieven voor de printdienst',
+  'dossier.DeskPrint': 'Code in twee delen, afgedrukt aan de balie',
+  'dossier.ShareHandout': 'Deel 2 van een code is getoond',
+  'field.PrintRelease.letters': 'Aantal brieven',
+  'field.DeskPrint.firstHolder': 'Medewerker met deel 1',
+  'field.DeskPrint.codeKind': 'Soort code',
+  'field.DeskPrint.page': 'Waar de code wordt ingevoerd',
+  'operation.TakeSecondShare': 'Deel 2 van een code afgedrukt',
+};
