@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractId;
 import org.tallystick.node.NodeApplication;
 
 /**
@@ -67,6 +68,13 @@ public interface Definition extends Operations {
     default void department(List<String> roles, Runnable part) {
         part.run();
     }
+
+    /**
+     * Lets this organisation's staff with a role read contracts at this node's gateway and in its block explorer. By default
+     * staff read only the node's status and the block headers. A contract has the data of all organisations that use it, and
+     * these reads are not journalled. The rights of several calls add up.
+     */
+    default void readRights(String role, ContractId... contracts) {}
 
     /** Reserves worker slots for callers that the rule accepts. The rule is evaluated only under load. */
     void reserveCapacityFor(Access callers);

@@ -96,6 +96,7 @@ async function openSession() {
   session.key = (await currentSignIn())?.key ?? (await Key.load(OWN_KEY));
   const client = await openClient(session.key);
   forgetNames();
+  delete session.status?.readableContracts; // another key has other rights
   await readStatus(client);
   return client;
 }

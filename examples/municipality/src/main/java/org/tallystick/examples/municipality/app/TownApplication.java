@@ -197,6 +197,7 @@ public final class TownApplication extends Application {
         installParts(new Organisation(kit, settings.name(), settings.publicUrl(), register), subjects, application);
 
         StaffSignIn.fromSettings(setup.values()).install(application);
+        TownReadRights.install(subjects, isOperator, application);
         ResidentSignIn.install(application);
         application.files(Pages.beside(Town.class.getResource("pages/app.js")));
         VotePart.serveProtocol(application);

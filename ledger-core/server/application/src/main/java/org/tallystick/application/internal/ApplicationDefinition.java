@@ -27,6 +27,7 @@ import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractId;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.support.TaskWarnings;
 
@@ -137,6 +138,19 @@ final class ApplicationDefinition implements Definition {
         return Department.foreignTo(
                 departments,
                 role -> (oversightRoles.contains(role) || orderRoles.contains(role)) && kit.hasRole(caller, role));
+    }
+
+    Map<String, Set<String>> departmentsByOperation() {
+        Map<String, Set<String>> roles = new TreeMap<>();
+        operations.keySet().forEach(name -> roles.put(name, Set.of()));
+        departments.forEach(department -> department.operations().forEach(name -> roles.put(name, department.roles())));
+        return roles;
+    }
+
+    @Override
+    public void readRights(String role, ContractId... contracts) {
+        requireOpen();
+        setup.gateway().orElseThrow().readerRole(role, kit.organisation(), Set.copyOf(List.of(contracts)));
     }
 
     @Override

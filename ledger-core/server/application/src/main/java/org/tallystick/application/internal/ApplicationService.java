@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,16 +23,22 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerService;
 import org.tallystick.application.Definition;
+import org.tallystick.application.DossierContract;
 import org.tallystick.application.KitOptions;
 import org.tallystick.application.Operation;
 import org.tallystick.application.internal.ApplicationDefinition.RegisteredOperation;
 import org.tallystick.application.print.PrintFolder;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.Setting;
@@ -52,6 +59,14 @@ public final class ApplicationService implements LedgerService, WebApplication {
     private static final int IDLE_SECONDS = 60;
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The contracts of the calls that the kit and its orders add to an application's own. */
+    private static final Set<ContractId> AUXILIARY_CONTRACTS = Set.of(
+            new DossierContract().id(),
+            ApprovalsContract.ID,
+            AttachmentsContract.ID,
+            MembersContract.ID,
+            AccessContract.ID);
 
     private final RunningKit kit;
     private final ApplicationDefinition definition;
@@ -108,7 +123,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
             return null;
         });
         setup.builder().service(service).onErased(order -> service.evict(order.commitments()));
-        gateway.publicScope("client").application(service);
+        gateway.publicScope("client").auxiliaryContracts(AUXILIARY_CONTRACTS).application(service);
     }
 
     private void scheduleTasks() {
@@ -183,6 +198,11 @@ public final class ApplicationService implements LedgerService, WebApplication {
         kit.link().start(ledger);
         taskThreads.setCorePoolSize(backgroundTasks.size()); // so that a blocked task delays no other
         taskStarts.forEach(Runnable::run);
+    }
+
+    /** Returns the name of each operation, with the roles of its department; these are empty outside a department. */
+    public Map<String, Set<String>> departmentsByOperation() {
+        return definition.departmentsByOperation();
     }
 
     @Override

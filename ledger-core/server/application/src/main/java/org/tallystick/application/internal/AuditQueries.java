@@ -65,9 +65,12 @@ record AuditQueries(RunningKit kit, ProjectedSqlTables lists, OrderStore orders)
     JournalPage journal(ListJournal request, Department hidden) {
         String touched = "number in (select entry_number from " + lists.table("dossiers_touches")
                 + " where dossier = ? and entry_organisation = e.organisation)";
+        String isNotOfOffices = "not exists (select 1 from " + lists.table("approvals_orders")
+                + " o where o.id = e.order_ and o.office_role in (%s))";
         WhereClause where = new WhereClause()
                 .and("organisation = ?", kit.responsible())
                 .noneOf("operation", hidden.operations())
+                .ifAny(isNotOfOffices, hidden.roles())
                 .ifGiven("person = ?", request.person())
                 .ifGiven(touched, request.dossier())
                 .ifGiven("operation = ?", request.operation())

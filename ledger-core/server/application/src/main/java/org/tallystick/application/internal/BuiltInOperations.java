@@ -56,7 +56,8 @@ record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runna
                 ListPendingTasks.class,
                 Access.of(caller -> kit.personOf(caller).isPresent() && definition.hasStaffRole(caller)),
                 (operation, request) -> pendingTasks(request));
-        definition.read(AccountNames.class, readers, (operation, request) -> names(operation));
+        definition.read(
+                AccountNames.class, readers, (operation, request) -> names(operation, ordersHiddenFrom(request)));
         definition.read(
                 ListOrders.class, readers, (operation, request) -> lists.orders(operation, ordersHiddenFrom(request)));
         definition.read(OrderStanding.class, readers, (operation, request) -> visibleOrder(operation.order(), request));
@@ -139,6 +140,9 @@ record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runna
                 .orElseThrow(() -> Operation.rejection("NotFound"));
         Operation.require(
                 change.kind().filter(hiddenFrom(request).kinds()::contains).isEmpty(), "NotAllowed");
+        if (change.kind().equals(Optional.of(FiledOrder.class.getSimpleName()))) {
+            visibleOrder(operation.dossier(), request);
+        }
         Operation.require(
                 change.visibility() != Visibility.SHOWN
                         || kit.query(new HeadOf(dossier)).orElseThrow().shelf().isListed()
@@ -152,19 +156,21 @@ record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runna
                 kit.organisation(), kit.responsible(), kit.service(), kit.now(), definition.writes(), request.staff());
     }
 
-    private List<AccountName> names(AccountNames operation) {
+    private List<AccountName> names(AccountNames operation, Department hidden) {
         return operation.accounts().stream()
-                .flatMap(account -> nameOf(account).map(name -> new AccountName(account, name)).stream())
+                .flatMap(account -> nameOf(account, hidden).map(name -> new AccountName(account, name)).stream())
                 .toList();
     }
 
-    private Optional<String> nameOf(AccountId account) {
+    private Optional<String> nameOf(AccountId account, Department hidden) {
         return kit.query(new ApprovalsContract.PersonOf(kit.responsible(), account))
                 .map(person -> kit.staff(kit.responsible(), person).name())
                 .or(() -> kit.reader()
                         .status(new DossierId(kit.responsible(), account.hash()), 0)
                         .filter(status -> status.head().shelf().isListed())
                         .flatMap(kit.reader()::read)
+                        .filter(version -> !hidden.kinds()
+                                .contains(version.value().getClass().getSimpleName()))
                         .flatMap(version -> kit.dossierKinds().titleOf(version.value())));
     }
 

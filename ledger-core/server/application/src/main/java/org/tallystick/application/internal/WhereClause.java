@@ -27,8 +27,13 @@ final class WhereClause {
 
     /** Adds a {@code not in} condition. */
     WhereClause noneOf(String column, Set<String> values) {
+        return ifAny(column + " not in (%s)", values);
+    }
+
+    /** Adds a condition in which {@code %s} stands for the list of values, unless there are none. */
+    WhereClause ifAny(String condition, Set<String> values) {
         if (!values.isEmpty()) {
-            sql.add(column + " not in (" + String.join(", ", Collections.nCopies(values.size(), "?")) + ")");
+            sql.add(condition.replace("%s", String.join(", ", Collections.nCopies(values.size(), "?"))));
             arguments.addAll(values);
         }
         return this;

@@ -219,7 +219,8 @@ public final class StaffSignIn {
     }
 
     /**
-     * Adds the operations to an application, and lets the staff read at its gateway. Later changes of this object have no effect.
+     * Adds the operations to an application, and lets the staff open its block explorer; see {@link Definition#readRights}.
+     * Later changes of this object have no effect.
      *
      * @throws IllegalStateException without roles, with the service's own key, and for a {@link DemoIdentityProvider} in public
      */
@@ -245,10 +246,7 @@ public final class StaffSignIn {
         application.read(ListStaff.class, staff, (list, request) -> desk.staff(list));
         application.read(ListSignIns.class, staff, (list, request) -> desk.signIns(list));
         application.every(REMOVAL_INTERVAL, clerk -> desk.removeExpiredRoles());
-        application
-                .setup()
-                .gateway()
-                .ifPresent(gateway -> roles.all().forEach(role -> gateway.readerRole(role, roles.organisation())));
+        roles.all().forEach(application::readRights);
     }
 
     private void validate(Definition application) {

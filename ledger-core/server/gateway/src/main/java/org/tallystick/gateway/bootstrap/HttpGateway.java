@@ -4,7 +4,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +30,7 @@ import org.tallystick.gateway.internal.http.RunningGateway;
 import org.tallystick.gateway.spi.RouteProvider;
 import org.tallystick.internal.remote.WebOrigins;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
@@ -54,7 +57,8 @@ public final class HttpGateway implements LedgerService {
 
     private final String name;
     private final Set<AccountId> readers = new HashSet<>();
-    private final List<LocalReaders.ScopedRole> readerRoles = new ArrayList<>();
+    private final Map<LocalReaders.ScopedRole, Set<AccessScope>> readerRoles = new LinkedHashMap<>();
+    private final Set<String> auxiliaryContracts = new HashSet<>();
     private final Set<AccessScope> publicScopes = new HashSet<>();
     private final List<URI> addresses = new ArrayList<>();
     private final Set<String> origins = new HashSet<>();
@@ -180,15 +184,46 @@ public final class HttpGateway implements LedgerService {
      * @throws IllegalArgumentException if the role or scope is invalid for the {@code access} contract
      */
     public HttpGateway readerRole(String role, String scope) {
+        return grant(role, scope, List.of(AccessScope.ALL));
+    }
+
+    /**
+     * Like {@link #readerRole(String, String)}, but limited to some contracts: their state, events and history, and the
+     * transactions that involve no other contract. The role also reads the scopes {@code client} and {@code chain}; every other
+     * route is denied. The rights of several calls, and of an account's several roles, add up.
+     *
+     * <p>A gateway with such a role gives an account's sequence numbers, drafts and fee estimates only to that account and to
+     * readers of the whole ledger.
+     *
+     * @param contracts may be empty
+     * @throws IllegalArgumentException if the role or scope is invalid for the {@code access} contract
+     */
+    public HttpGateway readerRole(String role, String scope, Set<ContractId> contracts) {
+        List<AccessScope> scopes = new ArrayList<>(List.of(AccessScope.CLIENT, AccessScope.CHAIN));
+        contracts.forEach(contract -> scopes.addAll(AccessScope.allOf(contract.name())));
+        return grant(role, scope, scopes);
+    }
+
+    private HttpGateway grant(String role, String scope, List<AccessScope> scopes) {
         AccessContract.Holder checked = new AccessContract.Holder(role, new AccountId(Hash.ZERO), scope);
-        return configure(() -> readerRoles.add(new LocalReaders.ScopedRole(checked.role(), checked.scope())));
+        LocalReaders.ScopedRole key = new LocalReaders.ScopedRole(checked.role(), checked.scope());
+        return configure(() ->
+                readerRoles.computeIfAbsent(key, absent -> new HashSet<>()).addAll(scopes));
+    }
+
+    /**
+     * Declares contracts whose calls accompany those of others, such as {@code approvals}. They do not hide a transaction from
+     * a reader of its other contracts. Their state, and transactions that involve nothing else, still need read rights.
+     */
+    public HttpGateway auxiliaryContracts(Set<ContractId> contracts) {
+        return configure(() -> contracts.forEach(contract -> auxiliaryContracts.add(contract.name())));
     }
 
     /**
      * Opens a scope to unauthenticated clients.
      *
      * @param scope {@code ""} for all; {@code metrics}; {@code personal} for attachments, which still need a signed-in reader;
-     *     {@code client} for genesis, schemas and submitting; {@code contracts},
+     *     {@code client} for genesis, schemas and submitting; {@code chain} for status and block headers; {@code contracts},
      *     {@code contracts/token} or {@code contracts/token/BalanceOf} for queries, tables and events
      * @throws IllegalArgumentException for any other text
      */
@@ -289,7 +324,12 @@ public final class HttpGateway implements LedgerService {
         requireNotStarted();
         providers.forEach(this::requireDistinctFromAddresses);
         GatewaySettings settings = new GatewaySettings(
-                origins, new LocalReaders(readers, readerRoles), publicScopes, application, providers, isAnnounced);
+                origins,
+                new LocalReaders(readers, readerRoles, auxiliaryContracts),
+                publicScopes,
+                application,
+                providers,
+                isAnnounced);
         RunningGateway server = ownPort.isPresent()
                 ? PrivatePort.start(ledger, ownPort.get().settings(), settings)
                 : sharedPort.orElseThrow().shared().add(ledger, name, addresses, settings);

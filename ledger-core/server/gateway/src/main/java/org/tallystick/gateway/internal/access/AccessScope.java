@@ -1,5 +1,6 @@
 package org.tallystick.gateway.internal.access;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.tallystick.gateway.internal.request.RequestParameters;
@@ -18,6 +19,8 @@ public record AccessScope(String path) {
     public static final AccessScope METRICS = new AccessScope("metrics");
     /** The endpoints needed to submit transactions. */
     public static final AccessScope CLIENT = new AccessScope("client");
+    /** Status, block headers and contract code, and the transactions that the {@link TransactionFilter} accepts. */
+    public static final AccessScope CHAIN = new AccessScope("chain");
     /** Attachments and erasure receipts. */
     public static final AccessScope PERSONAL = new AccessScope("personal");
     /** The queries, tables and events of all contracts. */
@@ -26,7 +29,7 @@ public record AccessScope(String path) {
     public static final AccessScope HISTORY = new AccessScope("history");
 
     private static final Pattern KNOWN_PATHS =
-            Pattern.compile("|metrics|client|personal|(contracts|history)(/[^/]+){0,2}");
+            Pattern.compile("|metrics|client|chain|personal|(contracts|history)(/[^/]+){0,2}");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9.-]{1,64}");
 
     /** The maximum scope length that the {@code access} contract accepts. */
@@ -40,7 +43,7 @@ public record AccessScope(String path) {
     public static AccessScope parse(String path) {
         if (!KNOWN_PATHS.matcher(path).matches()) {
             throw new IllegalArgumentException(
-                    "a scope must be empty, metrics, client, personal, contracts[/CONTRACT[/NAME]], or history[/CONTRACT[/TABLE]], not "
+                    "a scope must be empty, metrics, client, chain, personal, contracts[/CONTRACT[/NAME]], or history[/CONTRACT[/TABLE]], not "
                             + path);
         }
         return new AccessScope(path);
@@ -77,6 +80,15 @@ public record AccessScope(String path) {
      */
     public static AccessScope ofNamespace(String name) {
         return name.isEmpty() ? ALL : CONTRACTS.child(name);
+    }
+
+    /**
+     * The scopes that together cover all data of a contract: its state and events, and their history.
+     *
+     * @throws IllegalArgumentException if it is not a valid name
+     */
+    public static List<AccessScope> allOf(String contract) {
+        return List.of(CONTRACTS.child(contract), HISTORY.child(contract));
     }
 
     private AccessScope child(String name) {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.TransactionStatus;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.access.ReaderSessionCache.DatedDecision;
@@ -22,6 +23,7 @@ import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
@@ -36,6 +38,7 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
     static final Duration MAX_CHARGE_PER_CHECK = Duration.ofMillis(1);
 
     private final Ledger ledger;
+    private final LocalReaders local;
     private final Set<AccessScope> publicScopes;
     private final LongSupplier nanoTime;
     private final AccessTokenVerifier verifier;
@@ -57,6 +60,7 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
             SignatureVerifier signatures) {
         this.sessions = new ReaderSessionCache(caches);
         this.ledger = ledger;
+        this.local = local;
         this.publicScopes = Set.copyOf(publicScopes);
         this.nanoTime = runtime::nanoTime;
         this.verifier = new AccessTokenVerifier(ledger, signatures);
@@ -148,6 +152,73 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
         if (!mayRead(request, scope)) {
             throw request.reader().map(reader -> missingRole(reader, scope)).orElseGet(ReaderAuthorizer::missingToken);
         }
+    }
+
+    /** Returns the filter for the transactions in a response. Reads on the calling thread. */
+    public TransactionFilter transactionFilter(AuthorizedRequest request) {
+        return new TransactionFilter(
+                mayRead(request, AccessScope.ALL),
+                local.auxiliaryContracts(),
+                contract -> ledger.state().schemas().containsKey(contract)
+                        && AccessScope.allOf(contract).stream().allMatch(scope -> mayRead(request, scope)));
+    }
+
+    /**
+     * Throws an {@link HttpProblem} unless the request may read a transaction. An id can be computed from a guess, so a reader of
+     * some contracts gets the same error for a transaction that is hidden, unknown or not final. Reads on the calling thread.
+     */
+    public void requireTransaction(AuthorizedRequest request, Hash id) {
+        TransactionFilter filter = transactionFilter(request);
+        boolean isAllowed = filter.isUnrestricted()
+                || (ledger.chain().status(id).join() instanceof TransactionStatus.Final done
+                        && ledger.chain()
+                                .transaction(id)
+                                .join()
+                                .filter(signed -> filter.allows(signed.body(), done.receipt()))
+                                .isPresent());
+        if (!isAllowed) {
+            throw new HttpProblem(
+                    HttpStatus.FORBIDDEN,
+                    "MissingRole",
+                    "the contracts that you may read have no final transaction " + id);
+        }
+    }
+
+    /**
+     * Sequence numbers reveal when an account sends transactions, and fee estimates what they would do. A gateway that limits
+     * roles to contracts gives them only to the account itself, and to readers of the whole ledger.
+     */
+    private boolean isOtherSender(AuthorizedRequest request, AccountId sender) {
+        return local.hasLimitedRoles() && !request.reader().equals(Optional.of(sender));
+    }
+
+    /** Throws an {@link HttpProblem} unless the request may draft transactions for a sender. Reads on the calling thread. */
+    public void requireSender(AuthorizedRequest request, AccountId sender) {
+        if (isOtherSender(request, sender)) {
+            requireRead(request, AccessScope.ALL);
+        }
+    }
+
+    /** Like {@link #requireSender}, but does not block. */
+    public CompletableFuture<AuthorizedRequest> authorizeSender(AuthorizedRequest request, AccountId sender) {
+        return isOtherSender(request, sender)
+                ? authorize(request.head(), request.progress(), AccessScope.ALL)
+                : CompletableFuture.completedFuture(request);
+    }
+
+    /**
+     * Whether a transaction must be rejected before the node sees it. The node checks the sequence number before the signatures,
+     * so its rejection of a forged transaction would reveal what {@link #requireSender} withholds. Reads on the calling thread.
+     */
+    public boolean isForged(EncodedTransaction signed, AuthorizedRequest request) {
+        return isOtherSender(request, signed.transaction().body().sender()) && !verifier.isSignedBySender(signed);
+    }
+
+    /** Like {@link #isForged}, but does not block. */
+    public CompletableFuture<Boolean> isForgedAsync(EncodedTransaction signed, AuthorizedRequest request) {
+        return isOtherSender(request, signed.transaction().body().sender())
+                ? request.queue(workerOf(request.payer()), () -> isForged(signed, request))
+                : CompletableFuture.completedFuture(false);
     }
 
     /** Whether a transaction is signed with its sender's current keys. Verifies and reads on the calling thread. */

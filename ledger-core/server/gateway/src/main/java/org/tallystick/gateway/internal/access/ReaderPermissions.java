@@ -43,7 +43,7 @@ final class ReaderPermissions {
     private Optional<ScopedRole> readingRole(AccountId account, AccessScope scope) {
         ScopedRole reader =
                 new ScopedRole(AccessScope.READER_ROLE, scope.grantable().path());
-        return Stream.concat(Stream.of(reader), local.roles().stream())
+        return Stream.concat(Stream.of(reader), local.rolesFor(scope))
                 .filter(role -> hasRole(account, role))
                 .findFirst();
     }

@@ -103,10 +103,10 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
     private List<Route> builtInRoutes() {
         List<Route> routes = new ArrayList<>();
         routes.addAll(new SubmitRoute(ledger, budgets, authorizer).routes());
-        routes.addAll(new DraftRoutes(ledger).routes());
-        routes.addAll(nodeRoutes.routes());
-        routes.addAll(new ChainRoutes(ledger).routes());
-        routes.addAll(new ProofRoutes(ledger).routes());
+        routes.addAll(new DraftRoutes(ledger, authorizer).routes());
+        routes.addAll(nodeRoutes.routes(authorizer));
+        routes.addAll(new ChainRoutes(ledger, authorizer).routes());
+        routes.addAll(new ProofRoutes(ledger).routes(authorizer));
         routes.addAll(contractRoutes.routes());
         routes.addAll(new EncodedRoutes(ledger, budgets, authorizer, contractRoutes).routes());
         routes.addAll(new ReleaseRoutes(ledger).routes());

@@ -53,6 +53,7 @@ public final class Documents {
      * @param pending the number of transactions in the mempool
      * @param projectionLag the number of final blocks that the projection lacks; empty without a projection
      * @param hasApplication whether the gateway serves one under {@code /app/}
+     * @param readableContracts the contracts whose data the reader may see; empty for a reader of the whole ledger
      */
     public record NodeStatus(
             HealthReport health,
@@ -69,7 +70,8 @@ public final class Documents {
             List<QuotaEntry> quotas,
             Optional<Long> projectionLag,
             Finality finality,
-            boolean hasApplication) {}
+            boolean hasApplication,
+            Optional<List<String>> readableContracts) {}
 
     /**
      * A histogram of the time to finality of transactions submitted to this node.
@@ -173,8 +175,12 @@ public final class Documents {
             Optional<Integer> revertedPart,
             Optional<FeeDocument> fee) {}
 
-    /** Final transactions, the newest first. */
-    public record TransactionList(List<TransactionDocument> transactions) {}
+    /**
+     * Final transactions, the newest first.
+     *
+     * @param hidden the number that were skipped because the reader may not see them; empty if none was
+     */
+    public record TransactionList(List<TransactionDocument> transactions, Optional<Integer> hidden) {}
 
     // Blocks
 
@@ -185,8 +191,12 @@ public final class Documents {
     /** Final blocks, the newest first. */
     public record BlockList(List<BlockLine> blocks) {}
 
-    /** A block with a page of its transactions. */
-    public record BlockDocument(BlockLine block, List<TransactionDocument> transactions) {}
+    /**
+     * A block with a page of its transactions.
+     *
+     * @param hidden as in {@link TransactionList}; the next page starts after the shown and the hidden ones
+     */
+    public record BlockDocument(BlockLine block, List<TransactionDocument> transactions, Optional<Integer> hidden) {}
 
     // Contracts
 

@@ -13,6 +13,8 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.gateway.internal.access.ReaderAuthorizer;
+import org.tallystick.gateway.internal.access.TransactionFilter;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.Documents.AccountDocument;
 import org.tallystick.gateway.internal.response.Documents.BlockDocument;
@@ -27,7 +29,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 
-/** Blocks, transactions and accounts. */
+/** Blocks, transactions and accounts. A reader gets only the transactions that its {@link TransactionFilter} allows. */
 public final class ChainRoutes {
     private static final long DEFAULT_PAGE_SIZE = 20;
     private static final long MAX_PAGE_SIZE = 100;
@@ -36,10 +38,17 @@ public final class ChainRoutes {
     /** The maximum number of blocks that one request scans. */
     private static final int MAX_BLOCKS_READ = 100;
 
+    /** The maximum number of hidden transactions that one request skips. */
+    private static final int MAX_HIDDEN = 1_000;
+
     private static final int HASH_DIGITS = 2 * Hash.SIZE;
 
     private final Ledger ledger;
+    private final ReaderAuthorizer authorizer;
     private final DocumentMapper documents;
+
+    /** @param hidden the number of transactions that were skipped; empty if none was */
+    private record TransactionPage(List<TransactionDocument> shown, Optional<Integer> hidden) {}
 
     /** A finalised transaction, by block and index. */
     private record TransactionInBlock(FinalBlock block, int index) {
@@ -59,7 +68,8 @@ public final class ChainRoutes {
         }
     }
 
-    public ChainRoutes(Ledger ledger) {
+    public ChainRoutes(Ledger ledger, ReaderAuthorizer authorizer) {
+        this.authorizer = authorizer;
         this.ledger = ledger;
         this.documents = new DocumentMapper(ledger);
     }
@@ -88,11 +98,12 @@ public final class ChainRoutes {
                 chain("/v1/accounts/{account}")
                         .id("getAccount")
                         .summary("The keys of an account, unless it has only its first, and its organisation")
+                        .access(RouteAccess.ALL)
                         .respondJson(AccountDocument.class, this::account));
     }
 
     private static Route.RouteBuilder chain(String path) {
-        return Route.get(path).access(RouteAccess.ALL).on(RouteWorker.BLOCKS);
+        return Route.get(path).access(RouteAccess.CHAIN).on(RouteWorker.BLOCKS);
     }
 
     private BlockList blocks(AuthorizedRequest request) {
@@ -112,7 +123,8 @@ public final class ChainRoutes {
                 .intValue();
         Stream<TransactionInBlock> transactions =
                 IntStream.range(first, block.receipts().size()).mapToObj(index -> new TransactionInBlock(block, index));
-        return new BlockDocument(documents.blockLine(block), page(transactions, pageSize(request)));
+        TransactionPage page = page(transactions, request);
+        return new BlockDocument(documents.blockLine(block), page.shown(), page.hidden());
     }
 
     private FinalBlock findBlock(String heightOrHash) {
@@ -125,7 +137,8 @@ public final class ChainRoutes {
     private TransactionList newestTransactions(AuthorizedRequest request) {
         Stream<TransactionInBlock> transactions =
                 blocksDownFrom(ledger.head().height()).flatMap(ChainRoutes::lastToFirst);
-        return new TransactionList(page(transactions, pageSize(request)));
+        TransactionPage page = page(transactions, request);
+        return new TransactionList(page.shown(), page.hidden());
     }
 
     private static Stream<TransactionInBlock> lastToFirst(FinalBlock block) {
@@ -142,16 +155,23 @@ public final class ChainRoutes {
     }
 
     /** Returns the first page of the transactions; it is shorter than the page size if they are large. */
-    private List<TransactionDocument> page(Stream<TransactionInBlock> transactions, long pageSize) {
+    private TransactionPage page(Stream<TransactionInBlock> transactions, AuthorizedRequest request) {
+        TransactionFilter filter = authorizer.transactionFilter(request);
+        long pageSize = pageSize(request);
         List<TransactionDocument> page = new ArrayList<>();
         Iterator<TransactionInBlock> remaining = transactions.iterator();
         int bytes = 0;
-        while (page.size() < pageSize && bytes < MAX_PAGE_BYTES && remaining.hasNext()) {
+        int hidden = 0;
+        while (page.size() < pageSize && bytes < MAX_PAGE_BYTES && hidden < MAX_HIDDEN && remaining.hasNext()) {
             TransactionInBlock next = remaining.next();
-            bytes += next.bytesOfCallAndEvents();
-            page.add(documentOf(next));
+            if (filter.allows(next.body(), next.receipt())) {
+                bytes += next.bytesOfCallAndEvents();
+                page.add(documentOf(next));
+            } else {
+                hidden++;
+            }
         }
-        return page;
+        return new TransactionPage(page, Optional.of(hidden).filter(count -> count > 0));
     }
 
     private static long pageSize(AuthorizedRequest request) {
@@ -160,6 +180,7 @@ public final class ChainRoutes {
 
     private TransactionDocument transaction(AuthorizedRequest request) {
         Hash id = Hash.fromHex(request.parameters().get("id"));
+        authorizer.requireTransaction(request, id);
         TransactionStatus status = ledger.chain().status(id).join();
         if (status instanceof TransactionStatus.Final done) {
             FinalBlock block = ledger.chain()

@@ -14,6 +14,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.Documents.BatchDraft;
 import org.tallystick.gateway.internal.response.Documents.Draft;
@@ -44,11 +45,13 @@ public final class DraftRoutes {
     private final Ledger ledger;
     private final ActiveSchemas schemas;
     private final FeeQuotes quotes;
+    private final ReaderAuthorizer authorizer;
 
-    public DraftRoutes(Ledger ledger) {
+    public DraftRoutes(Ledger ledger, ReaderAuthorizer authorizer) {
+        this.authorizer = authorizer;
         this.ledger = ledger;
         this.schemas = new ActiveSchemas(ledger);
-        this.quotes = new FeeQuotes(ledger);
+        this.quotes = new FeeQuotes(ledger, authorizer);
     }
 
     public List<Route> routes() {
@@ -80,7 +83,10 @@ public final class DraftRoutes {
     private CompletableFuture<GatewayResponse> lane(AuthorizedRequest request) {
         AccountId account = AccountId.fromHex(request.parameters().get("account"));
         long lane = request.parameters().number("lane", 0, Transaction.MAX_LANE).orElseThrow();
-        return laneState(account, (int) lane).thenApply(state -> GatewayResponse.json(HttpStatus.OK, state));
+        return authorizer
+                .authorizeSender(request, account)
+                .thenCompose(allowed -> laneState(account, (int) lane))
+                .thenApply(state -> GatewayResponse.json(HttpStatus.OK, state));
     }
 
     private CompletableFuture<LaneState> laneState(AccountId account, int requestedLane) {
@@ -125,13 +131,14 @@ public final class DraftRoutes {
     private Prepared prepared(AuthorizedRequest request, Map<String, JsonNode> draft, ContractId contract, Bytes call)
             throws MalformedException {
         AccountId sender = AccountId.fromHex(draft.get("sender").text());
+        authorizer.requireSender(request, sender);
         LaneState lane = laneState(sender, laneOf(draft)).join();
         Transaction.Builder builder = Transaction.builder(ledger.chainId(), sender)
                 .laneAndSequence(lane.lane(), lane.sequence())
                 .validUntil(lane.validUntil())
                 .call(contract, call)
                 .resourceLimit(lane.resourceLimit());
-        Transaction body = quotes.offer(request.readerForContracts(), builder, draft.get("fee"));
+        Transaction body = quotes.offer(request, builder, draft.get("fee"));
         Hash id = TransactionCodec.id(body);
         Bytes message = Bytes.wrap(TransactionCodec.signingMessage(ledger.chainId(), id));
         Optional<Bytes> ofSponsor =

@@ -147,10 +147,13 @@ public final class EncodedRoutes {
         AccountId account = AccountId.fromHex(request.parameters().get("account"));
         long lane = request.parameters().number("lane", 0, Transaction.MAX_LANE).orElseThrow();
         long height = ledger.head().height();
-        return ledger.state().nextSequence(account, (int) lane).thenApply(sequence -> {
-            WireCodec.LanePosition position = new WireCodec.LanePosition(height, sequence);
-            return GatewayResponse.ok(MediaTypes.BINARY, body(ledger, out -> WireCodec.write(position, out)));
-        });
+        return authorizer
+                .authorizeSender(request, account)
+                .thenCompose(allowed -> ledger.state().nextSequence(account, (int) lane))
+                .thenApply(sequence -> {
+                    WireCodec.LanePosition position = new WireCodec.LanePosition(height, sequence);
+                    return GatewayResponse.ok(MediaTypes.BINARY, body(ledger, out -> WireCodec.write(position, out)));
+                });
     }
 
     /** An id can be computed from a guess, so the transactions that a client may not see look like absent ones. */
@@ -174,7 +177,7 @@ public final class EncodedRoutes {
     private Bytes quote(AuthorizedRequest request) throws MalformedException {
         WireCodec.QuotedCall call = CanonicalReader.whole(request.takeBytes(), "call", WireCodec::readQuotedCall);
         Optional<Fee.Quote> quote =
-                new FeeQuotes(ledger).quote(request.readerForContracts(), call.sender(), call.contract(), call.call());
+                new FeeQuotes(ledger, authorizer).quote(request, call.sender(), call.contract(), call.call());
         return body(ledger, out -> WireCodec.writeQuote(quote, out));
     }
 

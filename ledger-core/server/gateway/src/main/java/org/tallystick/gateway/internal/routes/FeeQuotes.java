@@ -6,6 +6,7 @@ import java.util.Set;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Rejection;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.Documents.FeeChoice;
 import org.tallystick.gateway.internal.response.Documents.QuoteAnswer;
@@ -29,9 +30,11 @@ final class FeeQuotes {
     private static final int SPONSOR_SIGNATURES = 3;
 
     private final Ledger ledger;
+    private final ReaderAuthorizer authorizer;
 
-    FeeQuotes(Ledger ledger) {
+    FeeQuotes(Ledger ledger, ReaderAuthorizer authorizer) {
         this.ledger = ledger;
+        this.authorizer = authorizer;
     }
 
     Route route() {
@@ -52,16 +55,19 @@ final class FeeQuotes {
     private QuoteAnswer quote(AuthorizedRequest request) throws MalformedException {
         Map<String, JsonNode> requested = request.takeJson().object(Set.of("sender", "contract", "call"));
         return new QuoteAnswer(quote(
-                request.readerForContracts(),
+                request,
                 AccountId.fromHex(requested.get("sender").text()),
                 new ContractId(requested.get("contract").text()),
                 Bytes.fromHex(requested.get("call").text())));
     }
 
-    Optional<Fee.Quote> quote(AccountId reader, AccountId sender, ContractId contract, Bytes call) {
+    Optional<Fee.Quote> quote(AuthorizedRequest request, AccountId sender, ContractId contract, Bytes call) {
+        authorizer.requireSender(request, sender);
         return ledger.genesis().economy().isEmpty()
                 ? Optional.empty()
-                : ledger.state().quoteAs(reader, sender, contract, call).join();
+                : ledger.state()
+                        .quoteAs(request.readerForContracts(), sender, contract, call)
+                        .join();
     }
 
     /**
@@ -70,9 +76,10 @@ final class FeeQuotes {
      * @param choice a {@link FeeChoice}, or null
      * @throws HttpProblem when it can cost more than the limit
      */
-    Transaction offer(AccountId reader, Transaction.Builder builder, JsonNode choice) throws MalformedException {
+    Transaction offer(AuthorizedRequest request, Transaction.Builder builder, JsonNode choice)
+            throws MalformedException {
         Transaction body = builder.build();
-        Optional<Fee.Quote> quote = quote(reader, body.sender(), body.contract(), body.call());
+        Optional<Fee.Quote> quote = quote(request, body.sender(), body.contract(), body.call());
         if (quote.isEmpty()) {
             return body;
         }

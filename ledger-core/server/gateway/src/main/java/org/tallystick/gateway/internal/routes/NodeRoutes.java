@@ -10,6 +10,9 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.gateway.internal.access.ReaderAuthorizer;
+import org.tallystick.gateway.internal.access.TransactionFilter;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.Documents.AccountName;
 import org.tallystick.gateway.internal.response.Documents.Finality;
 import org.tallystick.gateway.internal.response.Documents.GenesisDocument;
@@ -42,7 +45,7 @@ public final class NodeRoutes {
         this.hasApplication = hasApplication;
     }
 
-    public List<Route> routes() {
+    public List<Route> routes(ReaderAuthorizer authorizer) {
         return List.of(
                 probe(
                         Route.get("/health/live")
@@ -63,13 +66,13 @@ public final class NodeRoutes {
                 Route.get("/v1/status")
                         .id("getStatus")
                         .summary("Health, last block, validators, peers and governors")
-                        .access(RouteAccess.ALL)
+                        .access(RouteAccess.CHAIN)
                         .on(RouteWorker.BLOCKS)
-                        .respondJson(NodeStatus.class, request -> status()),
+                        .respondJson(NodeStatus.class, request -> status(readableContracts(request, authorizer))),
                 Route.get("/v1/diagnosis")
                         .id("getDiagnosis")
                         .summary("The state of each validator, with the cause and remedy of each problem")
-                        .access(RouteAccess.ALL)
+                        .access(RouteAccess.CHAIN)
                         .on(RouteWorker.BLOCKS)
                         .respondJson(
                                 Diagnosis.class, request -> ledger.operations().diagnosis()),
@@ -122,7 +125,17 @@ public final class NodeRoutes {
         genesisResponse = Optional.empty();
     }
 
-    private NodeStatus status() {
+    private Optional<List<String>> readableContracts(AuthorizedRequest request, ReaderAuthorizer authorizer) {
+        TransactionFilter filter = authorizer.transactionFilter(request);
+        return filter.isUnrestricted()
+                ? Optional.empty()
+                : Optional.of(ledger.state().schemas().keySet().stream()
+                        .filter(filter::allows)
+                        .sorted()
+                        .toList());
+    }
+
+    private NodeStatus status(Optional<List<String>> readableContracts) {
         Metrics metrics = ledger.operations().metrics();
         List<String> warnings = metrics.health() instanceof Health.Running running ? running.suggestions() : List.of();
         return new NodeStatus(
@@ -142,7 +155,8 @@ public final class NodeRoutes {
                 new Finality(
                         metrics.finality().counts(),
                         Math.round(metrics.finality().seconds() * 1_000)),
-                hasApplication);
+                hasApplication,
+                readableContracts);
     }
 
     private List<PeerEntry> peers() {

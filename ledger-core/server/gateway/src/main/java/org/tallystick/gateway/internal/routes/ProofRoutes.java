@@ -6,6 +6,8 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
+import org.tallystick.gateway.internal.access.ReaderAuthorizer;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.RequestParameters;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
@@ -23,24 +25,26 @@ public final class ProofRoutes {
         this.ledger = ledger;
     }
 
-    public List<Route> routes() {
+    public List<Route> routes(ReaderAuthorizer authorizer) {
         return List.of(
                 proof("/v1/proofs/blocks/{height}")
                         .id("proveBlock")
                         .summary("A proof file that a block is final")
-                        .access(RouteAccess.ALL)
+                        .access(RouteAccess.CHAIN)
                         .respondBytes(request -> proveBlock(request.parameters())),
                 proof("/v1/proofs/transactions/{id}")
                         .id("proveTransaction")
                         .summary("A proof file that a transaction is final, with its outcome")
-                        .access(RouteAccess.ALL)
-                        .respondBytes(request -> proveTransaction(request.parameters())),
+                        .access(RouteAccess.CHAIN)
+                        .respondBytes(request ->
+                                prove(ProofRequest.transaction(readableId(request, authorizer)), request.parameters())),
                 proof("/v1/proofs/receipts/{id}")
                         .id("proveReceipt")
                         .summary(
                                 "A proof file with the outcome and events of a transaction, without its sender and call")
-                        .access(RouteAccess.ALL)
-                        .respondBytes(request -> proveReceipt(request.parameters())),
+                        .access(RouteAccess.CHAIN)
+                        .respondBytes(request ->
+                                prove(ProofRequest.receipt(readableId(request, authorizer)), request.parameters())),
                 proof("/v1/proofs/state/{contract}/{key}")
                         .id("proveState")
                         .summary("A proof file that a state key has a value, or none")
@@ -84,12 +88,10 @@ public final class ProofRoutes {
         return prove(ProofRequest.block(height), parameters);
     }
 
-    private Bytes proveTransaction(RequestParameters parameters) {
-        return prove(ProofRequest.transaction(Hash.fromHex(parameters.get("id"))), parameters);
-    }
-
-    private Bytes proveReceipt(RequestParameters parameters) {
-        return prove(ProofRequest.receipt(Hash.fromHex(parameters.get("id"))), parameters);
+    private static Hash readableId(AuthorizedRequest request, ReaderAuthorizer authorizer) {
+        Hash id = Hash.fromHex(request.parameters().get("id"));
+        authorizer.requireTransaction(request, id);
+        return id;
     }
 
     private Bytes proveState(RequestParameters parameters) {

@@ -57,7 +57,7 @@ public final class ReleaseRoutes {
     }
 
     private static Route.RouteBuilder read(String path) {
-        return Route.get(path).access(RouteAccess.ALL).on(RouteWorker.BLOCKS);
+        return Route.get(path).access(RouteAccess.CHAIN).on(RouteWorker.BLOCKS);
     }
 
     private VersionList versions(AuthorizedRequest request) {

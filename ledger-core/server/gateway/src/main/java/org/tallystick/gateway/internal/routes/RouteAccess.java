@@ -15,6 +15,8 @@ public enum RouteAccess {
     OPEN,
     /** Clients that may read {@link AccessScope#ALL}. */
     ALL,
+    /** Clients that may read {@link AccessScope#CHAIN}. A handler that returns transactions must apply the reader's filter. */
+    CHAIN,
     /** Clients that may read {@link AccessScope#METRICS}. */
     METRICS,
     /** Clients that may use {@link AccessScope#CLIENT}. */
@@ -33,6 +35,7 @@ public enum RouteAccess {
         return switch (this) {
             case PUBLIC, OPEN -> Optional.empty();
             case ALL -> Optional.of(AccessScope.ALL);
+            case CHAIN -> Optional.of(AccessScope.CHAIN);
             case METRICS -> Optional.of(AccessScope.METRICS);
             case CLIENT, SIGNED_IN_CLIENT -> Optional.of(AccessScope.CLIENT);
             case PERSONAL -> Optional.of(AccessScope.PERSONAL);

@@ -43,7 +43,7 @@ public final class StreamRoutes {
                         .id("streamBlocks")
                         .summary("Each final block as a BlockLine")
                         .query("from", "wait")
-                        .access(RouteAccess.ALL)
+                        .access(RouteAccess.CHAIN)
                         .on(RouteWorker.BLOCKS)
                         .respondAsync(format, request -> open(StreamKind.BLOCKS, request)),
                 Route.get("/v1/streams/events")

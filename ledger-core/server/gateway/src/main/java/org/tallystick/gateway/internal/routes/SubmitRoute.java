@@ -46,6 +46,8 @@ public final class SubmitRoute {
 
     private static final int HEX_DIGITS_PER_BYTE = 2;
     private static final String SPONSOR_SIGNATURES = "sponsorSignatures";
+    private static final Rejection FORGED =
+            new Rejection(Rejection.Reason.WRONG_SIGNERS, "it is not signed with the current keys of its sender");
 
     private final Ledger ledger;
     private final WorkBudgets budgets;
@@ -123,7 +125,8 @@ public final class SubmitRoute {
 
     private CheckedTransaction check(AuthorizedRequest request) throws MalformedException {
         EncodedTransaction signed = readSubmission(request);
-        Optional<Rejection> rejection = ledger.check(signed.transaction());
+        Optional<Rejection> rejection =
+                authorizer.isForged(signed, request) ? Optional.of(FORGED) : ledger.check(signed.transaction());
         if (rejection.isPresent()) {
             throw problemOf(rejection.get());
         }
@@ -133,7 +136,9 @@ public final class SubmitRoute {
     private CompletableFuture<GatewayResponse> submit(
             EncodedTransaction signed, AuthorizedRequest request, boolean isEncoded) {
         if (request.progress().hadBudget()) {
-            return relay(signed, request, isEncoded);
+            return authorizer
+                    .isForgedAsync(signed, request)
+                    .thenCompose(isForged -> isForged ? rejectForged(isEncoded) : relay(signed, request, isEncoded));
         }
         return authorizer.isUrgent(signed, request).thenCompose(isUrgent -> {
             if (!isUrgent) {
@@ -141,6 +146,17 @@ public final class SubmitRoute {
             }
             return relay(signed, request, isEncoded);
         });
+    }
+
+    private CompletableFuture<GatewayResponse> rejectForged(boolean isEncoded) {
+        if (!isEncoded) {
+            throw problemOf(FORGED);
+        }
+        return CompletableFuture.completedFuture(encoded(new SubmitResult.Rejected(FORGED)));
+    }
+
+    private GatewayResponse encoded(SubmitResult result) {
+        return GatewayResponse.ok(MediaTypes.BINARY, EncodedRoutes.body(ledger, out -> WireCodec.write(result, out)));
     }
 
     /** Puts body and signatures together in the canonical encoding of a signed transaction, and lets the codec check it. */
@@ -204,8 +220,7 @@ public final class SubmitRoute {
             waiter.progress().setMadeFinal(isFirst && done.receipt().height() > waiter.headHeight());
         }
         if (isEncoded) {
-            return GatewayResponse.ok(
-                    MediaTypes.BINARY, EncodedRoutes.body(ledger, out -> WireCodec.write(result, out)));
+            return encoded(result);
         } else if (result instanceof SubmitResult.Rejected rejected) {
             throw problemOf(rejected.rejection());
         } else if (result instanceof SubmitResult.Dropped dropped) {

@@ -2,7 +2,7 @@
 // chosen by a single party, so the id follows it in a style that a name cannot imitate.
 import { accountOf, safeText } from '../../tallystick.js';
 import { el, fill, link, short } from './elements.js';
-import { session, shownSchema } from './session.js';
+import { isLimitedReader, mayRead, session, shownSchema } from './session.js';
 import { phrase } from './texts.js';
 
 /** @import { Child } from './elements.js' */
@@ -88,7 +88,8 @@ async function rowsOf(contract, table, id) {
 /** @returns {Promise<Map<string, string>>} the organisation of each node, by the node's account */
 async function nodeAccounts() {
   /** @type {{organisations?: {name: string, nodes: {key: string}[]}[]} | undefined} */
-  const directory = shownSchema('members') && (await session.client.query('members', 'AllMembers'));
+  const directory =
+    shownSchema('members') && mayRead('members') && (await session.client.query('members', 'AllMembers'));
   const accounts = new Map();
   for (const { name, nodes } of directory?.organisations ?? []) {
     for (const { key } of nodes) {
@@ -130,12 +131,13 @@ async function findName(id, ofApplication) {
   if (nodes.accounts.has(id)) {
     return phrase('accountName.node', { organisation: nodes.accounts.get(id) });
   }
-  const office = shownSchema('approvals') && (await session.client.query('approvals', 'OfficeOf', { account: id }));
+  const hasOffices = shownSchema('approvals') && mayRead('approvals');
+  const office = hasOffices && (await session.client.query('approvals', 'OfficeOf', { account: id }));
   if (office) {
     return phrase('accountName.office', { office: [office.role, office.scope].filter(Boolean).join(', ') });
   }
-  if (ofApplication) {
-    return [ofApplication];
+  if (ofApplication || isLimitedReader()) {
+    return ofApplication ? [ofApplication] : undefined;
   }
   const { organisation } = await session.client.get(`/v1/accounts/${id}`);
   const [enrolment] = organisation ? [] : await rowsOf('approvals', 'enrolments', id);

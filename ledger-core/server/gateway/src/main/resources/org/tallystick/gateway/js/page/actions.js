@@ -1,7 +1,7 @@
 // Dynamic components: action buttons with their result or error, and live regions.
 import { el, fill, note, quotedNames } from './elements.js';
 import { number } from './formats.js';
-import { acceptRecovery, session } from './session.js';
+import { acceptRecovery, isLimitedReader, session } from './session.js';
 import { findText, phrase, t } from './texts.js';
 import { detailsLink, revertSentence } from './values.js';
 
@@ -144,7 +144,8 @@ export function problem(error) {
   }
   const lacksRole = status === FORBIDDEN && reason !== 'PROXY_REJECTED' && reason !== 'NOT_OWN_GOVERNOR';
   const isOrdinary = lacksRole || ORDINARY_REASONS.includes(reason ?? '');
-  const advice = lacksRole ? t('problem.noRole') : (findText(`problem.${reason}`) ?? t('problem.other'));
+  const roleAdvice = t(isLimitedReader() ? 'problem.hidden' : 'problem.noRole');
+  const advice = lacksRole ? roleAdvice : (findText(`problem.${reason}`) ?? t('problem.other'));
   const details = !isOrdinary && el('small', { lang: 'en' }, message);
   const explanation = revert ? revertSentence(revert) : [advice, details];
   return note(isOrdinary ? 'warn' : 'bad', explanation, id && el('p', detailsLink(id)));

@@ -30,6 +30,7 @@ import { t } from './texts.js';
  * @property {string} storeBytes
  * @property {{counts: string[], millis: string}} finality a cumulative histogram, and its sum
  * @property {boolean} hasApplication
+ * @property {string[]} [readableContracts] present if the reader may not read the whole ledger
  * @property {string} [projectionLag] the number of blocks that are not yet in the lists
  */
 
@@ -137,7 +138,8 @@ export function reconnect() {
  */
 export async function readStatus(client) {
   const versionsBefore = JSON.stringify(session.versions);
-  const versions = client.contracts.has('registry') ? client.query('registry', 'AllVersions').catch(() => null) : null;
+  const hasVersions = client.contracts.has('registry') && mayRead('registry');
+  const versions = hasVersions ? client.query('registry', 'AllVersions').catch(() => null) : null;
   session.status = await client.get('/v1/status');
   session.versions = await versions;
   session.governorsAccount ??= await contractAccount('governance');
@@ -164,6 +166,16 @@ export function shownSchema(contract) {
   return session.client.contracts.get(contract);
 }
 
+/** Whether the reader's role is limited to some contracts. */
+export function isLimitedReader() {
+  return session.status?.readableContracts != null;
+}
+
+/** @param {string} contract */
+export function mayRead(contract) {
+  return session.status?.readableContracts?.includes(contract) ?? true;
+}
+
 /** @param {string} [account] by default the reader's */
 export function isGovernor(account = session.key?.account) {
   return session.status.governors.some((governor) => governor.account === account);
@@ -174,7 +186,7 @@ export function isGovernor(account = session.key?.account) {
  * @param {string} asset its id
  */
 export async function lookUpAsset(asset) {
-  if (session.assets.has(asset) || !shownSchema('token')) {
+  if (session.assets.has(asset) || !shownSchema('token') || !mayRead('token')) {
     return;
   }
   const found = await session.client.query('token', 'AssetOf', { asset });

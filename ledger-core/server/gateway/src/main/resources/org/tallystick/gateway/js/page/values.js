@@ -4,8 +4,8 @@ import { revertMessage } from '../client/records.js';
 import { entriesOf, keyTypeOf } from '../client/values.js';
 import { safeText } from '../../tallystick.js';
 import { accountLink } from './account-names.js';
-import { badge, commas, el, facts, lines, link, short } from './elements.js';
-import { date, decimalNumber, lengthOfTime, month, quantity, time } from './formats.js';
+import { badge, commas, el, facts, lines, link, note, short } from './elements.js';
+import { date, decimalNumber, lengthOfTime, month, number, quantity, time } from './formats.js';
 import { contentType, fieldsOf, inRecord, label, quantityField, title, withShownUnit } from './labels.js';
 import { session, shownSchema } from './session.js';
 import { fillIn, findText, phrase, t } from './texts.js';
@@ -355,11 +355,15 @@ export function detailsLink(id) {
 /**
  * A list of final transactions, each with a summary.
  * @param {{id: string, status: string, receipt: Receipt}[]} transactions
+ * @param {number} [hidden] how many more the gateway has withheld from this reader
  */
-export function stories(transactions) {
+export function stories(transactions, hidden) {
   const items = transactions.map(({ id, status, receipt }) => [
     story(status, receipt),
     el('small', time(receipt.time), ' · ', detailsLink(id)),
   ]);
-  return lines(items, t('common.nothingYet'));
+  if (!hidden) {
+    return lines(items, t('common.nothingYet'));
+  }
+  return [items.length > 0 && lines(items), note('warn', phrase('hidden.transactions', { count: number(hidden) }))];
 }

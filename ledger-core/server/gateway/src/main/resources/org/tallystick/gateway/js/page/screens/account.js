@@ -1,10 +1,10 @@
 // The account screen: keys, roles, balances, and the events that can reference the account.
 import { accountName, lookUpNames } from '../account-names.js';
-import { live } from '../actions.js';
+import { live, problem } from '../actions.js';
 import { columnsOf } from '../columns.js';
 import { card, commas, el, facts, lines, link } from '../elements.js';
 import { title } from '../labels.js';
-import { isGovernor, read, session, shownSchema } from '../session.js';
+import { isGovernor, isLimitedReader, read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
 import { show } from '../values.js';
 
@@ -25,6 +25,11 @@ async function identityCard(id) {
     [t('account.threshold'), record?.threshold],
   );
   return card(null, identity);
+}
+
+/** @param {Parameters<typeof problem>[0]} error */
+function problemIfLimited(error) {
+  return isLimitedReader() ? card(null, problem(error)) : Promise.reject(error);
 }
 
 /** @param {{key: {role: string, scope: string}, value: {upTo: string, until: string}}} row */
@@ -90,7 +95,7 @@ function eventsCard(id) {
 export async function accountScreen(_parameters, id) {
   await lookUpNames([id]);
   const content = [
-    await identityCard(id),
+    await identityCard(id).catch(problemIfLimited),
     await rowsCard(id, { heading: t('account.roles'), contract: 'access', table: 'holders', line: roleLine }),
     await rowsCard(id, { heading: t('account.balances'), contract: 'token', table: 'balances', line: balanceLine }),
     eventsCard(id),

@@ -27,12 +27,12 @@ function headerCard(block) {
  * @returns {Promise<Screen>}
  */
 export async function blockScreen({ index = '0' }, heightOrHash) {
-  const { block, transactions } = await read(`blocks/${heightOrHash}`, { index });
-  const nextIndex = Number(index) + transactions.length;
+  const { block, transactions, hidden } = await read(`blocks/${heightOrHash}`, { index });
+  const nextIndex = Number(index) + transactions.length + (hidden ?? 0);
   const hasMore = nextIndex < block.transactionCount;
   const transactionsCard = card(
     `${t('blocks.transactions')} (${number(block.transactionCount)})`,
-    transactions.length > 0 && stories(transactions),
+    nextIndex > Number(index) && stories(transactions, hidden),
     hasMore && el('p', link(`blocks/${heightOrHash}?index=${nextIndex}`, t('common.nextPage'))),
   );
   const proof = proofCard({ hash: block.hash, time: block.time }, () => session.client.proveBlock(block.height));

@@ -3,7 +3,7 @@ import { live } from '../actions.js';
 import { badge, card, el, link, short } from '../elements.js';
 import { time } from '../formats.js';
 import { title } from '../labels.js';
-import { isGovernor, session, shownSchema } from '../session.js';
+import { isGovernor, mayRead, session, shownSchema } from '../session.js';
 import { findText, phrase, t } from '../texts.js';
 import { readVersions, pendingVersions } from '../versions.js';
 
@@ -65,14 +65,16 @@ async function activeStops(contract) {
  */
 export function contractSummary(contract) {
   return live(async () => {
-    const stops = await activeStops(contract);
+    const knowsStops = mayRead('access') || !shownSchema('access');
+    const stops = knowsStops ? await activeStops(contract) : [];
     const version = el('span.soft', phrase('contracts.version', { version: shownSchema(contract)?.version }));
     const state = stops.length > 0 ? badge('bad', t('contracts.stopped')) : badge('good', t('contracts.running'));
+    const hidden = !mayRead(contract) && badge('warn', t('hidden.contract'));
     const versions = isBuiltIn(contract) ? null : await readVersions(contract);
     const code = versions?.versions.at(-1)?.code;
     return [
       el('p', descriptionOf(contract) ?? t('contracts.ofApplication')),
-      el('div.row', version, code && short(code), state),
+      el('div.row', version, code && short(code), knowsStops && state, hidden),
       stops,
       versions && pendingVersions(versions),
     ];

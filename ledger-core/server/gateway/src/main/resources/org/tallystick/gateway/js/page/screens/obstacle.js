@@ -1,7 +1,15 @@
 // The error screen, with the reason and a next step.
 import { FORBIDDEN, UNAUTHORIZED, actionButton, idField, output, problem } from '../actions.js';
 import { card, el, note } from '../elements.js';
-import { OtherLedgerError, acceptLedger, expectedLedger, linkTo, reconnect, session } from '../session.js';
+import {
+  OtherLedgerError,
+  acceptLedger,
+  expectedLedger,
+  isLimitedReader,
+  linkTo,
+  reconnect,
+  session,
+} from '../session.js';
 import { phrase, t } from '../texts.js';
 import { keyScreen } from './key.js';
 import { myDataScreen } from './my-data.js';
@@ -58,6 +66,9 @@ export async function obstacleScreen(error, parameters) {
   }
   if (error.reason === 'CHAIN_ID_NEEDED') {
     return { title: t('frame.signIn'), content: [problem(error), ledgerIdCard()] };
+  }
+  if (error.reason === 'MissingRole' && isLimitedReader()) {
+    return { title: t('frame.cannotShow'), content: problem(error) };
   }
   const ownData = error.status === FORBIDDEN && session.client ? await ownDataScreen(parameters) : null;
   if (ownData) {

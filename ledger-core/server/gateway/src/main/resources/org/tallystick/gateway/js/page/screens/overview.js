@@ -1,9 +1,9 @@
 // The block explorer's home screen: health, a first transaction, the network and recent activity.
 import { live } from '../actions.js';
-import { card, el, link } from '../elements.js';
+import { card, el, lines, link } from '../elements.js';
 import { healthNote } from '../health.js';
 import { causeList, networkFigure, readDiagnosis } from '../network.js';
-import { read, session } from '../session.js';
+import { isLimitedReader, read, session } from '../session.js';
 import { t } from '../texts.js';
 import { stories } from '../values.js';
 import { firstTransactionCard } from './first-transaction.js';
@@ -19,16 +19,21 @@ async function networkCard() {
   return card(t('network.title'), await live(networkFigure), el('div', { 'aria-live': 'polite' }, causes), details);
 }
 
+function readRightsCard() {
+  const links = (session.status.readableContracts ?? []).map((contract) => link(`contracts/${contract}`, contract));
+  return card(t('hidden.title'), el('p', t('hidden.explanation')), lines(links, t('hidden.noContracts')));
+}
+
 async function recentTransactions() {
-  const { transactions } = await read('transactions', { limit: RECENT_TRANSACTIONS });
-  return stories(transactions);
+  const { transactions, hidden } = await read('transactions', { limit: RECENT_TRANSACTIONS });
+  return stories(transactions, hidden);
 }
 
 /** @returns {Promise<Screen>} */
 export async function overviewScreen() {
   const [health, writeCard, validatorsCard, charts, recent] = await Promise.all([
     live(async () => healthNote(session.status)),
-    firstTransactionCard(),
+    isLimitedReader() ? readRightsCard() : firstTransactionCard(),
     networkCard(),
     overviewCharts(),
     live(recentTransactions),

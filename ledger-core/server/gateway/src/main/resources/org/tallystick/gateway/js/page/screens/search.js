@@ -60,7 +60,7 @@ async function find(text) {
     if (session.assets.has(text)) {
       return `contracts/token/assets?where=key:eq:${text}`;
     }
-    return (await ifExists(`transactions/${text}`)) ?? ifExists(`blocks/${text}`);
+    return (await ifExists(`blocks/${text}`)) ?? ifExists(`transactions/${text}`);
   }
   return HEIGHT.test(text) ? ifExists(`blocks/${text.replace(/\D/g, '')}`) : null;
 }
