@@ -19,6 +19,7 @@ import org.tallystick.officefiles.bank.Iban;
  * @param help help desk contact details
  * @param objections where to object to a decision
  * @param regulation the legal basis cited in letters; can be empty
+ * @param norms for residents' applications, which are closed without them
  * @param iban the account from which it pays
  * @param bic of that account's bank, if the bank requires it
  * @param publicUrl the URL of the web UI, ending with {@code /app/}
@@ -29,6 +30,7 @@ public record TownSettings(
         String help,
         String objections,
         String regulation,
+        Optional<IncomeNorms> norms,
         String iban,
         Optional<String> bic,
         URI publicUrl) {
@@ -40,11 +42,15 @@ public record TownSettings(
             new Option("town.objections", "", "Where people object to a decision; the address if empty");
     private static final Option REGULATION =
             new Option("town.regulation", "", "The regulation cited in letters as the legal basis for decisions");
+    private static final Option NORMS = new Option(
+            "town.income-norms",
+            "",
+            "Social assistance norms in euros per month: single,couple. Residents can apply only if set");
     private static final Option IBAN = new Option("town.iban", "", "The account from which the town pays");
     private static final Option BIC = new Option("town.bic", "", "The BIC of that account, if the bank requires it");
 
     public static final List<Option> OPTIONS =
-            List.of(OWN_NAME, NAME, ADDRESS, HELP, OBJECTIONS, REGULATION, IBAN, BIC);
+            List.of(OWN_NAME, NAME, ADDRESS, HELP, OBJECTIONS, REGULATION, NORMS, IBAN, BIC);
 
     /** Reads and validates the settings. Errors name the invalid setting. */
     public static TownSettings read(Setup setup, boolean isOperator) {
@@ -61,6 +67,7 @@ public record TownSettings(
                 values.text(HELP.key()),
                 given(values, OBJECTIONS).orElse(address),
                 values.text(REGULATION.key()),
+                given(values, NORMS).map(text -> values.read(NORMS.key(), IncomeNorms::parse)),
                 isOperator ? values.read(IBAN.key(), Iban::new).value() : "",
                 given(values, BIC).map(text -> values.read(BIC.key(), TownSettings::checkedBic)),
                 pagesOf(setup.settings()));
@@ -76,6 +83,7 @@ public record TownSettings(
                 values.text(HELP.key()),
                 "",
                 "",
+                Optional.empty(),
                 "",
                 Optional.empty(),
                 pagesOf(setup.settings()));

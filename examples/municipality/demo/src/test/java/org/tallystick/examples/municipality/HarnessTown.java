@@ -13,11 +13,14 @@ import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.PostalLetter;
+import org.tallystick.application.Staff.StaffName;
 import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
@@ -51,6 +54,7 @@ public final class HarnessTown {
             "tel. 14 0000",
             "Postbus 1, 9999 ZZ Kerfstede",
             "",
+            Optional.of(new IncomeNorms(140_000, 200_000)),
             DemoTown.IBAN,
             Optional.empty(),
             URI.create("http://127.0.0.1/app/"));
@@ -76,6 +80,7 @@ public final class HarnessTown {
                 .calls());
         ledger.appoint(HarnessKit.TOWN, Town.OFFICER, preparer, approver);
         town = new Town(kit, SETTINGS, Optional.of(harness.signer(account("pin key"))), population.register());
+        service.keep(Kind.of(StaffName.class).listed());
         TownApplication.installParts(town, service);
     }
 
@@ -144,6 +149,21 @@ public final class HarnessTown {
         return call(approver, operation);
     }
 
+    /** Signs a resident in, and returns the key of the session. */
+    public AccountId signIn(String bsn) {
+        AccountId key = account("session of " + bsn);
+        kit.residents().signIn(key, bsn);
+        return key;
+    }
+
+    /** Enrols a further officer, whose name is on file. */
+    public AccountId namedOfficer(String name) {
+        AccountId key = account(name);
+        ledger.appoint(HarnessKit.TOWN, Town.OFFICER, key);
+        clerk().file(Edit.create(kit.personOf(key).orElseThrow(), new StaffName(name)));
+        return key;
+    }
+
     /** An operation at the auditor's node. */
     public <R> R auditor(Operation<R> operation) {
         return auditorsService().call(account("auditor"), operation);
@@ -154,7 +174,12 @@ public final class HarnessTown {
         return service.approve(approver, order);
     }
 
-    /** The same for an order of which no step may fail. */
+    /** Any officer approves an order. Returns the reasons of the steps that have failed. */
+    public List<String> tryToApprove(AccountId officer, Draft order) {
+        return service.approve(officer, order);
+    }
+
+    /** The second officer approves an order of which no step may fail. */
     public Draft approve(Draft order) {
         assertThat(tryToApprove(order)).as("the failed steps").isEmpty();
         return order;

@@ -34,6 +34,7 @@ import org.tallystick.examples.municipality.TownSettings;
 import org.tallystick.examples.municipality.TownSubject;
 import org.tallystick.examples.municipality.TrialPlace;
 import org.tallystick.examples.municipality.agreements.AgreementsPart;
+import org.tallystick.examples.municipality.applications.ApplicationsPart;
 import org.tallystick.examples.municipality.audit.AuditPart;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
 import org.tallystick.examples.municipality.books.BooksPart;
@@ -82,6 +83,7 @@ public final class TownApplication extends Application {
             LettersPart::install,
             BeneficiaryPart::install,
             RequestsPart::install,
+            ApplicationsPart::install,
             TillPart::install,
             ShopsPart::install,
             PaperPart::install,

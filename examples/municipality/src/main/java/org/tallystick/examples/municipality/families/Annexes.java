@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.tallystick.application.Clerk;
 import org.tallystick.examples.municipality.Annex;
+import org.tallystick.examples.municipality.BenefitApplication;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
 import org.tallystick.examples.municipality.payouts.PayoutsPart;
@@ -17,6 +18,7 @@ public final class Annexes {
             (town, id) -> new Annex(
                     RequestsPart.ofHousehold(town, id), RequestsPart.hasOpen(town, id), /* isCommon= */ false),
             (town, id) -> new Annex(BeneficiaryPart.ofHousehold(town, id), /* isOpen= */ false, /* isCommon= */ false),
+            BenefitApplication::annex,
             PayoutsPart::annex);
 
     private Annexes() {}

@@ -15,7 +15,7 @@ import org.tallystick.contract.Blob;
 import org.tallystick.model.Bytes;
 
 /** Checks that the photo of a bill is an image, by decoding it. */
-final class BillPhotos {
+public final class BillPhotos {
     static final int MAX_BYTES = 2 << 20;
 
     private static final int MIN_SIDE = 64;
@@ -44,7 +44,7 @@ final class BillPhotos {
      * Returns whether the bytes are a complete JPEG within the limits. Dimensions and scans are checked first, as they
      * determine the decoding cost.
      */
-    static boolean isJpeg(byte[] bytes) {
+    public static boolean isJpeg(byte[] bytes) {
         long scans = scansIn(bytes);
         if (bytes.length > MAX_BYTES || scans > MAX_SCANS) {
             return false;

@@ -194,13 +194,14 @@ public final class BenefitsDemoData {
                 .orElseThrow();
     }
 
-    /** Adds a bill and a question to the inbox, and an order awaiting a second officer. */
+    /** Adds a bill and a question to the inbox, an application, and an order awaiting a second officer. */
     private void leaveWork(Scheme kindpakket) {
         Phone phone = phoneOf(1);
         if (phone.client().call(new MyRequests()).claims().isEmpty()) {
             phone.claim(firstRight(phone, DemoPeople.SCHOOL_COSTS).id(), Expense.TRIP, 3_250);
         }
         phoneOf(2).ask("Kan ik met het Kindpakket ook voetbalschoenen kopen?");
+        ApplicationDesk.applyOnce(town, DemoResident.WITH_SECRECY);
         register(SHOPS, kindpakket).ifPresent(town.officer(2)::prepare);
     }
 

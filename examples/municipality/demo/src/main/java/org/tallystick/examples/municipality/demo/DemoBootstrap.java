@@ -194,6 +194,10 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
                 "tel. 14\u00a00000, Marktplein\u00a01",
                 "application.town.objections",
                 "Postbus 1, 9999 ZZ Kerfstede",
+                "application.town.regulation",
+                "Verordening minimaregelingen Kerfstede",
+                "application.town.income-norms",
+                "1400,2000",
                 "application.town.iban",
                 DemoTown.IBAN);
     }

@@ -1,2 +1,3 @@
 // Registers the layouts of all letters that the print service prints.
+import '../applications/letter.js';
 import '../letters/sheets.js';

@@ -60,8 +60,9 @@ export async function requestHash({ salt, expense, date, cents }, right, photo) 
 /**
  * Re-encodes a photo as a small JPEG. This also strips its metadata, such as the location.
  * @param {File} photo
+ * @returns {Promise<Blob>}
  */
-async function shrink(photo) {
+export async function shrink(photo) {
   const image = await createImageBitmap(photo).catch(() => refuse('BadPhoto'));
   const scale = Math.min(1, MAX_PHOTO_PIXELS / Math.max(image.width, image.height));
   const canvas = new OffscreenCanvas(image.width * scale, image.height * scale);

@@ -11,15 +11,14 @@ import {
   formatList,
   formatMoment,
   formatMoney,
-  fromBase64,
   link,
   note,
   read,
-  refuse,
   saveAndRedraw,
   textArea,
 } from '../kit/kit.js';
 import { complaintSubject } from './lines.js';
+import { photoCanvas } from './photo.js';
 import { t } from './texts.js';
 
 /** Any other advice is a recommendation to decline. */
@@ -40,7 +39,11 @@ function claimCard(claim) {
   return card(
     `${t(`expense.${claim.expense}`)}: ${formatMoney(claim.cents)}`,
     el('p', link(`office/family?id=${claim.household}`, claim.member), `, ${formatDay(claim.date)}`),
-    claim.hasPhoto && buttons({ label: t('inbox.showBill'), run: () => billPhoto(claim.id) }),
+    claim.hasPhoto &&
+      buttons({
+        label: t('inbox.showBill'),
+        run: async () => photoCanvas(await read('ShowBill', { id: claim.id }), t('bill.photo')),
+      }),
     advisesApproval ? note('good', t('inbox.adviceApprove')) : note('warn', t('inbox.adviceDecline')),
     claim.order
       ? el('p', link(`office/order?id=${claim.order}`, t('inbox.waitsForColleague')))
@@ -72,19 +75,6 @@ function decisionForm(id, advisesApproval, advisedReason) {
   });
   const field = textArea(t('inbox.reason'), 'reason', { text: advisedReason, maxLength: 500 });
   return form(field, decision(advisesApproval), decision(!advisesApproval));
-}
-
-/**
- * The photo is drawn on a canvas, so it never has a URL.
- * @param {string} id of the request
- */
-async function billPhoto(id) {
-  const jpeg = new Blob([fromBase64(await read('ShowBill', { id }))]);
-  const image = await createImageBitmap(jpeg).catch(() => refuse('BadPhoto'));
-  const attributes = { width: image.width, height: image.height, role: 'img', 'aria-label': t('bill.photo') };
-  const canvas = el('canvas.bill', attributes);
-  canvas.getContext('2d')?.drawImage(image, 0, 0);
-  return canvas;
 }
 
 /** @param {QuestionView} asked */

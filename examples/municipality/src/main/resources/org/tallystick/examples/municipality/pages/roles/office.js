@@ -1,5 +1,6 @@
 // The officer's web UI. Tabs appear in the order listed here.
 /** @import { Screen } from '../kit/router.js' */
+import { office as applications } from '../applications/screens.js';
 import { t } from '../common/texts.js';
 import { office as families } from '../families/screens.js';
 import { office as figures } from '../figures/screens.js';
@@ -19,6 +20,7 @@ export * from '../kit/staff.js';
 /** @type {Record<string, Screen>} */
 export const screens = {
   ...schemes,
+  ...applications,
   ...families,
   ...letters,
   ...requests,

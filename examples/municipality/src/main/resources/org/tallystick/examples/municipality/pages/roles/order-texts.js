@@ -5,6 +5,7 @@ import '../families/texts.js';
 import '../letters/texts.js';
 import '../holder/texts.js';
 import '../requests/texts.js';
+import '../applications/texts.js';
 import '../till/texts.js';
 import '../shops/texts.js';
 import '../paper/texts.js';

@@ -1,0 +1,353 @@
+package org.tallystick.examples.municipality.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.examples.municipality.applications.HarnessApplicant.LOW_INCOME;
+
+import java.time.Duration;
+import java.time.Year;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Notifications;
+import org.tallystick.application.Notifications.Contact;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.PendingTask;
+import org.tallystick.contract.Blob;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.BenefitApplication.ApplicationStatus;
+import org.tallystick.examples.municipality.BenefitApplication.Income;
+import org.tallystick.examples.municipality.EvidenceFile.EvidenceFormat;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessPeople.Family;
+import org.tallystick.examples.municipality.HarnessTown;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.AddEvidence;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.AnswerObjection;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.ApplicationForm;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.ApplyForBenefits;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.AssessApplication;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.AssessmentView;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.EnterApplication;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.EnterObjection;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.EraseApplication;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.EvidenceView;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.GrantApplication;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.LodgeObjection;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.MyApplications;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.MyProspects;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.OfficerFindings;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.RegisterFlag;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.RejectApplication;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.ShowApplication;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.ShowEvidence;
+import org.tallystick.examples.municipality.applications.ApplicationOperations.WithdrawApplication;
+import org.tallystick.examples.municipality.applications.DecisionAnnouncer.ApplicationLetter;
+import org.tallystick.examples.municipality.demo.Caseworker;
+import org.tallystick.examples.municipality.demo.FakePerson;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
+import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
+import org.tallystick.examples.municipality.register.RegisterDate;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+@Tag("slow")
+class ApplicationsTest {
+    private static final OfficerFindings AS_DECLARED = new OfficerFindings(LOW_INCOME, List.of());
+
+    /** €100 for a child, falling to €50 between 100% and 120%. */
+    private static final Offer FOR_CHILDREN =
+            new Offer("School", Form.BILLS, Quantity.cents(10_000), Quantity.cents(10_000), 4, 17, 100, 120, List.of());
+
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
+    private final Scheme scheme = people.scheme(FOR_CHILDREN, 1_000_000);
+    private final FakePerson mother =
+            town.population().add("Sanne de Boer", town.today().minusYears(36));
+    private final FakePerson mila = child("Mila de Boer", 8);
+    private final HarnessApplicant sanne = HarnessApplicant.signIn(town, mother);
+
+    private FakePerson child(String name, int age) {
+        return town.population()
+                .addChild(mother, FamiliesDesk.randomBsn(), name, town.today().minusYears(age));
+    }
+
+    private HarnessApplicant father() {
+        FakePerson father = town.population().add("Joost Smit", town.today().minusYears(40));
+        return HarnessApplicant.signIn(town, father.livesWith(mother).parentOf(mila, true));
+    }
+
+    private int versionOf(Hash id) {
+        return town.officer(new ShowApplication(id)).version();
+    }
+
+    private GrantApplication grant(Hash id) {
+        return new GrantApplication(id, versionOf(id), AS_DECLARED, "");
+    }
+
+    private RejectApplication rejection(Hash id) {
+        return new RejectApplication(id, versionOf(id), AS_DECLARED, "The payslip is from 2019.");
+    }
+
+    private Version<Household> household() {
+        return town.town().households().byBsn(mila.bsn()).orElseThrow();
+    }
+
+    private List<String> tasksOf(AccountId officer) {
+        return town.town().kit().workQueue().tasksOf(officer).stream()
+                .map(PendingTask::kind)
+                .toList();
+    }
+
+    @Test
+    void twoOfficersGrantAnApplicationAndTheApplicantGetsOneLetter() {
+        child("Baby de Boer", 1);
+        child("Adult de Boer", 19);
+        assertThat(sanne.prospects()).containsExactly("Mila de Boer 10000", "Baby de Boer AGE");
+        Hash id = sanne.apply(scheme);
+        sanne.rejects("AlreadyApplied", new ApplyForBenefits(HarnessApplicant.form(LOW_INCOME, scheme)));
+        assertThat(tasksOf(town.account("first officer"))).containsExactly("Applications");
+
+        Draft order = town.officer(grant(id));
+        assertThat(sanne.latest().decisions()).isEmpty();
+        town.rejects("GrantAwaitsApproval", rejection(id));
+        assertThat(town.notes(order)).extracting(Note::key).contains("applications.applicant", "families.grants");
+        assertThat(town.auditorsNotes(order).toString()).doesNotContain("Boer");
+        town.approve(order);
+        town.runTasks();
+
+        assertThat(sanne.decision()).containsExactly("Mila de Boer 10000", "Baby de Boer AGE");
+        Household household = household().value();
+        assertThat(household.bsnOf(Parent.FIRST)).contains(mother.bsn());
+        assertThat(household.account().orElseThrow().iban()).isEqualTo(HarnessPeople.IBAN);
+        assertThat(household.rights()).singleElement().extracting(people::left).isEqualTo(10_000L);
+        assertThat(town.letters())
+                .filteredOn(letter -> letter.template().equals(DecisionAnnouncer.TEMPLATE))
+                .singleElement()
+                .extracting(letter ->
+                        letter.values(ApplicationLetter.class).decision().lastDayToObject())
+                .isEqualTo(town.today().plusWeeks(6));
+        assertThat(sanne.prospects()).contains("Mila de Boer ALREADY_GRANTED");
+    }
+
+    @Test
+    void anApplicantWithAnAddressGetsAMailInsteadOfALetter() {
+        Notifications notifications = town.town().kit().notifications();
+        Hash recipient = town.town().kit().residents().pseudonymOf(mother.bsn());
+        notifications.setContact(town.clerk(), recipient, new Contact("sanne@example.org", "nl"));
+        town.officer(rejection(sanne.apply(scheme)));
+        town.runTasks();
+        assertThat(notifications.unsent(recipient)).hasSize(1);
+        assertThat(town.letters()).isEmpty();
+        assertThat(sanne.decision()).containsExactly("Mila de Boer EXPLAINED");
+    }
+
+    @Test
+    void aRejectedOrWithdrawnOrderGrantsNothing() {
+        Hash id = sanne.apply(scheme);
+        town.reject(town.officer(grant(id)));
+        assertThat(sanne.latest().status()).isEqualTo(ApplicationStatus.UNDER_REVIEW);
+        Draft order = town.officer(grant(id));
+        sanne.call(new WithdrawApplication(id));
+        assertThat(town.tryToApprove(order)).containsExactly("Overtaken");
+        assertThat(sanne.latest().status()).isEqualTo(ApplicationStatus.WITHDRAWN);
+        assertThat(town.town().households().byBsn(mila.bsn())).isEmpty();
+    }
+
+    @Test
+    void anotherOfficerAnswersAnObjectionAndAnUpheldOneCanRaiseTheGrant() {
+        Hash id = sanne.apply(scheme);
+        sanne.rejects("CannotObject", new LodgeObjection(id, "Too early"));
+        OfficerFindings higher = new OfficerFindings(new Income(168_000, false), List.of());
+        town.rejects("ExplanationNeeded", new GrantApplication(id, versionOf(id), higher, " "));
+        town.carryOut(new GrantApplication(id, versionOf(id), higher, "The payslip shows more."));
+        assertThat(sanne.decision()).containsExactly("Mila de Boer 5000");
+
+        father().rejects("NotFound", new LodgeObjection(id, "Not mine"));
+        town.population().setAvailable(false);
+        sanne.call(new LodgeObjection(id, "That month included holiday pay."));
+        AnswerObjection upheld = new AnswerObjection(id, true, "You are right.");
+        town.rejects("DecidedBefore", upheld);
+        HarnessTown.assertRejected("DecidedBefore", () -> town.colleague(upheld));
+        AccountId third = town.namedOfficer("Carla Smit");
+        assertThat(tasksOf(town.account("first officer"))).doesNotContain("Objections");
+        assertThat(tasksOf(third)).contains("Objections");
+        town.call(third, upheld);
+
+        town.population().setAvailable(true);
+        town.carryOut(grant(id));
+        assertThat(people.left(household().value().rights().get(0))).isEqualTo(10_000);
+        assertThat(sanne.latest().decisions())
+                .extracting(decision -> decision.objection().isPresent())
+                .containsExactly(false, true);
+    }
+
+    @Test
+    void anOfficerEntersPaperAndADismissedObjectionIsFinal() {
+        Hash id = town.officer(new EnterApplication(mother.bsn(), HarnessApplicant.form(LOW_INCOME, scheme)));
+        town.officer(rejection(id));
+        town.rejects(
+                "BadObjectionDate",
+                new EnterObjection(id, "By letter", town.today().plusDays(1)));
+        town.advance(Duration.ofDays(50));
+        town.officer(new EnterObjection(id, "By letter", town.today()));
+        town.colleague(new AnswerObjection(id, false, "It is too late."));
+        assertThat(sanne.latest().decisions().get(0).lastDayToAppeal())
+                .contains(town.today().plusWeeks(6));
+        sanne.rejects("CannotObject", new LodgeObjection(id, "Again"));
+        assertThat(town.letters()).hasSize(2);
+
+        town.rejects("ApplicationNotFinal", new EraseApplication(id));
+        town.advance(Duration.ofDays(43));
+        assertThat(town.content(town.carryOut(new EraseApplication(id))).erasures())
+                .hasSize(2)
+                .contains(id);
+    }
+
+    @Test
+    void whenBothParentsApplyTheChildGetsOneEntitlementThatBothCanUse() {
+        HarnessApplicant joost = father();
+        Hash first = sanne.apply(scheme);
+        Hash second = joost.apply(scheme);
+        Draft order = town.officer(grant(first));
+        town.rejects("OtherApplicationFirst", grant(second));
+        town.approve(order);
+
+        Draft joining = town.officer(grant(second));
+        assertThat(town.warnings(joining)).contains("families.signIn");
+        town.approve(joining);
+        assertThat(joost.decision()).containsExactly("Mila de Boer ALREADY_GRANTED");
+        assertThat(household().value().bsnOf(Parent.SECOND))
+                .contains(joost.person().bsn());
+        assertThat(household().value().rights()).hasSize(1);
+        town.rejects("NothingToGrant", grant(joost.apply(scheme)));
+    }
+
+    @Test
+    void aParentOnFileWithoutABsnIsRecognisedByNameAndChild() {
+        Family family = people.family("Aal", scheme);
+        FakePerson parent = town.population().add("Petra Aal", town.today().minusYears(30));
+        town.population()
+                .addChild(
+                        parent, family.child().bsn(), "Sam Aal", family.child().born());
+        town.carryOut(grant(HarnessApplicant.signIn(town, parent).apply(scheme)));
+        Household household = people.household(family.id());
+        assertThat(household.parents())
+                .singleElement()
+                .extracting(Guardian::letter)
+                .isEqualTo(family.letter());
+        assertThat(household.bsnOf(Parent.FIRST)).contains(parent.bsn());
+        assertThat(household.address().street()).isEqualTo("Nieuwstraat");
+    }
+
+    @Test
+    void aParentAtAnotherAddressLearnsNothingAndNeedsAnException() {
+        HarnessApplicant joost = father();
+        joost.person().livesAt("Dijk", 2, "9999 AC");
+        FakePerson hidden = child("Tim de Boer", 10).secret();
+        joost.person().parentOf(hidden, true);
+        assertThat(joost.prospects()).containsExactly("Mila de Boer OTHER_ADDRESS");
+        Hash id = joost.apply(scheme);
+        town.rejects("NothingToGrant", grant(id));
+        OfficerFindings exception = new OfficerFindings(LOW_INCOME, List.of(mila.bsn(), hidden.bsn()));
+        assertThat(HarnessApplicant.describe(
+                        town.officer(new AssessApplication(id, exception)).outcomes()))
+                .containsExactly("Mila de Boer 10000");
+
+        town.carryOut(grant(sanne.apply(scheme)));
+        assertThat(joost.prospects()).containsExactly("Mila de Boer OTHER_ADDRESS");
+        town.rejects("NothingToGrant", new GrantApplication(id, versionOf(id), exception, "Shared care."));
+    }
+
+    @Test
+    void theRegisterIsReadAgainAtTheDecision() {
+        child("Tim de Boer", 10).born(Optional.of(RegisterDate.of(Year.of(2017))));
+        child("Noa de Boer", 10).born(Optional.empty());
+        Hash id = sanne.apply(scheme);
+        mila.dies();
+        AssessmentView view = town.officer(new AssessApplication(id, AS_DECLARED));
+        assertThat(HarnessApplicant.describe(view.outcomes()))
+                .containsExactly("Tim de Boer 10000", "Noa de Boer BIRTH_DATE_UNKNOWN");
+        assertThat(view.persons().get(1).flags()).containsExactly(RegisterFlag.INCOMPLETE_BIRTH_DATE);
+
+        town.population().setAvailable(false);
+        town.rejects("RegisterUnavailable", grant(id));
+        town.population().setAvailable(true);
+        mother.movesAway();
+        town.rejects("NotAResident", grant(id));
+        sanne.rejects("NotAResident", new MyProspects(Optional.empty()));
+        mother.dies();
+        town.rejects("ApplicantDeceased", grant(id));
+        town.officer(rejection(id));
+    }
+
+    @Test
+    void badInputIsRejectedAndStoresNothing() {
+        ApplicationForm good = HarnessApplicant.form(LOW_INCOME, scheme);
+        Blob text = Blob.of(Bytes.utf8("<html>"));
+        sanne.rejects(
+                "BadEvidence",
+                new ApplyForBenefits(
+                        new ApplicationForm(good.schemes(), LOW_INCOME, good.iban(), "", false, List.of(text))));
+        sanne.rejects(
+                "EvidenceNeeded",
+                new ApplyForBenefits(
+                        new ApplicationForm(good.schemes(), LOW_INCOME, good.iban(), "", false, List.of())));
+        sanne.rejects(
+                "ApplicantIbanInvalid",
+                new ApplyForBenefits(
+                        new ApplicationForm(good.schemes(), LOW_INCOME, "NL00", "", false, good.evidence())));
+        sanne.rejects("NoSchemeChosen", new ApplyForBenefits(HarnessApplicant.form(LOW_INCOME)));
+        HarnessApplicant.signIn(town, mila).rejects("TooYoungToApply", new ApplyForBenefits(good));
+        assertThat(sanne.call(new MyApplications())).isEmpty();
+
+        Hash id = sanne.apply(scheme);
+        sanne.call(new AddEvidence(id, List.of(Blob.of(Caseworker.newPhoto()))));
+        assertThat(sanne.latest().evidence())
+                .extracting(EvidenceView::format)
+                .containsExactly(EvidenceFormat.PDF, EvidenceFormat.JPEG);
+        father().rejects("NotFound", new AddEvidence(id, good.evidence()));
+        sanne.rejects(
+                "NotAllowed", new ShowEvidence(sanne.latest().evidence().get(0).id()));
+    }
+
+    @Test
+    void anOfficerCannotHandleHerOwnOrHerPartnersApplication() {
+        mother.marries(father().person());
+        Hash id = sanne.apply(scheme);
+        AccountId herself = town.namedOfficer("Sanne Smit-de Boer");
+        HarnessTown.assertRejected("OwnApplication", () -> town.call(herself, grant(id)));
+        assertThat(tasksOf(herself)).isEmpty();
+        Draft order = town.officer(grant(id));
+        HarnessTown.assertRejected("OwnApplication", () -> town.tryToApprove(town.namedOfficer("Joost Smit"), order));
+    }
+
+    @Test
+    void applicationsAndEvidenceAreErasedWithTheHousehold() {
+        Hash rejected = sanne.apply(scheme);
+        town.officer(rejection(rejected));
+        Hash granted = sanne.apply(scheme);
+        town.carryOut(grant(granted));
+        town.rejects("EraseWithFamily", new EraseApplication(granted));
+        town.officer(new BlockRights(household().value().rights()));
+        Hash open = sanne.apply(scheme);
+        town.rejects("StillOpen", new EraseFamily(household().id()));
+        sanne.call(new WithdrawApplication(open));
+        List<Hash> all = sanne.call(new MyApplications()).stream()
+                .flatMap(view -> Stream.of(view.id(), view.evidence().get(0).id()))
+                .toList();
+        assertThat(town.content(town.carryOut(new EraseFamily(household().id())))
+                        .erasures())
+                .containsAll(all);
+    }
+}

@@ -1,0 +1,28 @@
+package org.tallystick.examples.municipality.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.examples.municipality.BenefitApplication.AdultName;
+
+class NameMatcherTest {
+    private final NameMatcher couple =
+            new NameMatcher(List.of(new AdultName("Zoë Maria", "de Vries"), new AdultName("Zeno", "Bakker")));
+
+    @ParameterizedTest
+    @CsvSource({
+        "Zoe de Vries, true, true",
+        "Maria Bakker-de Vries, true, true",
+        "Zeno Bakker, true, false",
+        "Z.M. de Vries, true, false",
+        "Anna de Vries, false, false",
+        "Zoë de Boer, false, false",
+        "'', false, false"
+    })
+    void aNameMatchesByAGivenNameOrInitialAndEitherFamilyName(String name, boolean any, boolean onlyFirst) {
+        assertThat(couple.matchesAny(name)).isEqualTo(any);
+        assertThat(couple.matchesOnlyFirst(name)).isEqualTo(onlyFirst);
+    }
+}

@@ -1,0 +1,110 @@
+package org.tallystick.examples.municipality.applications;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Secrets;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.Town;
+
+/**
+ * The household in which an applicant's entitlements belong, and the applicant's place in it.
+ *
+ * @param existing empty for a new household
+ */
+record HouseholdPlacement(Optional<Version<Household>> existing, Parent parent) {
+    private static final int CLIENT_NUMBER_DIGITS = 10;
+
+    /**
+     * Prefers a household in which the applicant is a parent, unless at a separate address. Next comes that of a child, if
+     * the applicant is on file there without a BSN, or lives there and it has only one parent.
+     *
+     * @param children the BSNs of the children for whom the applicant may apply
+     */
+    static HouseholdPlacement find(Town town, RegisterFacts facts, List<String> children) {
+        List<Addressee> known = town.households().byParentBsn(facts.applicant().bsn());
+        return known.stream()
+                .filter(own ->
+                        own.parent() == Parent.FIRST || own.guardian().address().isEmpty())
+                .map(own -> new HouseholdPlacement(Optional.of(own.household()), own.parent()))
+                .findFirst()
+                .or(() -> children.stream()
+                        .flatMap(child -> town.households().byBsn(child).stream())
+                        .flatMap(household -> placeIn(household.value(), facts)
+                                .map(place -> new HouseholdPlacement(Optional.of(household), place))
+                                .stream())
+                        .findFirst())
+                .orElse(new HouseholdPlacement(Optional.empty(), Parent.FIRST));
+    }
+
+    private static Optional<Parent> placeIn(Household household, RegisterFacts facts) {
+        Optional<String> bsn = Optional.of(facts.applicant().bsn());
+        NameMatcher names = new NameMatcher(facts.adults());
+        boolean canJoin = household.parents().size() == 1
+                && facts.address()
+                        .filter(address -> isSame(address, household.address()))
+                        .isPresent();
+        return Stream.of(Parent.values())
+                .filter(place -> household.bsnOf(place).equals(bsn))
+                .findFirst()
+                .or(() -> Stream.of(Parent.values())
+                        .filter(place -> household.bsnOf(place).isEmpty()
+                                && household
+                                        .guardian(place)
+                                        .map(Guardian::name)
+                                        .filter(names::matchesOnlyFirst)
+                                        .isPresent())
+                        .findFirst())
+                .or(() -> canJoin ? Optional.of(Parent.SECOND) : Optional.empty());
+    }
+
+    private static boolean isSame(Address first, Address second) {
+        return first.house().equals(second.house()) && plain(first.number()).equals(plain(second.number()));
+    }
+
+    private static String plain(String number) {
+        return number.replaceAll("\\W", "").toUpperCase(Locale.ROOT);
+    }
+
+    /** Returns whether the applicant gains access to the entitlements of an existing household. */
+    boolean addsParent() {
+        return existing.filter(household -> household.value().bsnOf(parent).isEmpty())
+                .isPresent();
+    }
+
+    /** Returns the household with the applicant's details. The other parent's address stays as it is. */
+    Household updated(RegisterFacts facts, Address address, int income, Optional<String> iban) {
+        Optional<String> bsn = Optional.of(facts.applicant().bsn());
+        Household old = existing.map(Version::value)
+                .orElseGet(() ->
+                        new Household(newClientNumber(), address, Optional.empty(), income, List.of(), List.of()));
+        List<Guardian> parents = new ArrayList<>(old.parents());
+        if (old.guardian(parent).isEmpty()) {
+            parents.add(Guardian.of(facts.addressee(), Optional.empty()));
+        }
+        boolean isAtHome = isSame(address, old.address());
+        Guardian was = parents.get(parent.ordinal());
+        Optional<Address> separate = isAtHome || parents.size() == 1 ? Optional.empty() : Optional.of(address);
+        parents.set(parent.ordinal(), new Guardian(was.name(), separate, was.letter(), bsn));
+        Optional<BankAccount> account = iban.filter(
+                        given -> !old.account().map(BankAccount::iban).equals(Optional.of(given)))
+                .map(given -> old.account()
+                        .map(present -> present.changedTo(was.name(), given))
+                        .orElseGet(() -> BankAccount.of(was.name(), given)))
+                .or(old::account);
+        Address home = isAtHome || separate.isPresent() ? old.address() : address;
+        return new Household(old.clientNumber(), home, account, income, List.copyOf(parents), old.members());
+    }
+
+    private static String newClientNumber() {
+        return "A" + Secrets.random().toHex().substring(0, CLIENT_NUMBER_DIGITS).toUpperCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,132 @@
+// A decision and the answer to an objection, worded the same on the page and on paper.
+/** @import { Child } from '../../parts.js' */
+/** @import { Language } from '../kit/language.js' */
+/** @import { Decision, Outcome } from './types.js' */
+import { t as common } from '../common/texts.js';
+import { town } from '../common/town.js';
+import { el, formatsIn, language as readersLanguage, spread } from '../kit/kit.js';
+import { t } from './texts.js';
+
+/**
+ * @param {Outcome[]} outcomes
+ * @returns {Outcome[][]} grouped by scheme
+ */
+export function byScheme(outcomes) {
+  const names = [...new Set(outcomes.map(({ scheme }) => scheme.name))];
+  return names.map((name) => outcomes.filter(({ scheme }) => scheme.name === name));
+}
+
+/**
+ * What each person gets from one scheme, or why nothing.
+ * @param {Outcome[]} outcomes
+ * @param {Language} [language]
+ * @returns {HTMLElement}
+ */
+export function outcomeList(outcomes, language = readersLanguage) {
+  /** @param {Outcome} outcome */
+  const line = ({ name, offer: { minAge, maxAge, maxIncome }, amount, refusal }) => {
+    if (!amount) {
+      return el(
+        'li',
+        name,
+        el('small', t.in(language)(`ground.${refusal ?? 'EXPLAINED'}`, { minAge, maxAge, maxIncome })),
+      );
+    }
+    const count = Number(amount.units);
+    const text =
+      amount.measure === 'USES'
+        ? common.in(language)('quantity.uses', { count })
+        : formatsIn(language).formatMoney(count);
+    return el('li', spread(name, el('b', text)));
+  };
+  return el('ul.outcomes', outcomes.map(line));
+}
+
+/**
+ * A scheme's rules and period.
+ * @param {Outcome} outcome
+ * @param {Language} [language]
+ * @returns {HTMLElement}
+ */
+export function schemeRule(
+  { offer: { minAge, maxAge, fullIncome, maxIncome }, first, last },
+  language = readersLanguage,
+) {
+  const say = t.in(language);
+  const less = fullIncome < maxIncome ? ` ${say('rule.lessAbove', { fullIncome })}` : '';
+  return el('small', say('rule.terms', { minAge, maxAge, maxIncome }), less, ' ', say('rule.period', { first, last }));
+}
+
+/**
+ * @param {Outcome[]} outcomes
+ * @param {Language} [language]
+ * @returns {Child}
+ */
+export function schemeSections(outcomes, language = readersLanguage) {
+  return byScheme(outcomes).map((own) => [
+    el('h3', own[0].offer.title),
+    schemeRule(own[0], language),
+    outcomeList(own, language),
+  ]);
+}
+
+/**
+ * @param {Decision} decision
+ * @param {Language} [language]
+ * @returns {string}
+ */
+export function decisionTitle({ isGranted, outcomes }, language = readersLanguage) {
+  const granted = outcomes.every(({ amount }) => amount) ? 'decision.granted' : 'decision.partly';
+  return t.in(language)(isGranted ? granted : 'decision.rejected');
+}
+
+/**
+ * The outcome, its reasons and its legal basis.
+ * @param {Decision} decision
+ * @param {Language} [language]
+ * @returns {Child}
+ */
+export function decisionBody(decision, language = readersLanguage) {
+  const say = t.in(language);
+  const { outcomes, income, incomePercent: percent, explanation, regulation } = decision;
+  return [
+    decision.isGranted && !outcomes.some(({ amount }) => amount) && el('p', say('decision.accessOnly')),
+    schemeSections(outcomes, language),
+    el('h3', say('decision.why')),
+    explanation && el('p', explanation),
+    el(
+      'p',
+      say(income.hasPartner ? 'decision.incomeOfCouple' : 'decision.income', { cents: income.monthlyCents, percent }),
+    ),
+    el('p', say('decision.basis', { regulation: regulation || say('decision.rules') })),
+  ];
+}
+
+/**
+ * @param {Decision} decision
+ * @param {Language} [language]
+ * @returns {Child}
+ */
+export function howToObject({ lastDayToObject: until }, language = readersLanguage) {
+  const say = t.in(language);
+  return [el('h3', say('objection.disagree')), el('p', say('objection.how', { until, objections: town.objections }))];
+}
+
+/**
+ * @param {boolean} isUpheld
+ * @param {Language} [language]
+ * @returns {string}
+ */
+export function answerTitle(isUpheld, language = readersLanguage) {
+  return t.in(language)(isUpheld ? 'answer.upheld' : 'answer.dismissed');
+}
+
+/**
+ * @param {Decision} decision whose objection has an answer
+ * @param {Language} [language]
+ * @returns {Child}
+ */
+export function answerBody({ objection, lastDayToAppeal: until }, language = readersLanguage) {
+  const say = t.in(language);
+  return [el('p', objection?.answer?.text), el('p', until ? say('answer.appeal', { until }) : say('answer.reopened'))];
+}

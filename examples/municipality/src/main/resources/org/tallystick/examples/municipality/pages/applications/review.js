@@ -1,0 +1,251 @@
+// An officer reviews an application with the register's facts and the evidence, decides on it, or answers an objection.
+/** @import { Child } from '../../parts.js' */
+/** @import { ApplicationFile, Assessment, Decision, Evidence, Findings, RegisteredPerson } from './types.js' */
+import { addressText } from '../common/words.js';
+import {
+  badge,
+  buttons,
+  card,
+  checkbox,
+  confirmation,
+  disclosure,
+  download,
+  el,
+  explain,
+  facts,
+  form,
+  formatDay,
+  formatList,
+  formatMoment,
+  fromBase64,
+  lines,
+  link,
+  note,
+  pastDayField,
+  pathTo,
+  read,
+  saveAndRedraw,
+  showStep,
+  textArea,
+} from '../kit/kit.js';
+import { photoCanvas } from '../requests/photo.js';
+import { answerBody, answerTitle, decisionBody, decisionTitle, schemeSections } from './decision.js';
+import { MAX_TEXT_LENGTH, incomeFields, moreEvidenceForm, optionalText, ticked, typedIncome } from './fields.js';
+import { t } from './texts.js';
+
+const ISO_DAY_LENGTH = 10;
+
+/**
+ * @param {Record<string, string>} parameters `id` is the application's
+ * @returns {Promise<Child>}
+ */
+export async function drawApplication({ id }) {
+  /** @type {ApplicationFile} */
+  const file = await read('ShowApplication', { id });
+  const { application, order, recusal } = file;
+  const { status, decisions } = application;
+  const isOpen = status === 'UNDER_REVIEW' || status === 'OBJECTED';
+  return [
+    isOpen && recusal && note('warn', t(`reason.${recusal}`)),
+    order && note('warn', link(pathTo('office/order', { id: order }), t('review.awaitsApproval'))),
+    el('div.halves', submissionCard(file), evidenceCard(id, application.evidence, isOpen)),
+    status === 'UNDER_REVIEW' && (await assessmentPart(file)),
+    status === 'OBJECTED' && objectionCard(id, decisions[0], !recusal),
+    decisions.map(decisionCard),
+    !isOpen && closedCard(file),
+  ];
+}
+
+/** @param {ApplicationFile} file */
+function submissionCard({ application, name, bsn, address, isFromPaper, household }) {
+  const { at, status, schemes, income, iban, remark } = application;
+  return card(
+    household ? link(pathTo('office/family', { id: household }), name) : name,
+    facts(
+      [t('list.status'), t(`status.${status}`)],
+      [t('paper.bsn'), bsn],
+      [t('apply.address'), addressText(address)],
+      [t('review.received'), [formatMoment(at), isFromPaper && el('small', t('review.onPaper'))]],
+      [t('review.schemes'), formatList(schemes)],
+      [
+        t('review.declared'),
+        t(income.hasPartner ? 'review.ofCouple' : 'review.ofSingle', { cents: income.monthlyCents }),
+      ],
+      [t('apply.iban'), iban],
+      [t('review.remark'), remark || undefined],
+    ),
+  );
+}
+
+/**
+ * @param {string} id
+ * @param {Evidence[]} evidence
+ * @param {boolean} isOpen
+ */
+function evidenceCard(id, evidence, isOpen) {
+  /** @type {(file: Evidence, index: number) => Child} */
+  const line = (file, index) => {
+    const label = t(`evidence.${file.format}`, { number: index + 1 });
+    const run = async () => {
+      const content = await read('ShowEvidence', { id: file.id });
+      return file.format === 'PDF'
+        ? download(`evidence-${index + 1}.pdf`, fromBase64(content))
+        : photoCanvas(content, label);
+    };
+    return [el('small', formatMoment(file.at)), buttons({ label, run })];
+  };
+  return card(
+    t('evidence.title'),
+    lines(evidence.map(line), t('evidence.none')),
+    isOpen && disclosure(t('evidence.more'), moreEvidenceForm(id)),
+  );
+}
+
+/**
+ * During an outage of the register, the application and its evidence stay readable.
+ * @param {ApplicationFile} file
+ */
+async function assessmentPart(file) {
+  const { application, version, order, recusal } = file;
+  const { id } = application;
+  const region = el('div.halves');
+  const explanation = optionalText(t('review.explanation'), 'explanation', MAX_TEXT_LENGTH);
+  /** @param {Findings} findings */
+  const cards = async (findings) => {
+    /** @type {Assessment} */
+    const assessment = await read('AssessApplication', { id, findings });
+    /** @param {string} operation */
+    const decide = (operation) => (/** @type {Record<string, string>} */ values) =>
+      saveAndRedraw(operation, { id, version, findings, explanation: values.explanation }, t('review.rejected'));
+    /** @param {Record<string, string>} values */
+    const recalculate = async (values) => {
+      showStep(region, await cards({ income: typedIncome(values), exceptions: ticked(values, 'exception') }));
+    };
+    const decision = form(
+      [explanation, confirmation(t('review.impartial'))],
+      { label: t('review.grant'), run: decide('GrantApplication') },
+      { label: t('review.reject'), run: decide('RejectApplication') },
+    );
+    const correction = form(findingFields(assessment, findings), { label: t('review.recalculate'), run: recalculate });
+    return [
+      registerCard(assessment),
+      outcomeCard(assessment, findings, !order && !recusal && [disclosure(t('review.correct'), correction), decision]),
+    ];
+  };
+  region.append(...(await cards({ income: application.income, exceptions: [] }).catch((error) => [explain(error)])));
+  return region;
+}
+
+/**
+ * @param {Assessment} assessment
+ * @param {Findings} findings
+ * @param {Child} forms
+ */
+function outcomeCard({ incomePercent: percent, outcomes, household, addsParent }, { income }, forms) {
+  return card(
+    t('review.byTheRules'),
+    el('p', t('review.percent', { cents: income.monthlyCents, percent })),
+    household &&
+      el('p', link(pathTo('office/family', { id: household }), t(addsParent ? 'review.joins' : 'review.updates'))),
+    schemeSections(outcomes),
+    forms,
+  );
+}
+
+/**
+ * @param {Assessment} assessment
+ * @param {Findings} findings
+ */
+function findingFields({ persons }, { income, exceptions }) {
+  return [
+    incomeFields(income),
+    persons
+      .filter(({ obstacle }) => obstacle === 'OTHER_ADDRESS' || obstacle === 'NO_AUTHORITY')
+      .map(({ bsn, name }, index) =>
+        checkbox(t('review.exception', { name }), `exception-${index}`, {
+          value: bsn,
+          checked: exceptions.includes(bsn),
+        }),
+      ),
+  ];
+}
+
+/** @param {Assessment} assessment */
+function registerCard({ address, partner, persons }) {
+  /** @param {RegisteredPerson} person */
+  const line = ({ name, bsn, born, obstacle, flags }) => [
+    el('b', name),
+    el('small', t('review.person', { bsn, born: born.length === ISO_DAY_LENGTH ? formatDay(born) : born || '?' })),
+    obstacle && note('warn', t(`ground.${obstacle}`)),
+    flags.map((flag) => note('warn', t(`flag.${flag}`))),
+  ];
+  return card(
+    t('review.register'),
+    facts(
+      [t('apply.address'), address && addressText(address)],
+      [t('review.partner'), partner ?? t('review.noPartner')],
+    ),
+    lines(persons.map(line)),
+  );
+}
+
+/**
+ * @param {string} id
+ * @param {Decision} decision
+ * @param {boolean} mayAnswer
+ */
+function objectionCard(id, { objection, lastDayToObject }, mayAnswer) {
+  const { received = '', text = '' } = objection ?? {};
+  /** @param {boolean} isUpheld */
+  const answer = (isUpheld) => ({
+    label: t(isUpheld ? 'review.uphold' : 'review.dismiss'),
+    run: (/** @type {Record<string, string>} */ values) =>
+      saveAndRedraw('AnswerObjection', { id, isUpheld, text: values.text }, t('review.answered')),
+  });
+  const fields = [
+    textArea(t('review.answer'), 'text', { maxLength: MAX_TEXT_LENGTH }),
+    confirmation(t('review.impartial')),
+  ];
+  return card(
+    t('review.objection', { day: received }),
+    received > lastDayToObject && el('p', badge('warn', t('review.late', { until: lastDayToObject }))),
+    el('p.lead', text),
+    mayAnswer && form(fields, answer(true), answer(false)),
+  );
+}
+
+/** @param {Decision} decision */
+function decisionCard(decision) {
+  const { objection } = decision;
+  return card(
+    decisionTitle(decision),
+    el('small', t('review.asSent', { at: decision.at })),
+    decisionBody(decision),
+    objection?.answer && [
+      el('h3', t('objection.yours', { day: objection.received })),
+      el('p', objection.text),
+      el('h3', answerTitle(objection.answer.isUpheld)),
+      answerBody(decision),
+    ],
+  );
+}
+
+/** @param {ApplicationFile} file */
+function closedCard({ application: { id, decisions }, household }) {
+  const objection = form(
+    [
+      pastDayField(t('review.received'), 'received'),
+      textArea(t('paper.grounds'), 'text', { maxLength: MAX_TEXT_LENGTH }),
+    ],
+    {
+      label: t('paper.enterObjection'),
+      run: ({ received, text }) => saveAndRedraw('EnterObjection', { id, received, text }),
+    },
+  );
+  const erasure = buttons({ label: t('review.eraseNow'), run: () => saveAndRedraw('EraseApplication', { id }) });
+  const actions = [
+    decisions.length > 0 && !decisions[0].objection && disclosure(t('paper.objection'), objection),
+    !household && disclosure(t('review.erase'), el('p', t('review.eraseHint')), erasure),
+  ];
+  return actions.some(Boolean) && card(null, actions);
+}

@@ -1,0 +1,87 @@
+// The JSON of `ApplicationOperations`.
+/** @import { Address, Offer, Quantity, SchemeName } from '../common/town.js' */
+
+/** @typedef {{monthlyCents: number, hasPartner: boolean}} Income */
+/** @typedef {{income: Income, exceptions: string[]}} Findings */
+/** @typedef {'UNDER_REVIEW' | 'OBJECTED' | 'DECIDED' | 'WITHDRAWN'} ApplicationStatus */
+/** @typedef {{id: string, at: string, format: 'JPEG' | 'PDF'}} Evidence */
+/** @typedef {{received: string, text: string, answer?: {at: string, isUpheld: boolean, text: string}}} Objection */
+
+/**
+ * @typedef {'AGE' | 'INCOME' | 'ALREADY_GRANTED' | 'OTHER_ADDRESS' | 'NO_AUTHORITY' | 'OTHER_HOUSEHOLD'
+ *   | 'BIRTH_DATE_UNKNOWN' | 'NOT_RESIDENT' | 'DECEASED' | 'SCHEME_ENDED' | 'EXPLAINED'} RefusalGround
+ */
+
+/**
+ * @typedef {object} Outcome
+ * @property {string} name
+ * @property {SchemeName} scheme
+ * @property {Offer} offer
+ * @property {string} first
+ * @property {string} last
+ * @property {Quantity} [amount]
+ * @property {RefusalGround} [refusal]
+ */
+
+/**
+ * @typedef {object} Decision
+ * @property {string} at
+ * @property {boolean} isGranted
+ * @property {Outcome[]} outcomes
+ * @property {Income} income
+ * @property {number} incomePercent
+ * @property {string} explanation
+ * @property {string} regulation
+ * @property {string} lastDayToObject
+ * @property {Objection} [objection]
+ * @property {string} [lastDayToAppeal]
+ */
+
+/**
+ * @typedef {object} BenefitApplication
+ * @property {string} id
+ * @property {string} at
+ * @property {ApplicationStatus} status
+ * @property {string[]} schemes
+ * @property {Income} income
+ * @property {string} [iban]
+ * @property {string} remark
+ * @property {boolean} wantsPaper
+ * @property {Evidence[]} evidence
+ * @property {Decision[]} decisions newest first
+ */
+
+/**
+ * @typedef {object} ApplicationFile
+ * @property {BenefitApplication} application
+ * @property {number} version
+ * @property {string} name
+ * @property {string} bsn
+ * @property {Address} address
+ * @property {boolean} isFromPaper
+ * @property {string} [household]
+ * @property {string} [order]
+ * @property {'OwnApplication' | 'DecidedBefore'} [recusal]
+ */
+
+/**
+ * @typedef {object} RegisteredPerson
+ * @property {string} bsn
+ * @property {string} name
+ * @property {string} born
+ * @property {RefusalGround} [obstacle]
+ * @property {('SECRECY' | 'UNDER_INVESTIGATION' | 'INCOMPLETE_BIRTH_DATE' | 'AUTHORITY_UNKNOWN')[]} flags
+ */
+
+/**
+ * @typedef {object} Assessment
+ * @property {Address} [address]
+ * @property {string} [partner]
+ * @property {RegisteredPerson[]} persons
+ * @property {number} incomePercent
+ * @property {Outcome[]} outcomes
+ * @property {string} [household]
+ * @property {boolean} addsParent
+ */
+
+export {};
