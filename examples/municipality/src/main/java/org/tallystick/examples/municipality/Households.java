@@ -53,7 +53,8 @@ public final class Households {
 
     private final Kit kit;
 
-    Households(Kit kit) {
+    /** Requires that the node keeps the kind {@link Household}. */
+    public Households(Kit kit) {
         this.kit = kit;
     }
 
@@ -100,10 +101,36 @@ public final class Households {
 
     /** Returns the parent whose phone signs in with this key, unless the phone is blocked or replaced, or its letter was replaced. */
     public Optional<Addressee> byHandset(AccountId key) {
-        return kit.dossiers().lookup(Handset.BY_PHONE, key).stream()
-                .filter(handset -> handset.value().isActiveOn(key))
-                .flatMap(handset -> byLetter(handset.value().letter()).stream())
-                .findFirst();
+        return kit.devices()
+                .byKey(key)
+                .filter(log -> log.isActiveOn(key))
+                .flatMap(log -> kit.dossiers().find(log.owner(), Household.class).stream()
+                        .flatMap(Households::addressees)
+                        .filter(addressee -> addressee.guardian().letter().hash().equals(log.credential()))
+                        .findFirst());
+    }
+
+    /** Returns the parent who is signed in with this key. One who is a parent in several households gets the first. */
+    public Optional<Addressee> bySession(AccountId key) {
+        return kit.residents()
+                .signedIn(key)
+                .flatMap(resident -> byParentBsn(resident.bsn()).stream().findFirst());
+    }
+
+    /**
+     * Returns the mail recipient of a letter's phones. It differs from that of the signed-in resident, so that a stolen letter or
+     * phone cannot read or change her address.
+     */
+    public Hash mailRecipientOf(AccountId letter) {
+        return kit.secret("mail of a letter " + letter.hash().toHex());
+    }
+
+    /** Returns the recipients under which a parent may have set an e-mail address: when signed in, and on her phone. */
+    public List<Hash> mailRecipientsOf(Addressee addressee) {
+        return Stream.concat(
+                        addressee.bsn().map(kit.residents()::pseudonymOf).stream(),
+                        Stream.of(mailRecipientOf(addressee.guardian().letter())))
+                .toList();
     }
 
     private Optional<Addressee> byPhoneCard(AccountId key) {
@@ -155,7 +182,8 @@ public final class Households {
         return kit.query(new LetterOf(right, parent)).flatMap(Letter::phone);
     }
 
-    private static Stream<Addressee> addressees(Version<Household> household) {
+    /** Returns the parents of a household. */
+    public static Stream<Addressee> addressees(Version<Household> household) {
         return Stream.of(Parent.values())
                 .limit(household.value().parents().size())
                 .map(parent -> new Addressee(household, parent));

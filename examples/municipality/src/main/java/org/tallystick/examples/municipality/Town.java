@@ -172,14 +172,15 @@ public final class Town {
         return Access.of(caller -> shopInBusiness(caller).isPresent());
     }
 
-    /** Accepts callers that use an active phone key. */
+    /** Accepts parents who use an active phone key, or who are signed in. */
     public Access beneficiaries() {
         return Access.of(caller -> households().phoneCard(caller).isPresent()
-                || households().byHandset(caller).isPresent());
+                || households().byHandset(caller).isPresent()
+|| households().bySession(caller).isPresent());
     }
 
-    /** Returns the parent whose phone sent the request; rejects other callers with {@code NotAllowed}. */
+    /** Returns the parent whose phone or session sent the request; rejects other callers with {@code NotAllowed}. */
     public Addressee beneficiary(Request request) {
-        return households().byPhone(request.caller()).orElseThrow(() -> Operation.rejection("NotAllowed"));
+        return households().byPhone(request.caller()).or(() -> households().bySession(request.caller())).orElseThrow(() -> Operation.rejection("NotAllowed"));
     }
 }

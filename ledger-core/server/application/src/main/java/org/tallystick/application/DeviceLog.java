@@ -49,6 +49,8 @@ public record DeviceLog(
     public enum DeviceOrigin {
         /** With a letter from the print service. */
         LETTER,
+        /** The same, with a letter that has replaced an earlier one. */
+        NEW_LETTER,
         /** With a code that two employees handed over at a desk. */
         DESK,
         /** After a resident's sign-in. */

@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality;
 
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.NewPhone;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -153,8 +154,18 @@ public record HarnessPeople(HarnessTown town) {
     /** The key with which a letter's phone signs in. The letter is used, unless it has been. */
     public AccountId phone(AccountId letter) {
         AccountId phone = town.account("phone of " + letter);
-        town.call(code(letter), new UseLetter(phone, Bytes.utf8("sealed")));
+        town.call(code(letter), new UseLetter(newPhone(phone)));
         return phone;
+    }
+
+    /** Describes a phone with this key, and with the {@link #recoveryKeyOf} it. */
+    public NewPhone newPhone(AccountId phone) {
+        return new NewPhone(phone, recoveryKeyOf(phone), Bytes.utf8("sealed"));
+    }
+
+    /** The key of a phone's recovery code. */
+    public AccountId recoveryKeyOf(AccountId phone) {
+        return town.account("recovery code of " + phone);
     }
 
     /** The key with which the parent's phone pays from the child's right. It is linked, unless it has been. */

@@ -1,5 +1,8 @@
 package org.tallystick.examples.municipality.app;
 
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.examples.municipality.Households;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -180,6 +183,15 @@ public final class TownApplication extends Application {
     @Override
     public List<Call<?>> mandate(Values values, Ledger ledger) {
         return TownMandate.calls(values, ledger);
+    }
+
+    @Override
+    protected Optional<Hash> mailRecipient(Kit kit, AccountId caller) {
+        Households households = new Households(kit);
+        return super.mailRecipient(kit, caller)
+                .or(() -> households
+                        .byHandset(caller)
+                        .map(parent -> households.mailRecipientOf(parent.guardian().letter())));
     }
 
     @Override

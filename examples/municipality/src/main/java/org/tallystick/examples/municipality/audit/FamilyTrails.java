@@ -125,10 +125,15 @@ record FamilyTrails(Town town) {
                 .isPresent();
     }
 
+    /** Returns the rights that were granted, or given a letter, together with a version of a family's dossier. */
+    List<AccountId> rightsOf(Hash family) {
+        String sql = RIGHTS.formatted("granted") + " union " + RIGHTS.formatted("letter_issued");
+        return town.kit().lists().select(sql, row -> Columns.account(row, 1), family, family);
+    }
+
     private FamilyTrail trail(Hash id, List<FamilyEvent> changes, Optional<FamilyEvent> erasure) {
         SqlTables lists = town.kit().lists();
-        String sql = RIGHTS.formatted("granted") + " union " + RIGHTS.formatted("letter_issued");
-        List<AccountId> rights = lists.select(sql, row -> Columns.account(row, 1), id, id);
+        List<AccountId> rights = rightsOf(id);
         String means = MEANS.formatted("put_on_paper") + " union " + MEANS.formatted("letter_issued") + " and "
                 + LetterKeys.IS_FURTHER_LETTER;
         List<FamilyEvent> made = rights.stream()

@@ -76,6 +76,7 @@ record FindingList(Town town) {
                         records::raises,
                         records::writeOffs,
                         records::uncovered,
+                        () -> new DeviceFindings(town).of(year),
                         () -> complaints(year))
                 .flatMap(rules -> PagedAuditQueries.apply(rules, year.start()).stream())
                 .filter(finding -> year.has(finding.at()))

@@ -22,6 +22,8 @@ public enum FindingRule {
     LOOK_ALIKE_SHOPS,
     /** Two businesses have used the same bank account. */
     SHARED_ACCOUNT,
+    /** A parent has reported the phone that used her letter, or the letter itself, as not hers. */
+    DEVICE_CONTESTED,
     /** A family disputes a payment, a paper card or coupon, a letter or a change. */
     COMPLAINT,
     /** Payouts were booked as returned or rejected, and then paid again. */
@@ -32,6 +34,8 @@ public enum FindingRule {
     FAMILY_CHANGED_AROUND_PAYOUT,
     /** A large amount was spent within a day of issuing a card, coupon or new letter. */
     SPENT_AT_ONCE,
+    /** A phone got access in another way than with a parent's first letter. */
+    NEW_DEVICE,
     /** A shop charged a PIN card again within days, which it can do without the beneficiary. */
     CARD_CHARGED_AGAIN,
     /** Officers booked a debit manually, without a bank statement. */

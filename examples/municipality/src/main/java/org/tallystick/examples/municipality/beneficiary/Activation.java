@@ -1,5 +1,21 @@
 package org.tallystick.examples.municipality.beneficiary;
 
+import org.tallystick.application.Clerk;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import org.tallystick.application.DeviceLog;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.tallystick.contracts.entitlement.RightRecords.BlockCard;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ContestPhone;
+import org.tallystick.application.DeviceLog.DeviceOrigin;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.HeldRight;
+import org.tallystick.contracts.entitlement.HolderRecords.Move;
+import org.tallystick.application.ResidentDevices.NewDevice;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.NewPhone;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,15 +35,11 @@ import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
 import org.tallystick.contracts.entitlement.RightRecords.Card;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.Possession;
-import org.tallystick.examples.municipality.Handset;
-import org.tallystick.examples.municipality.Handset.Passkey;
-import org.tallystick.examples.municipality.Handset.Tenure;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.CodeStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MovePhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RelayDeeds;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.SetPasskey;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
@@ -35,51 +47,95 @@ import org.tallystick.examples.municipality.requests.Complaints;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
-/** Activates a phone with a letter, and moves the activation to later phones. */
+/** Activates a phone with a letter, and replaces it with a recovery code. */
 record Activation(Town town, Handsets handsets) {
-    /** Maximum phones per letter, after which a new letter is needed. Each can block the letter, so none is ever dropped. */
-    private static final int MAX_PHONES = 50;
-
-    /** Each new passkey adds a version that is retained for years and must be listed in an erasure. */
-    private static final int MAX_VERSIONS = 4 * MAX_PHONES;
+    /** This many moves fit in the transaction that files the new phone. */
+    private static final int MOVES_PER_TRANSACTION = 25;
 
     void useLetter(UseLetter use, WriteRequest request) {
         Addressee addressee =
                 new Printings(town).addresseeOf(request.caller()).orElseThrow(() -> Operation.rejection("UnknownCode"));
-        handOver(
-                addressee,
-                use.phone(),
-                use.sealedLetter(),
-                request,
-                handset -> Operation.require(handset.phones().isEmpty(), "UsedLetter"));
+        DeviceOrigin origin = handsets.isReplacement(addressee) ? DeviceOrigin.NEW_LETTER : DeviceOrigin.LETTER;
+        activate(addressee, origin, use.phone(), request);
         new Printings(town).noteUse(addressee.guardian().letter(), request);
     }
 
-    void move(MovePhone move, WriteRequest request) {
-        handOver(bearerOf(request.caller()), move.phone(), move.sealedLetter(), request, handset -> {
-            Operation.require(handset.isActiveOn(request.caller()), "OldCode");
-            Operation.require(handset.phones().size() < MAX_PHONES, "TooManyPhones");
-        });
+    private void activate(Addressee addressee, DeviceOrigin origin, NewPhone phone, WriteRequest request) {
+        if (!handsets.stateOf(addressee).isActiveOn(phone.key())) {
+            town.kit().devices().activate(request, handsets.holderOf(addressee), origin, deviceOf(addressee, phone));
+        }
     }
 
-    private void handOver(
-            Addressee addressee, AccountId phone, Bytes sealedLetter, WriteRequest request, Consumer<Handset> check) {
-        if (handsets.stateOf(addressee).isActiveOn(phone)) {
+    private NewDevice deviceOf(Addressee addressee, NewPhone phone) {
+        Operation.require(!town.households().isBeingErased(addressee.household()), "BeingErased");
+        Printings printings = new Printings(town);
+        Operation.require(
+                Stream.of(phone.key(), phone.recoveryKey())
+                        .allMatch(key -> printings.addresseeOf(key).isEmpty()),
+                "PhoneInUse");
+        return new NewDevice(phone.key(), Optional.of(phone.recoveryKey()), Optional.of(phone.sealedLetter()));
+    }
+
+    /** The old phone's keys end here on the ledger, whatever the client does next. A retry changes nothing. */
+    void recover(RecoverPhone recover, WriteRequest request) {
+        Addressee addressee = bearerOf(request.caller());
+        DeviceLog log = handsets.stateOf(addressee);
+        if (log.isActiveOn(recover.phone().key())) {
             return;
         }
-        Operation.require(!town.households().isBeingErased(addressee.household()), "BeingErased");
-        request.file(handsets.change(addressee, handset -> {
-            Operation.require(!handset.isBlocked(), "BlockedLetter");
-            check.accept(handset);
-            Operation.require(handsets.byAnyCode(phone).isEmpty(), "PhoneInUse");
-            return handset.on(phone, sealedLetter, town.kit().now());
-        }));
+        Operation.require(!log.isBlocked(), "BlockedLetter");
+        Operation.require(log.isRecoverableBy(request.caller()), "OldCode");
+        Map<AccountId, Signed<Instruction>> moves = new LinkedHashMap<>();
+        for (Signed<Instruction> signed : recover.moves()) {
+            if (!(signed.statement().deed() instanceof Move move)) {
+                throw Operation.rejection("NotAllowed");
+            }
+            Operation.require(town.kit().isSigned(signed, Relay.class), "WrongSignature");
+            moves.put(move.phone().statement().right(), signed);
+        }
+        Set<AccountId> held = heldRights(addressee).stream().map(HeldRight::id).collect(Collectors.toSet());
+        Operation.require(moves.keySet().equals(held), "RightsChanged");
+
+        List<Relay> calls = moves.values().stream().map(Relay::new).toList();
+        town.kit()
+                .devices()
+                .recover(
+                        request,
+                        handsets.holderOf(addressee),
+                        request.caller(),
+                        deviceOf(addressee, recover.phone()),
+                        calls.stream().limit(MOVES_PER_TRANSACTION).toArray(Call<?>[]::new));
+        try {
+            request.callEach(calls.stream().skip(MOVES_PER_TRANSACTION).toList());
+        } finally {
+            blockCardsExcept(addressee, moves.values(), request);
+        }
+    }
+
+    /** The old phone may have linked another right meanwhile, or a move may have reverted. */
+    private void blockCardsExcept(Addressee addressee, Collection<Signed<Instruction>> moves, Clerk clerk) {
+        Set<AccountId> moved = moves.stream()
+                .map(signed -> ((Move) signed.statement().deed()).phone().signer())
+                .collect(Collectors.toSet());
+        clerk.callEach(addressee.rights().stream()
+                .flatMap(right -> handsets.cardOf(addressee, right).stream())
+                .filter(card -> !moved.contains(card))
+                .map(BlockCard::new)
+                .toList());
+    }
+
+    private List<HeldRight> heldRights(Addressee addressee) {
+        return addressee.rights().stream()
+                .filter(right -> handsets.cardOf(addressee, right).isPresent())
+                .flatMap(right -> handsets.letterOf(addressee, right).stream()
+                        .map(letter -> new HeldRight(right, Handsets.keyPurposeOf(right, letter))))
+                .toList();
     }
 
     /** The contract accepts activations only from the service, which submits them only here, for the letter's current phone. */
     void link(LinkRights link, WriteRequest request) {
         Addressee addressee = town.beneficiary(request);
-        Version<Handset> handset = handsets.of(addressee.guardian().letter())
+        Version<DeviceLog> log = town.kit().devices().find(addressee.guardian().letter().hash())
                 .filter(version -> version.value().isActiveOn(request.caller()))
                 .orElseThrow(() -> Operation.rejection("NotAllowed"));
         List<Call<?>> calls = new ArrayList<>();
@@ -98,7 +154,7 @@ record Activation(Town town, Handsets handsets) {
             }
         }
         if (!calls.isEmpty()) {
-            calls.add(town.dossiers().whileCurrent(handset));
+            calls.add(town.dossiers().whileCurrent(log));
             request.callTogether(calls);
         }
     }
@@ -122,40 +178,33 @@ record Activation(Town town, Handsets handsets) {
         request.callTogether(deeds.instructions().stream().map(Relay::new).toList());
     }
 
-    void setPasskey(SetPasskey operation, WriteRequest request) {
-        Addressee addressee = town.beneficiary(request);
-        Operation.require(!town.households().isBeingErased(addressee.household()), "BeingErased");
-        int versions =
-                handsets.of(addressee.guardian().letter()).map(Version::number).orElse(0);
-        Operation.require(versions < MAX_VERSIONS, "TooManyPhones");
-        request.file(handsets.change(addressee, handset -> {
-            Operation.require(handset.isActiveOn(request.caller()), "NotAllowed");
-            return handset.with(operation.passkey());
-        }));
-    }
-
-    /** A passkey outlives a letter, so use the newest match. */
-    Optional<Bytes> sealedCode(AccountId key) {
-        return town.dossiers().lookup(Handset.BY_PASSKEY, key).stream()
-                .reduce((earlier, later) -> later)
-                .flatMap(handset -> handset.value().passkey())
-                .map(Passkey::sealedCode);
-    }
-
     CodeStanding standing(AccountId key) {
-        Handset handset = handsets.stateOf(bearerOf(key));
-        Optional<Instant> used = handset.phones().stream().map(Tenure::since).reduce((earlier, later) -> later);
+        Addressee addressee = bearerOf(key);
+        DeviceLog log = handsets.stateOf(addressee);
+        boolean isRecoverable = log.isRecoverableBy(key);
         return new CodeStanding(
-                used,
-                handset.isActiveOn(key),
-                handset.isBlocked(),
-                handset.sealedLetter().filter(seal -> handset.isActiveOn(key)));
+                log.views(),
+                isRecoverable,
+                log.isBlocked(),
+                log.backup().filter(seal -> isRecoverable || log.isActiveOn(key)),
+                isRecoverable ? heldRights(addressee) : List.of());
     }
 
     void reportTakeover(WriteRequest request) {
-        Addressee addressee = bearerOf(request.caller());
-        handsets.block(addressee, request);
-        new Complaints(town).openForLetter(addressee, request);
+        contest(bearerOf(request.caller()), request);
+    }
+
+    void contestSignedIn(ContestPhone contest, WriteRequest request) {
+        Addressee addressee = town.households().byParentBsn(request.resident().bsn()).stream()
+                .filter(own -> own.household().id().equals(contest.household()))
+                .findFirst()
+                .orElseThrow(() -> Operation.rejection("NotFound"));
+        contest(addressee, request);
+    }
+
+    private void contest(Addressee addressee, Clerk clerk) {
+        handsets.contest(addressee, clerk);
+        new Complaints(town).openForLetter(addressee, clerk);
     }
 
     private Addressee bearerOf(AccountId key) {

@@ -16,7 +16,6 @@ import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.examples.municipality.BankAccount;
-import org.tallystick.examples.municipality.Handset.Tenure;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
@@ -52,7 +51,7 @@ record BeneficiaryHistory(Town town, Handsets handsets) {
                 ids.size() > PAGE,
                 papers.stream().map(card -> paper(addressee, card)).toList(),
                 accountsOf(town, addressee.household().id()),
-                handsets.stateOf(addressee).phones().stream().map(Tenure::since).toList());
+                handsets.stateOf(addressee).views());
     }
 
     private <T> List<T> select(Addressee addressee, String sql, SqlTables.RowMapper<T> mapper) {

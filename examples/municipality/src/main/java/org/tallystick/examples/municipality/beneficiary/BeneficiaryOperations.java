@@ -1,5 +1,7 @@
 package org.tallystick.examples.municipality.beneficiary;
 
+import org.tallystick.model.Hash;
+import org.tallystick.application.DeviceLog.DeviceView;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -15,7 +17,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
-import org.tallystick.examples.municipality.Handset.Passkey;
+import org.tallystick.application.DeviceLog.Passkey;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -23,27 +25,39 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * Operations for a parent's phone. The phone derives its sign-in key and its per-entitlement keys from a recovery code. All
- * writes are idempotent.
+ * Operations for a parent's phone. The phone derives its sign-in key and its per-entitlement keys from a secret that never
+ * leaves it. Its recovery code is another secret, which can only replace the phone. All writes are idempotent.
  */
 public final class BeneficiaryOperations {
     /** The first character of a recovery code. */
     public static final char RECOVERY_KIND = 'R';
 
-    /** Binds a letter to the phone with this key, once, and stores a {@link SealedLetter}. Called with the letter's key. */
-    public record UseLetter(
-            AccountId phone, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) implements Operation.Write<Void> {}
+    /** The maximum number of entitlements on one phone. */
+    public static final int MAX_RIGHTS = 500;
+
+    /**
+     * The public part of a new phone.
+     *
+     * @param key its sign-in key
+     * @param recoveryKey the account of its recovery code
+     * @param sealedLetter a {@link SealedLetter}
+     */
+    public record NewPhone(AccountId key, AccountId recoveryKey, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) {}
+
+    /** Binds a letter to a phone, once, and announces that phone. Called with the letter's key. */
+    public record UseLetter(NewPhone phone) implements Operation.Write<Void> {}
 
     /** Relays an {@code Activate}, signed with the letter's key, for entitlements without a card. Called by the letter's phone. */
     public record LinkRights(
             @MaxItems(Clerk.MAX_BATCH_CALLS) List<Signed<Instruction>> activations) implements Operation.Write<Void> {}
 
     /**
-     * Transfers the letter to the phone with this key, which then relays a {@code Move} per entitlement. Called with the old
-     * phone's key.
+     * Replaces the letter's phone, and announces the new one. Called with the key of the active phone's recovery code.
+     *
+     * @param moves a {@code Move}, signed with the letter's key, for exactly the {@link CodeStanding#rights}
      */
-    public record MovePhone(
-            AccountId phone, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) implements Operation.Write<Void> {}
+    public record RecoverPhone(NewPhone phone, @MaxItems(MAX_RIGHTS) List<Signed<Instruction>> moves)
+            implements Operation.Write<Void> {}
 
     /** Atomically relays instructions signed with the caller's entitlement keys. Claims have a separate operation. */
     public record RelayDeeds(
@@ -55,21 +69,41 @@ public final class BeneficiaryOperations {
     /** Returns the encrypted recovery code. Called with the passkey's key. */
     public record SealedRecoveryCode() implements Operation.Read<Bytes> {}
 
-    /** Returns a letter's status. Called with the letter's key, or that of any of its current or former phones. */
+    /** Returns a letter's status. Called with any key that {@link Handsets#byAnyCode} finds. */
     public record LetterStanding() implements Operation.Read<CodeStanding> {}
 
     /**
-     * The status disclosed to someone who presents an old code.
+     * The status disclosed to someone who presents a code.
      *
-     * @param used when the letter was last activated on a phone
-     * @param isOwn whether the caller is the active phone
-     * @param sealedLetter present only for the active phone
+     * @param phones of the parent's present letter, oldest first
+     * @param isRecoverable whether the code is the active phone's recovery code
+     * @param sealedLetter present only for the active phone and its recovery code
+     * @param rights those that a recovery must move; only for that recovery code
      */
     public record CodeStanding(
-            Optional<Instant> used, boolean isOwn, boolean isBlocked, Optional<Bytes> sealedLetter) {}
+            List<DeviceView> phones,
+            boolean isRecoverable,
+            boolean isBlocked,
+            Optional<Bytes> sealedLetter,
+            List<HeldRight> rights) {}
+
+    /** An entitlement for which the active phone has a key; see {@link OwnRight#keyPurpose}. */
+    public record HeldRight(AccountId id, String keyPurpose) {}
 
     /** Immediately blocks the letter and its phone, and opens a complaint. Accepts the same keys as {@link LetterStanding}. */
     public record ReportTakeover() implements Operation.Write<Void> {}
+
+    /** Like {@link ReportTakeover}, for a signed-in resident who is a parent in this household. */
+    public record ContestPhone(Hash household) implements Operation.Write<Void> {}
+
+    /** Returns the phones of the signed-in resident, for each household in which she is a parent. */
+    public record MyPhones() implements Operation.Read<List<ParentPhones>> {}
+
+    /** Returns the phones of each parent of a household to an officer. */
+    public record PhonesOf(Hash household) implements Operation.Read<List<ParentPhones>> {}
+
+    /** The phones of a parent's present letter, oldest first. */
+    public record ParentPhones(Hash household, String name, boolean isBlocked, List<DeviceView> phones) {}
 
     /** The members for whom the caller acts, with their rights. */
     public record MyFamily() implements Operation.Read<OwnFamily> {}
@@ -100,7 +134,7 @@ public final class BeneficiaryOperations {
      *
      * @param free the balance the phone can spend, excluding amounts issued on paper
      * @param awaited refunds that a shop has yet to cover
-     * @param keyPurpose used with the recovery code to derive the phone's key for this right; empty if the parent's letter does
+     * @param keyPurpose used with the phone's secret to derive the phone's key for this right; empty if the parent's letter does
      *     not unlock it
      * @param card the key of the parent's phone; empty before the right is linked and after the key is blocked
      */
@@ -133,7 +167,7 @@ public final class BeneficiaryOperations {
             boolean hasMore,
             List<OwnPaper> papers,
             List<AccountChange> accounts,
-            List<Instant> phones) {}
+            List<DeviceView> phones) {}
 
     /**
      * A payment in a shop.

@@ -1,16 +1,22 @@
 package org.tallystick.examples.municipality.beneficiary;
 
+import org.tallystick.model.AccountId;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Households;
+import org.tallystick.application.ResidentDevices;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ContestPhone;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyPhones;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.PhonesOf;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import java.util.List;
 import org.tallystick.application.Access;
 import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
-import org.tallystick.examples.municipality.Handset;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MovePhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyHistory;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RelayDeeds;
@@ -27,12 +33,8 @@ public final class BeneficiaryPart {
 
     private BeneficiaryPart() {}
 
-    /** Registers the dossier kind on both nodes, and the operations on the town's node. */
+    /** Registers the operations on the town's node. */
     public static void install(Town town, Definition application) {
-        application.keep(Kind.of(Handset.class)
-                .with(Handset.BY_HOUSEHOLD)
-                .with(Handset.BY_PHONE)
-                .with(Handset.BY_PASSKEY));
         if (!town.isOperator()) {
             return;
         }
@@ -44,21 +46,35 @@ public final class BeneficiaryPart {
         Access phones =
                 Access.of(key -> town.households().byHandset(key).isPresent()).rateLimitPerKey(Town.WRITES_PER_MINUTE);
         application.act(UseLetter.class, codes, activation::useLetter);
-        application.act(MovePhone.class, codes, activation::move);
+        application.act(RecoverPhone.class, codes, activation::recover);
         application.act(ReportTakeover.class, codes, (report, request) -> activation.reportTakeover(request));
         application.read(LetterStanding.class, codes, (query, request) -> activation.standing(request.caller()));
         application.act(LinkRights.class, phones, activation::link);
         application.act(RelayDeeds.class, phones, activation::relay);
-        application.act(SetPasskey.class, phones, activation::setPasskey);
+        ResidentDevices devices = town.kit().devices();
+        application.act(
+                SetPasskey.class, phones, (set, request) -> devices.setPasskey(request, request.caller(), set.passkey()));
         application.read(
                 SealedRecoveryCode.class,
-                Access.of(key -> activation.sealedCode(key).isPresent()),
+                Access.of(key -> devices.sealedCode(key).isPresent()),
                 (query, request) ->
-                        activation.sealedCode(request.caller()).orElseThrow(() -> Operation.rejection("NotAllowed")));
+                        devices.sealedCode(request.caller()).orElseThrow(() -> Operation.rejection("NotAllowed")));
+        application.act(
+                ContestPhone.class,
+                Access.resident().rateLimitPerKey(Town.WRITES_PER_MINUTE),
+                activation::contestSignedIn);
 
         BeneficiaryViews views = new BeneficiaryViews(town, handsets);
         application.read(
                 MyFamily.class, town.beneficiaries(), (query, request) -> views.family(town.beneficiary(request)));
+        application.read(
+                MyPhones.class,
+                Access.resident(),
+                (query, request) -> views.phones(town.households().byParentBsn(request.resident().bsn())));
+        application.read(
+                PhonesOf.class,
+                Town.OFFICERS,
+                (query, request) -> views.phones(Households.addressees(town.dossiers().get(query.household(), Household.class)).toList()));
         BeneficiaryHistory history = new BeneficiaryHistory(town, handsets);
         application.read(
                 MyHistory.class,
@@ -66,9 +82,11 @@ public final class BeneficiaryPart {
                 (query, request) -> history.of(town.beneficiary(request), query.page()));
     }
 
-    /** The dossiers that are erased with a household. */
+    /** The dossiers that are erased with a household: the mailboxes of its phones. */
     public static List<Hash> ofHousehold(Town town, Hash household) {
-        return town.dossiers().lookup(Handset.BY_HOUSEHOLD, household).stream()
+        return town.kit().devices().ofOwner(household).stream()
+                .map(log -> town.households().mailRecipientOf(new AccountId(log.credential())))
+                .flatMap(recipient -> town.kit().notifications().find(recipient).stream())
                 .map(Version::id)
                 .toList();
     }

@@ -1,5 +1,7 @@
 package org.tallystick.examples.municipality.beneficiary;
 
+import org.tallystick.application.DeviceLog;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ParentPhones;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,6 +47,15 @@ record BeneficiaryViews(Town town, Handsets handsets) {
                 members);
     }
 
+    List<ParentPhones> phones(List<Addressee> addressees) {
+        return addressees.stream()
+                .map(addressee -> {
+                    DeviceLog log = handsets.stateOf(addressee);
+                    return new ParentPhones(log.owner(), addressee.guardian().name(), log.isBlocked(), log.views());
+                })
+                .toList();
+    }
+
     private Optional<OwnRight> right(Addressee addressee, AccountId id) {
         return town.kit().query(new RightOf(id)).map(right -> {
             SchemeView view = town.schemes().get(right.scheme());
@@ -65,8 +76,7 @@ record BeneficiaryViews(Town town, Handsets handsets) {
                     rules.quantity(right.free()),
                     rules.quantity(right.onPaper()),
                     rules.quantity(view.hasEnded() ? Amount.ZERO : awaited(id)),
-                    // Keys cannot be reused, so each letter for an entitlement needs a new one.
-                    letter.map(known -> id.hash().toHex() + " " + known.order().toHex()),
+letter.map(known -> Handsets.keyPurposeOf(id, known)),
                     letter.flatMap(Letter::phone));
         });
     }

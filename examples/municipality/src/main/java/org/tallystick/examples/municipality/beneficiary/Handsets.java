@@ -1,59 +1,125 @@
 package org.tallystick.examples.municipality.beneficiary;
 
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.tallystick.application.Clerk;
-import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.DeviceLog;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.ResidentDevices;
+import org.tallystick.application.ResidentDevices.CredentialHolder;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
-import org.tallystick.crypto.Sha256;
-import org.tallystick.examples.municipality.Handset;
+import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Reads and updates the activation state of letters. Thread-safe; methods block. */
+/**
+ * The parents' phones, as {@link ResidentDevices}: a letter is the credential, and its household the owner. Thread-safe; methods
+ * block.
+ */
 public record Handsets(Town town) {
-    /** Returns a letter's dossier, or empty if the letter is unused. */
-    public Optional<Version<Handset>> of(AccountId letter) {
-        return town.dossiers().find(idOf(letter), Handset.class);
+    private static final String ROUTE = "holder";
+
+    /** Returns the devices of a parent's present letter. */
+    public DeviceLog stateOf(Addressee addressee) {
+        Hash letter = addressee.guardian().letter().hash();
+        return town.kit()
+                .devices()
+                .find(letter)
+                .map(Version::value)
+                .orElseGet(() -> DeviceLog.unused(letter, addressee.household().id()));
     }
 
-    /** Returns the letter's state, defaulting to unused. */
-    public Handset stateOf(Addressee addressee) {
-        return of(addressee.guardian().letter()).map(Version::value).orElseGet(() -> unused(addressee));
+    CredentialHolder holderOf(Addressee addressee) {
+        Guardian guardian = addressee.guardian();
+        Address address =
+                guardian.address().orElse(addressee.household().value().address());
+        return new CredentialHolder(
+                guardian.letter().hash(),
+                addressee.household().id(),
+                town.households().mailRecipientsOf(addressee),
+                List.of(
+                        guardian.name(),
+                        address.street() + " " + address.number(),
+                        address.postcode() + " " + address.place()),
+                ROUTE);
     }
 
-    /** Returns an optimistic update of a letter's dossier, which fails after a concurrent change. */
-    Edit<Handset> change(Addressee addressee, Function<Handset, Handset> change) {
-        AccountId letter = addressee.guardian().letter();
-        return of(letter)
-                .map(version -> version.revise(change.apply(version.value())))
-                .orElseGet(() -> Edit.create(idOf(letter), change.apply(unused(addressee))));
-    }
-
-    /** Finds the parent by letter key, or by the key of any phone the letter has been activated on. */
+    /**
+     * Finds the parent whose phone a key may contest: the key of the letter, or of any of its phones, recovery codes and notices.
+     * The keys of a replaced letter count until the household's next contest, so a thief cannot block every new letter.
+     */
     public Optional<Addressee> byAnyCode(AccountId key) {
         return new Printings(town)
                 .addresseeOf(key)
-                .or(() -> town.dossiers().lookup(Handset.BY_PHONE, key).stream()
-                        .flatMap(handset ->
-                                town.households().byLetter(handset.value().letter()).stream())
-                        .findFirst());
+                .or(() -> town.kit()
+                        .devices()
+                        .byKey(key)
+                        .flatMap(log -> town.households()
+                                .byLetter(new AccountId(log.credential()))
+                                .or(() -> isSpent(log) ? Optional.empty() : successorOf(log))));
+    }
+
+    private boolean isSpent(DeviceLog replaced) {
+        return town.kit().devices().ofOwner(replaced.owner()).stream()
+                .flatMap(log -> log.contested().stream())
+                .anyMatch(at -> !at.isBefore(replaced.activated().orElseThrow()));
+    }
+
+    /** The parent whose letter has taken the place of a replaced one. */
+    private Optional<Addressee> successorOf(DeviceLog replaced) {
+        AccountId letter = new AccountId(replaced.credential());
+        List<Version<Household>> versions = town.dossiers().history(replaced.owner(), Household.class);
+        return versions.stream()
+                .map(version -> lettersOf(version.value()))
+                .filter(letters -> letters.contains(letter))
+                .findFirst()
+                .flatMap(before -> {
+                    Parent parent = Parent.values()[before.indexOf(letter)];
+                    return versions.get(0)
+                            .value()
+                            .guardian(parent)
+                            .filter(guardian -> !before.contains(guardian.letter()))
+                            .map(guardian -> new Addressee(versions.get(0), parent));
+                });
+    }
+
+    /** Returns whether a parent's letter has taken the place of another. */
+    boolean isReplacement(Addressee addressee) {
+        List<AccountId> present = lettersOf(addressee.household().value());
+        return town.dossiers().history(addressee.household().id(), Household.class).stream()
+                .flatMap(version -> version.value().guardian(addressee.parent()).stream())
+                .anyMatch(earlier -> !present.contains(earlier.letter()));
+    }
+
+    private static List<AccountId> lettersOf(Household household) {
+        return household.parents().stream().map(Guardian::letter).toList();
     }
 
     /** Immediately revokes a parent's letter and phone, including for entitlements granted later. Idempotent. */
     public void block(Addressee addressee, Clerk clerk) {
+        DeviceLog log = stateOf(addressee);
+        revokeAround(addressee, clerk, () -> town.kit().devices().block(clerk, log.credential(), log.owner()));
+    }
+
+    /** Like {@link #block}, when the parent reports that the phone is not hers. */
+    void contest(Addressee addressee, Clerk clerk) {
+        DeviceLog log = stateOf(addressee);
+        revokeAround(addressee, clerk, () -> town.kit().devices().contest(clerk, log.credential(), log.owner()));
+    }
+
+    private void revokeAround(Addressee addressee, Clerk clerk, Runnable filing) {
         revoke(addressee, clerk);
-        if (!stateOf(addressee).isBlocked() && !town.households().isBeingErased(addressee.household())) {
-            clerk.file(change(addressee, Handset::blocked));
-            revoke(addressee, clerk); // a right may have been granted and opened meanwhile
-        }
+        filing.run();
+        revoke(addressee, clerk); // a right may have been granted and opened meanwhile
     }
 
     private void revoke(Addressee addressee, Clerk clerk) {
@@ -68,12 +134,15 @@ public record Handsets(Town town) {
         return town.kit().query(new LetterOf(right, addressee.parent()));
     }
 
-    /** Letter ids are random, so no secret is needed, and a letter stays blocked if the service key changes. */
-    private static Hash idOf(AccountId letter) {
-        return Sha256.hash(Bytes.utf8("handset " + letter.hash().toHex()));
+    /** Keys cannot be reused, so each letter for an entitlement needs a new one. */
+    static String keyPurposeOf(AccountId right, Letter letter) {
+        return right.hash().toHex() + " " + letter.order().toHex();
     }
 
-    private static Handset unused(Addressee addressee) {
-        return Handset.unused(addressee.household().id(), addressee.guardian().letter());
+    /** Returns the active card of the parent's phone for a right. */
+    Optional<AccountId> cardOf(Addressee addressee, AccountId right) {
+        return letterOf(addressee, right)
+                .flatMap(Letter::phone)
+                .filter(card -> town.households().phoneCard(card).isPresent());
     }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.letters;
 
+import org.tallystick.application.DeviceLog;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,6 @@ import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
-import org.tallystick.examples.municipality.Handset;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
@@ -69,7 +69,7 @@ record Decisions(Town town) {
 
     /** Builds an envelope without a code. Returns empty if there is nothing to announce or the letter is blocked. */
     Optional<Envelope> envelopeFor(Addressee addressee) {
-        Handset handset = new Handsets(town).stateOf(addressee);
+        DeviceLog handset = new Handsets(town).stateOf(addressee);
         if (handset.isBlocked()
                 || town.households().isBeingErased(addressee.household())
                 || rightsOf(addressee).isEmpty()) {
@@ -85,8 +85,8 @@ record Decisions(Town town) {
                         .stream())
                 .sorted()
                 .collect(Collectors.joining(" "));
-        Hash decision = town.kit().secret("decision " + handset.letter().hash().toHex() + " " + grants);
-        return Optional.of(new Envelope(addressee.household().id(), handset.letter(), decision, Optional.empty()));
+        Hash decision = town.kit().secret("decision " + addressee.guardian().letter().hash().toHex() + " " + grants);
+        return Optional.of(new Envelope(addressee.household().id(), addressee.guardian().letter(), decision, Optional.empty()));
     }
 
     /** Returns the parent's rights in schemes that have not ended for which this code is not registered on-chain. */

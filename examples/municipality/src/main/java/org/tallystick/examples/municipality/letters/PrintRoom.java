@@ -1,11 +1,11 @@
 package org.tallystick.examples.municipality.letters;
 
+import org.tallystick.application.DeviceLog;
 import java.util.List;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.examples.municipality.Handset;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.PrintRun;
 import org.tallystick.examples.municipality.PrintRun.Notices;
@@ -35,11 +35,11 @@ record PrintRoom(Town town, Decisions decisions, Printings printings) {
     List<ParentLetter> lettersOf(Hash household) {
         return Decisions.addressees(town.dossiers().get(household, Household.class))
                 .map(addressee -> {
-                    Handset handset = new Handsets(town).stateOf(addressee);
+                    DeviceLog handset = new Handsets(town).stateOf(addressee);
                     return new ParentLetter(
                             addressee.parent(),
                             addressee.guardian().name(),
-                            printings.seenBy(handset.letter()),
+                            printings.seenBy(addressee.guardian().letter()),
                             handset.activated(),
                             handset.isBlocked());
                 })

@@ -33,12 +33,13 @@ record BeneficiaryRules(EntitlementTables tables, CardRules cards, BookingRules 
         if (deed instanceof Activate activate) {
             cards.activate(context, signer, activate.phone());
             return;
+        } else if (deed instanceof Move move) {
+            cards.move(context, signer, move.phone());
+            return;
         }
         Card phone = tables.activeCard(context, signer);
         require(phone.medium() == Medium.PHONE, new WrongMedium()); // printed keys are visible to every shop
-        if (deed instanceof Move move) {
-            cards.move(context, signer, move.phone());
-        } else if (deed instanceof ReportLost lost) {
+        if (deed instanceof ReportLost lost) {
             Card card = tables.card(context, lost.card());
             require(card.right().equals(phone.right()), new NoRight());
             require(card.medium() != Medium.PHONE || lost.card().equals(signer), new WrongMedium());

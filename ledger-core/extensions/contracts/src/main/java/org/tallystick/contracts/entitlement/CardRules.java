@@ -25,7 +25,6 @@ import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterId;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
-import org.tallystick.contracts.entitlement.RightRecords.NoRight;
 import org.tallystick.contracts.entitlement.RightRecords.NotEnoughLeft;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.Pin;
@@ -117,11 +116,17 @@ record CardRules(EntitlementTables tables, Authority authority) {
         context.emit(new Activated(scheme, right, parent, phone.signer()));
     }
 
-    /** Replaces an active phone. The caller must have verified its signature. */
-    void move(CallContext context, AccountId old, Signed<Possession> phone) throws ContractRevert {
+    /** Like {@link #activate}, for a letter whose phone is active. A blocked phone cannot be replaced. */
+    void move(CallContext context, AccountId letterKey, Signed<Possession> phone) throws ContractRevert {
         AccountId right = phone.statement().right();
-        Parent parent = parentWith(context, right, letter -> letter.phone().equals(Optional.of(old)))
-                .orElseThrow(() -> new ContractRevert(new NoRight()));
+        Parent parent = parentWith(context, right, letter -> letter.key().equals(letterKey))
+                .orElseThrow(() -> new ContractRevert(new WrongLetter()));
+        authority.clerk(context, tables.right(context, right).scheme().name(), Amount.ZERO);
+        AccountId old = tables.letters()
+                .get(context, new LetterId(right, parent))
+                .flatMap(Letter::phone)
+                .orElseThrow(() -> new ContractRevert(new WrongLetter()));
+        tables.activeCard(context, old);
         bindPhone(context, new LetterId(right, parent), phone);
         deactivate(context, old, CardState.MOVED);
     }

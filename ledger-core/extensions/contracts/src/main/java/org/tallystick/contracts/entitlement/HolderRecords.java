@@ -21,13 +21,16 @@ import org.tallystick.model.Hash;
 public final class HolderRecords {
     private HolderRecords() {}
 
-    /** A beneficiary's action. A letter's key signs {@link Activate}; an active phone of the right signs all others. */
+    /** A beneficiary's action. A letter's key signs {@link Activate} and {@link Move}; an active phone of the right signs all others. */
     public sealed interface Deed {}
 
     /** Activates a phone with a letter, once. Only a clerk can relay this. */
     public record Activate(Signed<Possession> phone) implements Deed {}
 
-    /** Transfers the phone's access to a new key, and deactivates the old one. */
+    /**
+     * Replaces the letter's active phone, and deactivates the old key. Only a clerk can relay this, so that the service learns of
+     * every new key. The old phone takes no part: it may be lost.
+     */
     public record Move(Signed<Possession> phone) implements Deed {}
 
     /** Permanently blocks a coupon or PIN card of the same right, or the signing phone itself; never the other parent's phone. */

@@ -62,10 +62,21 @@ class BeneficiaryRulesTest extends EntitlementFixture {
     @Test
     void aPhoneThatHasMovedStopsWorking() throws Exception {
         AccountId next = harness.account("next phone");
-        instruct(phone, new Move(possession(next, child, Medium.PHONE)));
+        instruct(letter, new Move(possession(next, child, Medium.PHONE)));
         assertReverts(new CardUnusable(CardState.MOVED), () -> pay(100));
         assertReverts(new CardUnusable(CardState.MOVED), () -> instruct(phone, new ReportLost(next)));
         pay(next, shop, Mode.EXACT, Product.ANY, 100);
+    }
+
+    @Test
+    void aMoveNeedsTheLetterAndTheServiceAndNeverUndoesABlock() throws Exception {
+        Move move = new Move(possession(thirdParty, child, Medium.PHONE));
+        assertReverts(new WrongLetter(), () -> instruct(phone, move));
+        assertReverts(new WrongLetter(), () -> instruct(clerk, move));
+        Relay relay = new Relay(harness.sign(letter, new Instruction(move, nextNumber(), soon())));
+        assertNeedsRole(Entitlement.CLERK, () -> harness.call(shop, relay));
+        instruct(phone, new ReportLost(phone));
+        assertReverts(new CardUnusable(CardState.BLOCKED), () -> harness.call(clerk, relay));
     }
 
     @Test
@@ -73,7 +84,8 @@ class BeneficiaryRulesTest extends EntitlementFixture {
         AccountId neighbour = beneficiary("neighbour", SCHEME, cents(100));
         AccountId coupon = coupon("coupon", 100);
         PaymentId reserved = reserve(100);
-        assertReverts(new NoRight(), () -> instruct(neighbour, new Move(possession(thirdParty, child, Medium.PHONE))));
+        assertReverts(
+                new WrongLetter(), () -> instruct(neighbour, new Move(possession(thirdParty, child, Medium.PHONE))));
         assertReverts(new NoRight(), () -> instruct(neighbour, new ReportLost(coupon)));
         assertReverts(new NoPayment(), () -> instruct(neighbour, new Collect(reserved)));
         assertReverts(new NoPayment(), () -> instruct(neighbour, new Withdraw(reserved)));

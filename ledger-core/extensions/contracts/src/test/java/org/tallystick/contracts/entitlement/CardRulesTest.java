@@ -74,14 +74,14 @@ class CardRulesTest extends EntitlementFixture {
         Signed<Possession> forged =
                 new Signed<>(own.ledger(), own.contract(), own.statement(), thirdParty, own.signatures());
         StatementRejected foreign = new StatementRejected(StatementRejected.Cause.FOREIGN_KEY);
-        assertReverts(foreign, () -> instruct(phone, new Move(forged)));
+        assertReverts(foreign, () -> instruct(letter, new Move(forged)));
         assertReverts(foreign, () -> order(new IssueCoupon(forged, cents(100))));
 
         AccountId neighbour = beneficiary("neighbour", SCHEME, cents(100));
         for (AccountId willing : List.of(shop, neighbour, letter)) {
             assertReverts(
                     new AccountInUse(willing),
-                    () -> instruct(phone, new Move(possession(willing, child, Medium.PHONE))));
+                    () -> instruct(letter, new Move(possession(willing, child, Medium.PHONE))));
         }
         assertReverts(
                 new WrongMedium(),

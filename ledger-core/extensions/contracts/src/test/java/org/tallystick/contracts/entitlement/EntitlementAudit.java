@@ -105,10 +105,9 @@ record EntitlementAudit(
         }
         boolean isFromLetter = before.letters().entrySet().stream()
                 .anyMatch(letter -> letter.getKey().right().equals(card.right())
-                        && letter.getValue().phone().isEmpty()
                         && statement(letter.getValue().key(), Instruction.class).isPresent());
-        assertThat(isFromLetter || deedOf(card.right()).isPresent())
-                .as("a holder has made the card")
+        assertThat(isFromLetter && sender.equals(cast.clerk))
+                .as("a letter and the service have made the card")
                 .isTrue();
         assertThat(statement(account, Possession.class).map(Possession::right)).contains(card.right());
         assertThat(card.medium()).isEqualTo(Medium.PHONE);

@@ -238,7 +238,7 @@ final class EntitlementCallGenerator {
         } else if (statement instanceof PinCheck) {
             return cast.pinKey;
         }
-        return aim == Activate.class ? scene.letter : scene.card;
+        return aim == Activate.class || aim == Move.class ? scene.letter : scene.card;
     }
 
     private <T> T pick(List<T> all) {

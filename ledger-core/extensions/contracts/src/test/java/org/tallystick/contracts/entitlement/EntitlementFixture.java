@@ -18,6 +18,7 @@ import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.Confirm;
@@ -183,7 +184,7 @@ abstract class EntitlementFixture {
 
     /** A third party relays what a key has signed; the service relays activations. */
     void instruct(AccountId key, Deed deed) throws ContractRevert {
-        AccountId sender = deed instanceof Activate ? clerk : thirdParty;
+        AccountId sender = deed instanceof Activate || deed instanceof Move ? clerk : thirdParty;
         harness.call(sender, new Relay(harness.sign(key, new Instruction(deed, nextNumber(), soon()))));
     }
 

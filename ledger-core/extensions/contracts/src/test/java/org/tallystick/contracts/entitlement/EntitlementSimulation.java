@@ -21,6 +21,7 @@ import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Claim;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
 import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
 import org.tallystick.contracts.entitlement.PaymentRecords.ApproveClaim;
@@ -93,6 +94,7 @@ final class EntitlementSimulation {
             RevokeLetter.class,
             BlockCard.class,
             Activate.class,
+            Move.class,
             ApproveClaim.class,
             NoteDebit.class,
             Confirm.class,

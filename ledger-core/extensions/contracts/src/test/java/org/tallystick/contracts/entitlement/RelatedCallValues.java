@@ -8,6 +8,7 @@ import java.util.function.BiPredicate;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Collect;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
+import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Withdraw;
 import org.tallystick.contracts.entitlement.PaymentRecords.ApproveClaim;
 import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
@@ -83,16 +84,16 @@ final class RelatedCallValues {
         Optional<Sale> sale = Optional.ofNullable(books.payments().get(payment))
                 .map(Payment::sale)
                 .filter(any -> isAboutPayment(aim));
-        Optional<LetterId> unused =
-                pick(books.letters(), (id, found) -> found.phone().isEmpty());
-        letter = unused.map(id -> books.letters().get(id).key()).orElse(cast.outsider);
+        Optional<LetterId> suitable =
+                pick(books.letters(), (id, found) -> found.phone().isPresent() == (aim == Move.class));
+        letter = suitable.map(id -> books.letters().get(id).key()).orElse(cast.outsider);
         card = pick(
                         books.cards(),
                         (id, found) -> suits(aim, found)
                                 && sale.stream().allMatch(own -> own.right().equals(found.right())))
                 .orElse(cast.outsider);
         Optional<Card> known = Optional.ofNullable(books.cards().get(card));
-        right = unused.filter(any -> aim == Activate.class)
+        right = suitable.filter(any -> aim == Activate.class || aim == Move.class)
                 .map(LetterId::right)
                 .or(() -> sale.map(Sale::right))
                 .or(() -> known.filter(any -> aim != UnblockRight.class).map(Card::right))

@@ -77,7 +77,7 @@ class RightRulesTest extends EntitlementFixture {
     void aBlockSurvivesAllBeneficiaryActionsAndACorrection() throws Exception {
         harness.call(clerk, new BlockRight(child));
         AccountId next = harness.account("next phone");
-        instruct(phone, new Move(possession(next, child, Medium.PHONE)));
+        instruct(letter, new Move(possession(next, child, Medium.PHONE)));
         order(new Correct(child, cents(25_000), Ground.MISTAKE));
         assertReverts(new Blocked(), () -> pay(next, shop, Mode.EXACT, Product.ANY, 100));
         assertReverts(new Blocked(), () -> instruct(next, new Claim(hash("bill"), Product.ANY, cents(100))));
@@ -101,7 +101,7 @@ class RightRulesTest extends EntitlementFixture {
 
     @Test
     void revokingALetterReachesAThiefWhoHasMovedToAnotherKey() throws Exception {
-        instruct(phone, new Move(possession(thirdParty, child, Medium.PHONE)));
+        instruct(letter, new Move(possession(thirdParty, child, Medium.PHONE)));
         harness.call(clerk, new RevokeLetter(child, Parent.FIRST));
         assertReverts(new CardUnusable(CardState.BLOCKED), () -> pay(thirdParty, shop, Mode.EXACT, Product.ANY, 100));
         assertReverts(new WrongLetter(), () -> instruct(letter, new Activate(possession(pinKey, child, Medium.PHONE))));

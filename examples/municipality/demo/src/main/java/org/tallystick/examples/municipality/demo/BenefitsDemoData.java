@@ -227,7 +227,7 @@ public final class BenefitsDemoData {
     private boolean isUnused(PrintedCode code) {
         try {
             CodeStanding standing = town.client(LetterKeys.signInKey(code)).call(new LetterStanding());
-            return standing.used().isEmpty() && !standing.isBlocked();
+            return standing.phones().isEmpty() && !standing.isBlocked();
         } catch (OperationRejectedException unknown) {
             return false;
         }

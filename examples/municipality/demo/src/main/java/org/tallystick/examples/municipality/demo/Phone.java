@@ -1,5 +1,9 @@
 package org.tallystick.examples.municipality.demo;
 
+import org.tallystick.application.Operation;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.CodeStanding;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.NewPhone;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -34,7 +38,6 @@ import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MovePhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnFamily;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnRight;
@@ -58,28 +61,37 @@ public final class Phone {
 
     private final DemoTown town;
     private final PrintedCode recoveryCode;
+    private final PrintedCode secret;
     private final ApplicationClient client;
     private final Map<AccountId, PrivateKey> keys = new ConcurrentHashMap<>();
 
-    /** Creates a phone with a recovery code, without sending any request. */
-    public Phone(DemoTown town, PrintedCode recoveryCode) {
+    /** The secret is derived with a key of the demo, so that a restart finds the same phone. A browser's is random. */
+    private Phone(DemoTown town, PrintedCode recoveryCode) {
         this.town = town;
         this.recoveryCode = recoveryCode;
-        this.client = town.client(recoveryCode.key(""));
+        this.secret = PrintedCode.of('D', derive(town, recoveryCode));
+        this.client = town.client(secret.key(""));
+    }
+
+    private static Hash derive(DemoTown town, PrintedCode code) {
+        return Sha256.hash(town.key("phones").sign(Bytes.utf8(code.text()).toArray()));
+    }
+
+    private NewPhone describe(PrintedCode letter) {
+        AccountId recoveryKey = AccountCodec.idOf(recoveryCode.key("").publicKey());
+        return new NewPhone(client.account(), recoveryKey, SealedLetter.seal(letter, recoveryCode));
     }
 
     /** Activates a letter and links all its rights. Idempotent, since the recovery code is derived from the letter. */
     public static Phone activate(DemoTown town, PrintedCode letter) {
-        Hash secret =
-                Sha256.hash(town.key("phones").sign(Bytes.utf8(letter.text()).toArray()));
-        return activate(town, letter, PrintedCode.of(BeneficiaryOperations.RECOVERY_KIND, secret));
+        return activate(town, letter, PrintedCode.of(BeneficiaryOperations.RECOVERY_KIND, derive(town, letter)));
     }
 
     /** Activates a letter on a phone with the given recovery code. */
     public static Phone activate(DemoTown town, PrintedCode letter, PrintedCode recoveryCode) {
         Phone phone = new Phone(town, recoveryCode);
         town.client(LetterKeys.signInKey(letter))
-                .call(new UseLetter(phone.client.account(), SealedLetter.seal(letter, recoveryCode)));
+                .call(new UseLetter(phone.describe(letter)));
         phone.link(() -> letter);
         return phone;
     }
@@ -129,7 +141,7 @@ public final class Phone {
                 .filter(right -> right.keyPurpose().isPresent())
                 .toList();
         rights.forEach(right ->
-                keys.put(right.id(), recoveryCode.key(right.keyPurpose().orElseThrow())));
+                keys.put(right.id(), secret.key(right.keyPurpose().orElseThrow())));
         return rights;
     }
 
@@ -143,15 +155,27 @@ public final class Phone {
 
     /** Migrates to a new phone. This one stops working. */
     public Phone moveToNewPhone() {
+        return recover(town, recoveryCode);
+    }
+
+    /** Enters a recovery code on a new phone. */
+    public static Phone recover(DemoTown town, PrintedCode recoveryCode) {
         Phone next = new Phone(town, PrintedCode.random(BeneficiaryOperations.RECOVERY_KIND));
-        List<OwnRight> linked =
-                openRights().stream().filter(right -> right.card().isPresent()).toList();
-        client.call(new MovePhone(next.client.account(), SealedLetter.seal(letter(), next.recoveryCode)));
-        next.link();
-        next.client.call(new RelayDeeds(linked.stream()
-                .map(right -> instruct(right.id(), new Move(next.possession(right.id()))))
-                .toList()));
+        town.client(recoveryCode.key("")).call(next.recoveryWith(recoveryCode));
         return next;
+    }
+
+    private RecoverPhone recoveryWith(PrintedCode oldCode) {
+        CodeStanding standing = town.client(oldCode.key("")).call(new LetterStanding());
+        PrintedCode letter = standing.sealedLetter()
+                .flatMap(seal -> SealedLetter.open(seal, oldCode))
+                .orElseThrow(() -> Operation.rejection("OldCode"));
+        standing.rights().forEach(right -> keys.put(right.id(), secret.key(right.keyPurpose())));
+        return new RecoverPhone(
+                describe(letter),
+                standing.rights().stream()
+                        .map(right -> sign(LetterKeys.signInKey(letter), instruction(new Move(possession(right.id())))))
+                        .toList());
     }
 
     /** Signs a deed with the key of a right. */

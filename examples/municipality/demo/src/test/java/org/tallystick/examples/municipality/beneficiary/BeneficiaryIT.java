@@ -36,7 +36,6 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MovePhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyHistory;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnMember;
@@ -156,7 +155,7 @@ class BeneficiaryIT {
         rejected("UsedLetter", () -> Phone.activate(town, code, newRecoveryCode()));
         ApplicationClient parent = town.client(LetterKeys.signInKey(code));
         assertThat(parent.call(new LetterStanding()))
-                .matches(seen -> seen.used().isPresent() && seen.sealedLetter().isEmpty());
+                .matches(seen -> seen.phones().size() == 1 && seen.sealedLetter().isEmpty());
         rejected("NotAllowed", () -> parent.call(new MyFamily()));
         parent.call(new ReportTakeover());
         parent.call(new ReportTakeover());
@@ -182,15 +181,11 @@ class BeneficiaryIT {
         Phone old = Phone.activate(town, family.letter());
         PrivateKey oldKey = old.keyOf(family.right(scheme));
         assertThat(Phone.activate(town, family.letter()).family()).isEqualTo(old.family());
-        assertThat(new Phone(town, old.recoveryCode())
-                        .keyOf(family.right(scheme))
-                        .publicKey())
-                .isEqualTo(oldKey.publicKey());
 
         Phone next = old.moveToNewPhone();
         rejected("NotAllowed", old::family);
         rejected("NotAllowed", () -> town.client(oldKey).call(new MyFamily()));
-        rejected("OldCode", () -> old.client().call(new MovePhone(new AccountId(Secrets.random()), Bytes.utf8(""))));
+        rejected("OldCode", old::moveToNewPhone);
         assertThat(town.client(next.keyOf(family.right(scheme)))
                         .call(new MyHistory(0))
                         .phones())
@@ -203,7 +198,7 @@ class BeneficiaryIT {
         Phone stolen = Phone.activate(town, family.letter());
         Phone thief = stolen.moveToNewPhone().moveToNewPhone();
 
-        new Phone(town, stolen.recoveryCode()).client().call(new ReportTakeover());
+        town.client(stolen.recoveryCode().key("")).call(new ReportTakeover());
         rejected("NotAllowed", thief::family);
         rejected("BlockedLetter", () -> Phone.activate(town, family.letter(), newRecoveryCode()));
 

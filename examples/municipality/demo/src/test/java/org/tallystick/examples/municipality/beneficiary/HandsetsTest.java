@@ -41,7 +41,7 @@ class HandsetsTest {
     private final Scheme scheme = people.scheme("Kindpakket");
     private final Family family = people.family("Bakker", scheme);
     private final AccountId code = people.code(family.letter());
-    private final UseLetter theft = new UseLetter(town.account("thief"), Bytes.utf8("sealed"));
+    private final UseLetter theft = new UseLetter(people.newPhone(town.account("thief")));
 
     @Test
     void aUsedLetterStaysUsed() {

@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.shops;
 
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -27,7 +28,6 @@ import org.tallystick.examples.municipality.HarnessPeople;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MovePhone;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.harness.HarnessKit;
@@ -299,7 +299,7 @@ class ShopOrdersTest {
         town.carryOut(succession(DETAILS));
         AccountId phone = people.phone(people.family("Finder", scheme).letter());
 
-        town.call(phone, new MovePhone(shop, Bytes.utf8("sealed")));
+        town.call(people.recoveryKeyOf(phone), new RecoverPhone(people.newPhone(shop), List.of()));
 
         assertThat(town.call(shop, new MyRequests()).questions()).isEmpty();
         assertThat(town.call(shop, new OwnPayouts()).toString()).doesNotContain(DETAILS.iban());

@@ -150,7 +150,7 @@ final class DishonestParent {
                 RawCalls.inTheNameOf(thirdParty, RawCalls.sign(town, Relay.class, possession, town.key("forger")));
         judge.newAttempt("parent/strangers-account", "Make a stranger's account the card of a right")
                 .mustBeRejected(
-                        "StatementRejected",
+                        "WrongLetter",
                         () -> people.toyShop().till().send(new Relay(phone.instruct(right, new Move(forged)))));
     }
 
@@ -171,13 +171,9 @@ final class DishonestParent {
         ShadowBalance pocket = family.first(people.stadjerspas());
         ScenarioShop pool = people.pool();
         town.officer(0).call(new BlockRights(List.of(pocket.right())));
-        PrivateKey next = town.key("next phone");
-        Possession possession = new Possession(pocket.right(), Medium.PHONE, -1, RawCalls.soon(town));
-        Relay move =
-                new Relay(phone.instruct(pocket.right(), new Move(RawCalls.sign(town, Relay.class, possession, next))));
         judge.newAttempt("parent/moves-from-block", "Move a blocked right to a new phone, and pay with that")
                 .mustBeRejected("Blocked", () -> {
-                    pool.till().send(move);
+                    PrivateKey next = family.moveToNewPhone().keyOf(pocket.right());
                     pool.till()
                             .book(Pay.of(PaperDesk.exactPass(
                                     town, next, pool.account(), pool.details().trade(), Quantity.uses(1))));

@@ -77,6 +77,13 @@ final class ScenarioFamily {
         screens.clear();
     }
 
+    /** Enters the recovery code on a new phone, and returns that phone. */
+    Phone moveToNewPhone() {
+        phone = Optional.of(phone().moveToNewPhone());
+        screens.clear();
+        return phone();
+    }
+
     boolean hasPhone() {
         return phone.isPresent();
     }
