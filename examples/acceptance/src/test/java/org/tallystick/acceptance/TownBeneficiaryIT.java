@@ -144,22 +144,23 @@ class TownBeneficiaryIT extends TownBrowser {
 
         dropStorage(phone);
         enter(phone, code);
-        press(phone, "Ja, dezelfde telefoon");
+        press(phone, "Ga verder op deze telefoon");
+        String second = keepCode(phone);
         read(phone, "Kosten terugvragen");
 
         Page next = open("holder");
-        enter(next, code);
-        look(next, "Is dit de telefoon", "which-phone");
+        enter(next, second);
+        look(next, "stopt op de oude", "recover");
         next.route("**/app/LetterStanding", TownBeneficiaryIT::alterSeal);
-        press(next, "Nee, stop de oude telefoon");
+        press(next, "Ga verder op deze telefoon");
         look(next, "Onze kopie van uw brief is beschadigd", "altered-seal");
         next.unrouteAll();
-        press(next, "Nee, stop de oude telefoon");
-        assertThat(keepCode(next)).isNotEqualTo(code);
+        press(next, "Ga verder op deze telefoon");
+        assertThat(keepCode(next)).isNotIn(code, second);
         read(next, "Kosten terugvragen");
 
         phone.reload();
-        look(phone, "naar een andere telefoon gegaan", "moved");
+        look(phone, "staat op een andere telefoon", "moved");
         tick(phone, "sure");
         press(phone, "Blokkeer nu");
         read(phone, "Geblokkeerd. Wij hebben uw melding");
@@ -183,10 +184,11 @@ class TownBeneficiaryIT extends TownBrowser {
         read(phone, "U kunt terugkomen met uw passkey");
 
         dropStorage(phone);
-        press(phone, "Gebruik mijn passkey", "Nee, stop de oude telefoon");
+        press(phone, "Gebruik mijn passkey", "Ga verder op deze telefoon");
         keepCode(phone);
         dropStorage(phone);
-        press(phone, "Gebruik mijn passkey", "Ja, dezelfde telefoon");
+        press(phone, "Gebruik mijn passkey", "Ga verder op deze telefoon");
+        keepCode(phone);
         read(phone, "Kosten terugvragen");
     }
 }

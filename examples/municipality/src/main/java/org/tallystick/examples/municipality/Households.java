@@ -106,7 +106,8 @@ public final class Households {
                 .filter(log -> log.isActiveOn(key))
                 .flatMap(log -> kit.dossiers().find(log.owner(), Household.class).stream()
                         .flatMap(Households::addressees)
-                        .filter(addressee -> addressee.guardian().letter().hash().equals(log.credential()))
+                        .filter(addressee ->
+                                addressee.guardian().letter().hash().equals(log.credential()))
                         .findFirst());
     }
 

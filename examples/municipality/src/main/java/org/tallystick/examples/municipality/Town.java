@@ -176,11 +176,14 @@ public final class Town {
     public Access beneficiaries() {
         return Access.of(caller -> households().phoneCard(caller).isPresent()
                 || households().byHandset(caller).isPresent()
-|| households().bySession(caller).isPresent());
+                || households().bySession(caller).isPresent());
     }
 
     /** Returns the parent whose phone or session sent the request; rejects other callers with {@code NotAllowed}. */
     public Addressee beneficiary(Request request) {
-        return households().byPhone(request.caller()).or(() -> households().bySession(request.caller())).orElseThrow(() -> Operation.rejection("NotAllowed"));
+        return households()
+                .byPhone(request.caller())
+                .or(() -> households().bySession(request.caller()))
+                .orElseThrow(() -> Operation.rejection("NotAllowed"));
     }
 }

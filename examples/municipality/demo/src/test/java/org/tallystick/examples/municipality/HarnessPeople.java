@@ -1,6 +1,5 @@
 package org.tallystick.examples.municipality;
 
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.NewPhone;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -22,6 +21,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.NewPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.SchemeDesk;

@@ -1,8 +1,5 @@
 package org.tallystick.examples.municipality.app;
 
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Hash;
-import org.tallystick.examples.municipality.Households;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +27,7 @@ import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Households;
 import org.tallystick.examples.municipality.Offers;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
@@ -65,6 +63,8 @@ import org.tallystick.examples.municipality.statements.WorkPart;
 import org.tallystick.examples.municipality.suppliers.SuppliersPart;
 import org.tallystick.examples.municipality.till.TillPart;
 import org.tallystick.examples.municipality.vote.VotePart;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Setup;
 import org.tallystick.node.NodeApplication.Values;
@@ -191,7 +191,8 @@ public final class TownApplication extends Application {
         return super.mailRecipient(kit, caller)
                 .or(() -> households
                         .byHandset(caller)
-                        .map(parent -> households.mailRecipientOf(parent.guardian().letter())));
+                        .map(parent ->
+                                households.mailRecipientOf(parent.guardian().letter())));
     }
 
     @Override

@@ -8,9 +8,6 @@ import org.tallystick.application.DeviceLog;
 import org.tallystick.application.DeviceLog.DeviceOrigin;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Version;
-import org.tallystick.contracts.entitlement.RightRecords.Letter;
-import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
-import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -53,6 +50,7 @@ record DeviceFindings(Town town) {
                 where e.right_ = ? and e.block_time <= ? order by e.row_key desc limit 1""";
         return log.activated().or(log::contested).stream()
                 .flatMap(at -> rights.stream()
-                        .flatMap(right -> town.kit().lists().select(sql, row -> Columns.hash(row, 1), right, at).stream()));
+                        .flatMap(right ->
+                                town.kit().lists().select(sql, row -> Columns.hash(row, 1), right, at).stream()));
     }
 }

@@ -1,28 +1,20 @@
 package org.tallystick.examples.municipality.beneficiary;
 
-import org.tallystick.application.Clerk;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import org.tallystick.application.DeviceLog;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.tallystick.contracts.entitlement.RightRecords.BlockCard;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ContestPhone;
-import org.tallystick.application.DeviceLog.DeviceOrigin;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.HeldRight;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
-import org.tallystick.application.ResidentDevices.NewDevice;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.NewPhone;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.DeviceLog;
+import org.tallystick.application.DeviceLog.DeviceOrigin;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
+import org.tallystick.application.ResidentDevices.NewDevice;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
@@ -30,8 +22,10 @@ import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Claim;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
 import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
+import org.tallystick.contracts.entitlement.RightRecords.BlockCard;
 import org.tallystick.contracts.entitlement.RightRecords.Card;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.Possession;
@@ -39,13 +33,15 @@ import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.CodeStanding;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ContestPhone;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.HeldRight;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.NewPhone;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RelayDeeds;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.SetPasskey;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.requests.Complaints;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 
 /** Activates a phone with a letter, and replaces it with a recovery code. */
 record Activation(Town town, Handsets handsets) {
@@ -135,7 +131,9 @@ record Activation(Town town, Handsets handsets) {
     /** The contract accepts activations only from the service, which submits them only here, for the letter's current phone. */
     void link(LinkRights link, WriteRequest request) {
         Addressee addressee = town.beneficiary(request);
-        Version<DeviceLog> log = town.kit().devices().find(addressee.guardian().letter().hash())
+        Version<DeviceLog> log = town.kit()
+                .devices()
+                .find(addressee.guardian().letter().hash())
                 .filter(version -> version.value().isActiveOn(request.caller()))
                 .orElseThrow(() -> Operation.rejection("NotAllowed"));
         List<Call<?>> calls = new ArrayList<>();

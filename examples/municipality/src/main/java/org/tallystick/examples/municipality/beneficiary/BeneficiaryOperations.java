@@ -1,12 +1,12 @@
 package org.tallystick.examples.municipality.beneficiary;
 
-import org.tallystick.model.Hash;
-import org.tallystick.application.DeviceLog.DeviceView;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Clerk;
+import org.tallystick.application.DeviceLog.DeviceView;
+import org.tallystick.application.DeviceLog.Passkey;
 import org.tallystick.application.Operation;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
@@ -17,10 +17,10 @@ import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
-import org.tallystick.application.DeviceLog.Passkey;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
@@ -42,7 +42,10 @@ public final class BeneficiaryOperations {
      * @param recoveryKey the account of its recovery code
      * @param sealedLetter a {@link SealedLetter}
      */
-    public record NewPhone(AccountId key, AccountId recoveryKey, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) {}
+    public record NewPhone(
+            AccountId key,
+            AccountId recoveryKey,
+            @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) {}
 
     /** Binds a letter to a phone, once, and announces that phone. Called with the letter's key. */
     public record UseLetter(NewPhone phone) implements Operation.Write<Void> {}
@@ -56,8 +59,8 @@ public final class BeneficiaryOperations {
      *
      * @param moves a {@code Move}, signed with the letter's key, for exactly the {@link CodeStanding#rights}
      */
-    public record RecoverPhone(NewPhone phone, @MaxItems(MAX_RIGHTS) List<Signed<Instruction>> moves)
-            implements Operation.Write<Void> {}
+    public record RecoverPhone(
+            NewPhone phone, @MaxItems(MAX_RIGHTS) List<Signed<Instruction>> moves) implements Operation.Write<Void> {}
 
     /** Atomically relays instructions signed with the caller's entitlement keys. Claims have a separate operation. */
     public record RelayDeeds(

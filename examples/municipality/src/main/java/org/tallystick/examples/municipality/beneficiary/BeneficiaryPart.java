@@ -1,29 +1,28 @@
 package org.tallystick.examples.municipality.beneficiary;
 
-import org.tallystick.model.AccountId;
-import org.tallystick.examples.municipality.Household;
-import org.tallystick.examples.municipality.Households;
-import org.tallystick.application.ResidentDevices;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ContestPhone;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyPhones;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.PhonesOf;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import java.util.List;
 import org.tallystick.application.Access;
 import org.tallystick.application.Definition;
-import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
+import org.tallystick.application.ResidentDevices;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Households;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ContestPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyHistory;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyPhones;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.PhonesOf;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RelayDeeds;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ReportTakeover;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.SealedRecoveryCode;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.SetPasskey;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** Installs activation, recovery and the parent's views. */
@@ -53,7 +52,9 @@ public final class BeneficiaryPart {
         application.act(RelayDeeds.class, phones, activation::relay);
         ResidentDevices devices = town.kit().devices();
         application.act(
-                SetPasskey.class, phones, (set, request) -> devices.setPasskey(request, request.caller(), set.passkey()));
+                SetPasskey.class,
+                phones,
+                (set, request) -> devices.setPasskey(request, request.caller(), set.passkey()));
         application.read(
                 SealedRecoveryCode.class,
                 Access.of(key -> devices.sealedCode(key).isPresent()),
@@ -70,11 +71,14 @@ public final class BeneficiaryPart {
         application.read(
                 MyPhones.class,
                 Access.resident(),
-                (query, request) -> views.phones(town.households().byParentBsn(request.resident().bsn())));
+                (query, request) -> views.phones(
+                        town.households().byParentBsn(request.resident().bsn())));
         application.read(
                 PhonesOf.class,
                 Town.OFFICERS,
-                (query, request) -> views.phones(Households.addressees(town.dossiers().get(query.household(), Household.class)).toList()));
+                (query, request) ->
+                        views.phones(Households.addressees(town.dossiers().get(query.household(), Household.class))
+                                .toList()));
         BeneficiaryHistory history = new BeneficiaryHistory(town, handsets);
         application.read(
                 MyHistory.class,

@@ -1,11 +1,10 @@
 package org.tallystick.examples.municipality.beneficiary;
 
-import org.tallystick.application.DeviceLog;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ParentPhones;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.application.DeviceLog;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
@@ -16,6 +15,7 @@ import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.Ac
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnFamily;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnMember;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnRight;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ParentPhones;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
@@ -76,7 +76,7 @@ record BeneficiaryViews(Town town, Handsets handsets) {
                     rules.quantity(right.free()),
                     rules.quantity(right.onPaper()),
                     rules.quantity(view.hasEnded() ? Amount.ZERO : awaited(id)),
-letter.map(known -> Handsets.keyPurposeOf(id, known)),
+                    letter.map(known -> Handsets.keyPurposeOf(id, known)),
                     letter.flatMap(Letter::phone));
         });
     }

@@ -2,7 +2,6 @@ package org.tallystick.examples.municipality.beneficiary;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.DeviceLog;
 import org.tallystick.application.Dossiers.Version;

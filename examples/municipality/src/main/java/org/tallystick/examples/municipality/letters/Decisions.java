@@ -1,12 +1,12 @@
 package org.tallystick.examples.municipality.letters;
 
-import org.tallystick.application.DeviceLog;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.application.DeviceLog;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
@@ -85,8 +85,10 @@ record Decisions(Town town) {
                         .stream())
                 .sorted()
                 .collect(Collectors.joining(" "));
-        Hash decision = town.kit().secret("decision " + addressee.guardian().letter().hash().toHex() + " " + grants);
-        return Optional.of(new Envelope(addressee.household().id(), addressee.guardian().letter(), decision, Optional.empty()));
+        Hash decision = town.kit()
+                .secret("decision " + addressee.guardian().letter().hash().toHex() + " " + grants);
+        return Optional.of(
+                new Envelope(addressee.household().id(), addressee.guardian().letter(), decision, Optional.empty()));
     }
 
     /** Returns the parent's rights in schemes that have not ended for which this code is not registered on-chain. */

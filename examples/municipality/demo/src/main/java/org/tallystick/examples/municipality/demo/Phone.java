@@ -1,9 +1,5 @@
 package org.tallystick.examples.municipality.demo;
 
-import org.tallystick.application.Operation;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.CodeStanding;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.NewPhone;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -15,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.Operation;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.Secrets;
 import org.tallystick.codec.AccountCodec;
@@ -36,12 +33,14 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.CodeStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.NewPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnFamily;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnRight;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RelayDeeds;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.beneficiary.SealedLetter;
 import org.tallystick.examples.municipality.requests.Complaint.Topic;
@@ -90,8 +89,7 @@ public final class Phone {
     /** Activates a letter on a phone with the given recovery code. */
     public static Phone activate(DemoTown town, PrintedCode letter, PrintedCode recoveryCode) {
         Phone phone = new Phone(town, recoveryCode);
-        town.client(LetterKeys.signInKey(letter))
-                .call(new UseLetter(phone.describe(letter)));
+        town.client(LetterKeys.signInKey(letter)).call(new UseLetter(phone.describe(letter)));
         phone.link(() -> letter);
         return phone;
     }
@@ -140,8 +138,8 @@ public final class Phone {
         List<OwnRight> rights = family().rights().stream()
                 .filter(right -> right.keyPurpose().isPresent())
                 .toList();
-        rights.forEach(right ->
-                keys.put(right.id(), secret.key(right.keyPurpose().orElseThrow())));
+        rights.forEach(
+                right -> keys.put(right.id(), secret.key(right.keyPurpose().orElseThrow())));
         return rights;
     }
 

@@ -79,7 +79,6 @@ import org.tallystick.examples.municipality.requests.RequestOperations.ListCompl
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Letters, activation and recovery, over HTTP. */
@@ -155,7 +154,8 @@ class BeneficiaryIT {
         rejected("UsedLetter", () -> Phone.activate(town, code, newRecoveryCode()));
         ApplicationClient parent = town.client(LetterKeys.signInKey(code));
         assertThat(parent.call(new LetterStanding()))
-                .matches(seen -> seen.phones().size() == 1 && seen.sealedLetter().isEmpty());
+                .matches(
+                        seen -> seen.phones().size() == 1 && seen.sealedLetter().isEmpty());
         rejected("NotAllowed", () -> parent.call(new MyFamily()));
         parent.call(new ReportTakeover());
         parent.call(new ReportTakeover());

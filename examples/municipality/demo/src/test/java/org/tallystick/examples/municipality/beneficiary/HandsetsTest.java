@@ -32,7 +32,6 @@ import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.till.CheckoutOperations.VoidPass;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 
 /** What has become of a letter outlasts the service's key, and only the town's own letters make a key a parent's. */
 class HandsetsTest {

@@ -1,6 +1,5 @@
 package org.tallystick.examples.municipality.shops;
 
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -28,6 +27,7 @@ import org.tallystick.examples.municipality.HarnessPeople;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.harness.HarnessKit;
@@ -56,7 +56,6 @@ import org.tallystick.examples.municipality.shops.ShopOperations.ShowShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.SuspendShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 
 /** Also how {@link ShopNotes} words these orders, and what {@link ShopViews} shows after them. */
 class ShopOrdersTest {

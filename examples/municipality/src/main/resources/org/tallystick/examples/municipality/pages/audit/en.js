@@ -99,7 +99,13 @@ export default {
   'rule.ORDER_REJECTED': 'An order was rejected',
   'advice.ORDER_REJECTED': 'A colleague has refused it, or it was stopped after its approval. Ask why.',
   'rule.STEPS_FAILED': 'Steps of an order have failed',
+  'rule.DEVICE_CONTESTED': 'A parent says: this phone or letter is not mine',
+  'rule.NEW_DEVICE': 'A phone got access without a first letter',
   'advice.STEPS_FAILED': 'The ledger has refused something that two officers approved. The order gives the reasons.',
+  'advice.DEVICE_CONTESTED': 'The phone is blocked. Check what it has spent, and who issued the letter.',
+  'advice.NEW_DEVICE':
+    'By a new letter, a desk, a sign-in or a recovery code. The parent was told. Ask some of them whether it ' +
+    'was they.',
   'totals.title': 'Totals',
   'totals.intro':
     "This browser has checked each total against the validators' signatures. Choose one to see what makes it up.",

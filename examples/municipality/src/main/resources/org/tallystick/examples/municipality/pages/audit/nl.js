@@ -110,8 +110,15 @@ export default {
   'rule.ORDER_REJECTED': 'Een opdracht is afgewezen',
   'advice.ORDER_REJECTED': 'Een collega heeft haar geweigerd, of ze is na de goedkeuring gestopt. Vraag waarom.',
   'rule.STEPS_FAILED': 'Stappen van een opdracht zijn mislukt',
+  'rule.DEVICE_CONTESTED': 'Een ouder zegt: deze telefoon of brief is niet van mij',
+  'rule.NEW_DEVICE': 'Een telefoon kreeg toegang zonder eerste brief',
   'advice.STEPS_FAILED':
     'Het grootboek weigerde iets wat twee medewerkers hadden goedgekeurd. In de opdracht staan de redenen.',
+  'advice.DEVICE_CONTESTED':
+    'De telefoon is geblokkeerd. Ga na wat ermee is uitgegeven, en wie de brief heeft uitgegeven.',
+  'advice.NEW_DEVICE':
+    'Met een nieuwe brief, de balie, inloggen of een herstelcode. De ouder heeft bericht gehad. Vraag enkelen ' +
+    'of zij het waren.',
   'totals.title': 'Totalen',
   'totals.intro':
     'Deze browser heeft elk totaal gecontroleerd met de handtekeningen van de validators. Kies er een om te zien ' +

@@ -4,6 +4,7 @@
 import { familyPart as letters } from '../letters/screens.js';
 import { memberPart as paper } from '../paper/screens.js';
 import { familyPart as payouts } from '../payouts/screens.js';
+import { familyPart as phones } from '../phones/screens.js';
 import { familyPart as requests } from '../requests/screens.js';
 
 /**
@@ -36,7 +37,7 @@ import { familyPart as requests } from '../requests/screens.js';
  */
 
 /** @type {((family: Family) => Child | Promise<Child>)[]} each is a card below the family's details */
-export const householdParts = [payouts, letters, requests];
+export const householdParts = [payouts, letters, phones, requests];
 
 /** @type {((family: Family, member: Member) => Child | Promise<Child>)[]} each is shown below a member's rights */
 export const memberParts = [paper];

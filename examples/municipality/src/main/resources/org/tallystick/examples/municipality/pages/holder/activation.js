@@ -1,5 +1,9 @@
 // The activation screen: links a phone to a family using a letter code, a recovery code or a passkey.
 /** @import { Child } from '../../parts.js' */
+/** @import { DeviceView } from '../kit/devices.js' */
+/** @import { Screen } from '../kit/router.js' */
+import { t as common } from '../common/texts.js';
+import { deviceSentence } from '../kit/devices.js';
 import {
   buttons,
   card,
@@ -10,23 +14,35 @@ import {
   ensure,
   form,
   keyOfCode,
-  newCode,
   note,
   parseCode,
   read,
   redraw,
+  refuse,
+  session,
+  signFreshStatement,
   storageKey,
   write,
 } from '../kit/kit.js';
 import { offersPasskeys, sealCode, unsealCode, usePasskey } from './passkeys.js';
-import { connectAsPhone, keepPhone, keptPhone } from './phone.js';
-import { openLetter, sealLetter } from './sealed-letter.js';
+import { connectAsPhone, describePhone, isOnThisPhone, keepPhone, keptPhone, newPhone, possessionOf } from './phone.js';
+import { drawNewRecoveryCode } from './recovery.js';
+import { openLetter } from './sealed-letter.js';
 import { t } from './texts.js';
 
-/** @typedef {{used?: string, isOwn: boolean, isBlocked: boolean, sealedLetter?: string}} CodeStanding */
+/**
+ * As `BeneficiaryOperations.CodeStanding`.
+ * @typedef {object} CodeStanding
+ * @property {DeviceView[]} phones
+ * @property {boolean} isRecoverable
+ * @property {boolean} isBlocked
+ * @property {string} [sealedLetter]
+ * @property {{id: string, keyPurpose: string}[]} rights
+ */
 
 const LETTER = 'A';
 const RECOVERY = 'R';
+const NOTICE = 'N';
 
 /**
  * Stores the code from the URL for this tab, so that it is still prefilled after a reload.
@@ -36,9 +52,21 @@ export function rememberCode(code) {
   sessionStorage.setItem(storageKey('letter'), code);
 }
 
-/** Discards the code stored by `rememberCode`. */
-export function forgetCode() {
+function forgetCode() {
   sessionStorage.removeItem(storageKey('letter'));
+}
+
+/**
+ * For a role's gate, after `loadFamily`: asks for the code of a link, or shows a new phone its recovery code.
+ * @returns {Screen | undefined} undefined if neither is due
+ */
+export function phoneStep() {
+  if (!isOnThisPhone()) {
+    const hasCode = sessionStorage.getItem(storageKey('letter'));
+    return hasCode ? { title: common('welcome.title'), draw: drawActivation } : undefined;
+  }
+  forgetCode();
+  return keptPhone()?.isNoted ? undefined : { title: t('recovery.title'), draw: drawNewRecoveryCode };
 }
 
 /** @returns {Promise<Child>} */
@@ -61,8 +89,8 @@ export async function drawActivation() {
   ];
 }
 
-/** Explains why a previously active phone no longer works. */
-async function endedNotice() {
+/** @returns {Promise<Child>} why a previously active phone no longer works, with the form to contest its successor */
+export async function endedNotice() {
   const phone = keptPhone();
   const standing = phone && (await standingOf(phone.code).catch(() => null));
   return phone && standing && card(null, elsewhere(phone.code, standing));
@@ -92,68 +120,85 @@ async function enterByPasskey() {
  * @returns {Promise<Child>}
  */
 async function enter(code, passkey) {
-  ensure(code.startsWith(LETTER) || code.startsWith(RECOVERY), 'UnknownCode');
+  ensure([LETTER, RECOVERY, NOTICE].includes(code[0]), 'UnknownCode');
+  forgetCode(); // whatever the outcome, the link has been dealt with
   const standing = await standingOf(code);
-  const isRepeated = keptPhone()?.via === code && !standing.isBlocked;
-  if (code.startsWith(LETTER) && (isRepeated || (!standing.used && !standing.isBlocked))) {
-    return takeOver('UseLetter', code).catch((error) =>
+  if (code.startsWith(LETTER) && standing.phones.length === 0 && !standing.isBlocked) {
+    return useLetter(code).catch((error) =>
       error.reason === 'UsedLetter' ? standingOf(code).then((now) => elsewhere(code, now)) : Promise.reject(error),
     );
   }
-  if (!standing.isOwn) {
-    return isRepeated ? takeOver('MovePhone', code, passkey) : elsewhere(code, standing);
+  if (standing.isRecoverable) {
+    const action = { label: t('activation.continue'), run: () => recover(code, passkey) };
+    return [el('p.lead', t('activation.recover')), buttons(action)];
   }
-  return [
-    el('p.lead', t('activation.whichPhone')),
-    buttons(
-      { label: t('activation.samePhone'), run: () => comeBack(code) },
-      { label: t('activation.newPhone'), run: () => takeOver('MovePhone', code, passkey) },
-    ),
-  ];
+  return keptPhone()?.via === code && (await isAccepted()) ? finish() : elsewhere(code, standing);
 }
 
-/** @param {string} code */
-async function comeBack(code) {
-  keepPhone({ code, isNoted: true });
-  await connectAsPhone();
-  await redraw(t('activation.back'), 'holder');
+/** Whether an earlier attempt, whose response was lost, has succeeded. */
+async function isAccepted() {
+  const phone = keptPhone();
+  const standing = phone && (await standingOf(phone.code).catch(() => null));
+  return standing?.isRecoverable;
 }
 
 /**
- * Repeating a completed move is a no-op, because no seal is found.
- * @param {string} recoveryCode
+ * Gives this phone new secrets, unless it repeats an attempt with the same code.
+ * @param {string} via
  */
-async function letterOf(recoveryCode) {
-  const { sealedLetter } = await standingOf(recoveryCode);
-  return sealedLetter ? openLetter(sealedLetter, recoveryCode) : '';
+async function preparePhone(via) {
+  const earlier = keptPhone();
+  const phone = earlier?.via === via ? earlier : { ...newPhone(), via };
+  keepPhone(phone);
+  await connectAsPhone();
+  return phone;
+}
+
+/** @param {string} letter */
+async function useLetter(letter) {
+  const phone = await describePhone(await preparePhone(letter), letter);
+  await write('UseLetter', { phone }, { client: await clientOf(letter) });
+  return finish();
 }
 
 /**
- * Gives this phone a new recovery code and transfers another code's entitlements to it.
- * @param {'UseLetter' | 'MovePhone'} operation
+ * Replaces the phone that has this recovery code.
  * @param {string} via
  * @param {BufferSource} [passkey]
  */
-async function takeOver(operation, via, passkey) {
-  const earlier = keptPhone();
-  const code = earlier?.via === via ? earlier.code : newCode(RECOVERY);
-  const letter = via.startsWith(LETTER) ? via : await letterOf(via);
-  keepPhone({ code, via });
-  await connectAsPhone();
-  const fields = { phone: (await keyOfCode(code)).account, sealedLetter: await sealLetter(letter, code) };
-  await write(operation, fields, { client: await clientOf(via) });
-  if (passkey) {
-    await sealCode(passkey, code);
+async function recover(via, passkey) {
+  const { sealedLetter, rights } = await standingOf(via);
+  if (!sealedLetter && keptPhone()?.via === via && (await isAccepted())) {
+    return finish();
   }
+  const letter = await openLetter(sealedLetter ?? refuse('OldCode'), via);
+  const letterKey = await keyOfCode(letter);
+  const phone = await preparePhone(via);
+  const moves = await Promise.all(
+    rights.map(async (right) => {
+      const deed = { _type: 'Move', phone: await possessionOf(right) };
+      return signFreshStatement(session.client, 'entitlement', 'Instruction', { deed }, letterKey);
+    }),
+  );
+  await write('RecoverPhone', { phone: await describePhone(phone, letter), moves }, { client: await clientOf(via) });
+  if (passkey) {
+    await sealCode(passkey, phone.code);
+  }
+  return finish();
+}
+
+async function finish() {
+  keepPhone(keptPhone() ?? refuse('NotAllowed')); // the page may have seen it rejected before the town accepted it
+  await connectAsPhone();
   await redraw(t('activation.done'), 'holder');
 }
 
 /**
- * Reports that the credit is on another phone, and offers to block it.
+ * Reports that the credit is on another phone or letter, and offers to block it.
  * @param {string} code
  * @param {CodeStanding} standing
  */
-function elsewhere(code, { used = '', isBlocked }) {
+function elsewhere(code, { phones, isBlocked }) {
   if (isBlocked) {
     return note('warn', t('reason.BlockedLetter'));
   }
@@ -161,8 +206,13 @@ function elsewhere(code, { used = '', isBlocked }) {
     await write('ReportTakeover', {}, { client: await clientOf(code) });
     return note('good', t('activation.blocked'));
   }
-  return [
-    note('warn', code.startsWith(LETTER) ? t('activation.used', { used }) : t('activation.moved', { used })),
-    form(confirmation(t('activation.notMe')), { label: t('activation.block'), run: block }),
-  ];
+  const action = { label: t('activation.block'), run: block };
+  const last = phones.at(-1);
+  if (!last) {
+    return [note('warn', t('activation.replaced')), form(confirmation(t('activation.notAsked')), action)];
+  }
+  const report = code.startsWith(LETTER)
+    ? t('activation.used', { used: last.since })
+    : [code.startsWith(RECOVERY) && t('activation.elsewhere'), ' ', deviceSentence(last)];
+  return [note('warn', report), form(confirmation(t('activation.notMe')), action)];
 }

@@ -3,11 +3,16 @@
 /** @import { OwnMember, OwnRight } from './phone.js' */
 import { quantityText, tradeName } from '../common/words.js';
 import { badge, card, el, formatList, lines, link, linkButton, live, note, row, spread } from '../kit/kit.js';
-import { currentFamily, isForShops, isUsable, loadFamily } from './phone.js';
+import { currentFamily, isForShops, isOnThisPhone, isUsable, loadFamily } from './phone.js';
+import { phoneRequestCard } from './signed-in.js';
 import { t } from './texts.js';
 
 /** @returns {Promise<Child>} */
-export function drawCredit() {
+export async function drawCredit() {
+  return [await liveCredit(), await phoneRequestCard()];
+}
+
+function liveCredit() {
   let isFirst = true;
   return live(async () => {
     const family = isFirst ? currentFamily() : await loadFamily();
@@ -59,6 +64,9 @@ function rightLine(right) {
 
 /** @param {OwnRight} right */
 function obstacleBadge(right) {
+  if (!right.blocked && !isOnThisPhone()) {
+    return badge('warn', t('credit.elsewhere'));
+  }
   if (right.blocked || !right.card) {
     return badge('bad', t('credit.blocked'));
   }

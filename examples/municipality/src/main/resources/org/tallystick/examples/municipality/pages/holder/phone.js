@@ -1,12 +1,13 @@
-// This phone and its family. The sign-in key and one key per entitlement are derived from the recovery code, so shops
-// cannot link entitlements.
-/** @import { SignedStatement } from '../../tallystick.js' */
+// This phone and its family. The sign-in key and one key per entitlement are derived from a secret that never
+// leaves it, so shops cannot link entitlements. The recovery code gives no key: it can only replace the phone.
+/** @import { Client, SignedStatement } from '../../tallystick.js' */
 /** @import { Offer, Quantity, SchemeName } from '../common/town.js' */
 import { Key } from '../../tallystick.js';
 import {
   connectWith,
   isUnreachable,
   keyOfCode,
+  newCode,
   read,
   readOrRecall,
   refuse,
@@ -15,7 +16,8 @@ import {
   storageKey,
   write,
 } from '../kit/kit.js';
-import { openLetter } from './sealed-letter.js';
+import { residentClient } from '../kit/resident.js';
+import { openLetter, sealLetter } from './sealed-letter.js';
 
 /**
  * As `BeneficiaryOperations.OwnRight`.
@@ -43,8 +45,9 @@ import { openLetter } from './sealed-letter.js';
 /**
  * The browser's stored state. It is written before each request, so that an interrupted step can be retried.
  * @typedef {object} KeptPhone
+ * @property {string} secret from which its keys are derived
  * @property {string} code the recovery code
- * @property {string} [via] the letter's or old phone's code, until all rights have come over
+ * @property {string} [via] the letter's or old phone's code, until the town has accepted this phone
  * @property {boolean} [isNoted] whether the parent has said that the code is written down
  */
 
@@ -54,6 +57,9 @@ const DEEDS_IN_A_REQUEST = 25;
 /** @type {OwnFamily | null} */
 let family = null;
 
+/** Whether the town has rejected the kept phone. A resident who signs in then uses her session instead. */
+let isRejected = false;
+
 /** @returns {KeptPhone | null} */
 export function keptPhone() {
   return JSON.parse(localStorage.getItem(storageKey('phone')) ?? 'null');
@@ -62,6 +68,27 @@ export function keptPhone() {
 /** @param {KeptPhone} phone */
 export function keepPhone(phone) {
   localStorage.setItem(storageKey('phone'), JSON.stringify(phone));
+  isRejected = false;
+}
+
+/** @returns {KeptPhone} with a new secret and a new recovery code */
+export function newPhone() {
+  return { secret: newCode('D'), code: newCode('R') };
+}
+
+/**
+ * @param {KeptPhone} phone
+ * @param {string} letter its code
+ * @returns {Promise<object>} as `BeneficiaryOperations.NewPhone`
+ */
+export async function describePhone({ secret, code }, letter) {
+  const [key, recovery] = await Promise.all([keyOfCode(secret), keyOfCode(code)]);
+  return { key: key.account, recoveryKey: recovery.account, sealedLetter: await sealLetter(letter, code) };
+}
+
+/** @returns {boolean} whether the last `loadFamily` has found the credit on this phone, and not through a sign-in */
+export function isOnThisPhone() {
+  return family !== null && keptPhone() !== null && !isRejected;
 }
 
 /**
@@ -70,17 +97,23 @@ export function keepPhone(phone) {
  */
 export async function connectAsPhone() {
   const phone = keptPhone();
-  await connectWith(await (phone ? keyOfCode(phone.code) : Key.generate()));
+  await connectWith(await (phone ? keyOfCode(phone.secret) : Key.generate()));
 }
 
 /**
- * Loads the family and binds each entitlement to this phone's key. Falls back to cached data when offline.
- * @returns {Promise<OwnFamily | null>} null if the phone is not activated, is blocked, or has been replaced
+ * Loads the family and binds each entitlement to this phone's key. Falls back to cached data when offline. Without a
+ * working phone, it connects as the signed-in resident, who sees her credit and cannot spend it.
+ * @returns {Promise<OwnFamily | null>} null without either, and for a resident who has no household
  */
 export async function loadFamily() {
-  family = keptPhone() && (await askFamily());
+  const onPhone = keptPhone() && !isRejected ? await askFamily() : null;
+  if (!onPhone) {
+    isRejected = true;
+    return loadSignedIn();
+  }
+  family = onPhone;
   try {
-    if (family && (await takeRights(family.members.flatMap((member) => member.rights)))) {
+    if (await takeRights(family.members.flatMap((member) => member.rights))) {
       family = await askFamily();
     }
   } catch (error) {
@@ -88,46 +121,102 @@ export async function loadFamily() {
       throw error;
     }
   }
-  for (const right of family?.members.flatMap((member) => member.rights) ?? []) {
-    if (right.card && right.card !== (await keyOfRight(right)).account) {
-      delete right.card; // still held by a previous phone
-    }
-  }
   return family;
 }
 
 /** @returns {Promise<OwnFamily | null>} */
 function askFamily() {
-  return readOrRecall('MyFamily').catch((error) => (error.reason === 'NotAllowed' ? null : Promise.reject(error)));
+  return readOrRecall('MyFamily').catch(noneUnlessAllowed);
+}
+
+/** @param {{reason?: string}} error */
+function noneUnlessAllowed(error) {
+  return error.reason === 'NotAllowed' ? null : Promise.reject(error);
+}
+
+/** Caches nothing, since the computer may be shared. */
+async function loadSignedIn() {
+  const client = await residentClient();
+  if (client && (await activateRequestedPhone(client))) {
+    return loadFamily();
+  }
+  /** @type {OwnFamily | null} */
+  const own = client ? await read('MyFamily', {}, client).catch(noneUnlessAllowed) : null;
+  own?.members.flatMap((member) => member.rights).forEach((right) => delete right.card);
+  session.client = client ?? session.client;
+  family = own;
+  return family;
+}
+
+/** @returns {{letter: string, phone: KeptPhone} | null} with the code that this browser has made instead of a letter's */
+function keptRequest() {
+  return JSON.parse(localStorage.getItem(storageKey('phone request')) ?? 'null');
 }
 
 /**
- * Links new entitlements and transfers those still held by the old phone.
+ * Asks, as the signed-in resident, to get her credit on this device. Call it only if she says that the device is her own.
+ * Before an application, the order that grants it includes the request. Does nothing on a phone that has credit.
+ * @returns {Promise<void>}
+ */
+export async function requestPhone() {
+  const client = (await residentClient()) ?? refuse('NotAllowed');
+  if (!isOnThisPhone() && (await phoneRequestState(client)) !== 'WAITING') {
+    const letter = newCode('A');
+    localStorage.setItem(storageKey('phone request'), JSON.stringify({ letter, phone: newPhone() }));
+    await write('RequestPhone', { code: (await keyOfCode(letter)).account }, { client });
+  }
+}
+
+/**
+ * @param {Client} client of the signed-in resident
+ * @returns {Promise<'NONE' | 'WAITING' | 'GRANTED' | 'DECLINED'>} of the request from this browser
+ */
+export async function phoneRequestState(client) {
+  const request = keptRequest();
+  return request ? read('MyPhoneRequest', { code: (await keyOfCode(request.letter)).account }, client) : 'NONE';
+}
+
+/**
+ * @param {Client} client of the signed-in resident
+ * @returns {Promise<boolean>} whether a granted request has just made this her phone
+ */
+async function activateRequestedPhone(client) {
+  const request = keptRequest();
+  if (!request || (await phoneRequestState(client)) !== 'GRANTED') {
+    return false;
+  }
+  const { letter, phone } = request;
+  const fields = { code: (await keyOfCode(letter)).account, phone: await describePhone(phone, letter) };
+  keepPhone(phone);
+  await connectAsPhone();
+  await write('ActivateRequestedPhone', fields, { client });
+  localStorage.removeItem(storageKey('phone request'));
+  return true;
+}
+
+/**
+ * Links new entitlements.
  * @param {OwnRight[]} rights
  * @returns {Promise<boolean>} whether there were any
  */
 async function takeRights(rights) {
-  const { via, ...phone } = keptPhone() ?? refuse('NotAllowed');
-  const keys = [];
-  const moves = [];
-  for (const right of rights.filter(({ keyPurpose }) => keyPurpose)) {
-    const possession = () => signWithRight(right, 'Possession', { right: right.id, medium: 'PHONE' });
-    const oldKey = via && (await keyOfCode(via, right.keyPurpose));
-    if (!right.card && !right.hasEnded) {
-      keys.push(await possession());
-    } else if (oldKey && right.card === oldKey.account) {
-      const deed = { _type: 'Move', phone: await possession() };
-      moves.push(await signFreshStatement(session.client, 'entitlement', 'Instruction', { deed }, oldKey));
-    }
-  }
-  for (let start = 0; start < moves.length; start += DEEDS_IN_A_REQUEST) {
-    await write('RelayDeeds', { instructions: moves.slice(start, start + DEEDS_IN_A_REQUEST) });
-  }
+  const { secret, code, isNoted } = keptPhone() ?? refuse('NotAllowed');
+  keepPhone({ secret, code, isNoted });
+  const keys = await Promise.all(
+    rights.filter(({ keyPurpose, card, hasEnded }) => keyPurpose && !card && !hasEnded).map(possessionOf),
+  );
   for (let start = 0; start < keys.length; start += DEEDS_IN_A_REQUEST) {
-    await activate(keys.slice(start, start + DEEDS_IN_A_REQUEST), phone.code);
+    await activate(keys.slice(start, start + DEEDS_IN_A_REQUEST), code);
   }
-  keepPhone(phone);
-  return keys.length + moves.length > 0;
+  return keys.length > 0;
+}
+
+/**
+ * @param {{id: string, keyPurpose?: string}} right
+ * @returns {Promise<SignedStatement>} the proof that this phone has its key for the right
+ */
+export function possessionOf(right) {
+  return signWithRight(right, 'Possession', { right: right.id, medium: 'PHONE' });
 }
 
 /**
@@ -162,16 +251,16 @@ export function memberAt(index) {
 
 /**
  * The key that this phone uses to spend an entitlement. Works offline.
- * @param {OwnRight} right
+ * @param {{keyPurpose?: string}} right
  * @returns {Promise<Key>}
  */
 export function keyOfRight(right) {
-  return keyOfCode(keptPhone()?.code ?? refuse('NotAllowed'), right.keyPurpose ?? refuse('NotAllowed'));
+  return keyOfCode(keptPhone()?.secret ?? refuse('NotAllowed'), right.keyPurpose ?? refuse('NotAllowed'));
 }
 
 /**
  * Creates a signed statement for the contract with an entitlement's key, valid for five minutes.
- * @param {OwnRight} right
+ * @param {{keyPurpose?: string}} right
  * @param {string} name of the record
  * @param {object} fields
  * @returns {Promise<SignedStatement>}

@@ -17,7 +17,8 @@ import {
   write,
 } from '../kit/kit.js';
 import { makePasskey, offersPasskeys, sealCode } from './passkeys.js';
-import { currentFamily, keepPhone, keptPhone } from './phone.js';
+import { currentFamily, isOnThisPhone, keepPhone, keptPhone } from './phone.js';
+import { phoneCards } from './signed-in.js';
 import { t } from './texts.js';
 
 function ownPhone() {
@@ -51,8 +52,11 @@ function recoveryCode() {
   ];
 }
 
-/** @returns {Child} */
+/** @returns {Child | Promise<Child>} for a resident who is signed in on another device, her phones instead */
 export function recoveryCards() {
+  if (!isOnThisPhone()) {
+    return phoneCards();
+  }
   return [
     card(t('recovery.code'), el('p', t('recovery.why')), buttons({ label: t('recovery.show'), run: recoveryCode })),
     passkeyCard(),

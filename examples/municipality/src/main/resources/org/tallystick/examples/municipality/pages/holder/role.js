@@ -2,18 +2,21 @@
 /** @import { Screen } from '../kit/router.js' */
 import { t as common } from '../common/texts.js';
 import { installForOfflineUse } from '../kit/kit.js';
+import { offersSignIn, residentSignInCard } from '../kit/resident.js';
 import { drawOwnPaper } from '../paper/own-paper.js';
 import { holder as payouts } from '../payouts/screens.js';
 import { questionsCard } from '../requests/questions.js';
 import { placeCards } from '../shops/places.js';
 import { holder as paying } from '../till/holder-screens.js';
-import { drawActivation, forgetCode, rememberCode } from './activation.js';
+import { drawActivation, phoneStep, rememberCode } from './activation.js';
 import { drawCosts } from './costs.js';
 import { drawCredit } from './credit.js';
-import { connectAsPhone, currentFamily, keptPhone, loadFamily } from './phone.js';
-import { drawNewRecoveryCode, recoveryCards } from './recovery.js';
+import { connectAsPhone, currentFamily, loadFamily } from './phone.js';
+import { recoveryCards } from './recovery.js';
 import { drawSpent } from './spent.js';
 import { t } from './texts.js';
+
+export { bar } from '../kit/resident.js';
 
 export const narrow = true;
 
@@ -34,15 +37,16 @@ export async function start(code) {
 }
 
 /**
- * Requires that the phone is activated and that the user has seen its recovery code.
+ * Requires an activated phone or a signed-in parent.
  * @returns {Promise<Screen | undefined>}
  */
 export async function gate() {
-  if (!(await loadFamily())) {
-    return { title: common('welcome.title'), draw: drawActivation };
-  }
-  forgetCode();
-  return keptPhone()?.isNoted ? undefined : { title: t('recovery.title'), draw: drawNewRecoveryCode };
+  const family = await loadFamily();
+  return phoneStep() ?? (family ? undefined : { title: common('welcome.title'), draw: drawWelcome });
+}
+
+async function drawWelcome() {
+  return [await drawActivation(), (await offersSignIn()) && residentSignInCard()];
 }
 
 function drawPlaces() {
@@ -57,6 +61,7 @@ export const screens = {
   ...payouts,
   help: { tab: t('help.title'), title: t('help.title'), draw: async () => [await questionsCard(), recoveryCards()] },
   paper: { under: 'spent', title: t('spent.allPaper'), draw: drawOwnPaper },
+  code: { under: '', title: common('welcome.title'), draw: drawActivation },
   costs: { under: '', title: t('costs.title'), draw: drawCosts },
   ...paying,
 };

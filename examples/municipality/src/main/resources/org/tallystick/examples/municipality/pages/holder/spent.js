@@ -18,6 +18,7 @@ import {
   saveAndRedraw,
   spread,
 } from '../kit/kit.js';
+import { deviceLines } from '../kit/devices.js';
 import { claimLine } from '../requests/lines.js';
 import { relayDeed } from './phone.js';
 import { t } from './texts.js';
@@ -53,7 +54,7 @@ export async function drawSpent({ page = '0' }) {
     card(t('spent.payments'), lines(history.payments.map(paymentLine), t('spent.none')), history.hasMore && row(older)),
     history.papers.length > 0 && card(t('spent.papers'), lines(history.papers.map(paperLine))),
     history.accounts.length > 0 && accountsCard(history.accounts),
-    card(t('spent.phones'), lines(history.phones.map(phoneLine).toReversed())),
+    card(t('spent.phones'), deviceLines(history.phones)),
     row(linkButton('holder/paper', t('spent.allPaper'))),
   ];
 }
@@ -118,14 +119,6 @@ function accountsCard(accounts) {
     ibanEnd ? t('spent.account', { at, ibanEnd }) : t('spent.noAccount', { at }),
   );
   return card(t('spent.accounts'), lines(items), complaintForm({ topic: 'BANK_ACCOUNT' }));
-}
-
-/**
- * @param {string} at
- * @param {number} index
- */
-function phoneLine(at, index) {
-  return index === 0 ? t('spent.activated', { at }) : t('spent.moved', { at });
 }
 
 /** @param {{topic: string, card?: string, payment?: number | string}} subject */

@@ -1,3 +1,4 @@
 // Registers the layouts of all letters that the print service prints.
 import '../applications/letter.js';
 import '../letters/sheets.js';
+import '../common/device-notice.js';

@@ -9,6 +9,7 @@ import { staffList } from '../kit/sign-in/staff-screen.js';
 import { office as letters } from '../letters/screens.js';
 import { office as paper } from '../paper/screens.js';
 import { office as payouts } from '../payouts/screens.js';
+import { office as phones } from '../phones/screens.js';
 import { office as requests } from '../requests/screens.js';
 import { office as schemes } from '../schemes/screens.js';
 import { office as shops } from '../shops/screens.js';
@@ -23,6 +24,7 @@ export const screens = {
   ...applications,
   ...families,
   ...letters,
+  ...phones,
   ...requests,
   ...shops,
   ...paper,

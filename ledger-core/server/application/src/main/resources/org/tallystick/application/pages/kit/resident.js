@@ -1,7 +1,7 @@
 // Restricts a role to signed-in residents. Its module has the line `export { gate, bar } from '../kit/resident.js'`.
 import { card, el, note, session } from '../../parts.js';
 import { sessionBar } from './resident/bar.js';
-import { currentSession, leaveToSignIn } from './resident/session.js';
+import { currentSession, lastSession, leaveToSignIn } from './resident/session.js';
 import { t } from './resident/texts.js';
 
 /** @import { Child } from '../../parts.js' */
@@ -23,10 +23,11 @@ export async function gate() {
 
 /**
  * The header's line with the button to sign out. It warns before the session ends, and then clears the screen.
+ * It is empty unless `gate` or `residentClient` has found a session.
  * @returns {Child}
  */
 export function bar() {
-  return sessionBar();
+  return lastSession()?.endsAt === undefined ? null : sessionBar();
 }
 
 /**
@@ -36,6 +37,12 @@ export function bar() {
  */
 export function residentSignInCard(back = location.hash) {
   return card(null, el('p', t('card.hint')), el('button.primary', { onclick: () => leaveToSignIn(back) }, t('signIn')));
+}
+
+/** @returns {Promise<boolean>} whether this node has an identity broker, and nobody is signed in on this browser */
+export async function offersSignIn() {
+  const { isOffered, endsAt } = await currentSession();
+  return isOffered && endsAt === undefined;
 }
 
 /**

@@ -15,4 +15,22 @@ export default {
   'madeUp.other': 'Somebody else',
   'madeUp.number': 'Citizen service number (BSN)',
   'madeUp.useNumber': 'Use this number',
+  'origin.LETTER': 'A device got access on {at:moment}, with the letter.',
+  'origin.NEW_LETTER': 'A device got access on {at:moment}, with a new letter.',
+  'origin.DESK': 'A device got access on {at:moment}, with a code from the desk.',
+  'origin.SIGN_IN': 'A device got access on {at:moment}, after signing in.',
+  'origin.RECOVERY': 'A device got access on {at:moment}, with the recovery code or passkey.',
+  'announced.MAIL': 'Announced by e-mail',
+  'announced.POST': 'Announced by post',
+  'announced.MAIL_AND_POST': 'Announced by e-mail and by post',
+  'device.active': 'In use',
+  'device.contested': 'Contested',
+  'device.none': 'No device has had access yet.',
+  'notice.subject': 'A new device has access in your name',
+  'notice.code': 'Was it not you? Scan this, or enter the code at {address}',
+  'notice.intro': 'We write to you whenever a phone or computer gets access in your name.',
+  'notice.notYou':
+    'If that was you, you need to do nothing. If not, block the device now with the code above. The code can ' +
+    'do nothing else.',
+  'notice.help': 'You can also contact us: {help}.',
 };

@@ -15,4 +15,22 @@ export default {
   'madeUp.other': 'Iemand anders',
   'madeUp.number': 'Burgerservicenummer (BSN)',
   'madeUp.useNumber': 'Gebruik dit nummer',
+  'origin.LETTER': 'Op {at:moment} kreeg een apparaat toegang, met de brief.',
+  'origin.NEW_LETTER': 'Op {at:moment} kreeg een apparaat toegang, met een nieuwe brief.',
+  'origin.DESK': 'Op {at:moment} kreeg een apparaat toegang, met een code van de balie.',
+  'origin.SIGN_IN': 'Op {at:moment} kreeg een apparaat toegang, na inloggen.',
+  'origin.RECOVERY': 'Op {at:moment} kreeg een apparaat toegang, met de herstelcode of passkey.',
+  'announced.MAIL': 'Gemeld per e-mail',
+  'announced.POST': 'Gemeld per post',
+  'announced.MAIL_AND_POST': 'Gemeld per e-mail en per post',
+  'device.active': 'In gebruik',
+  'device.contested': 'Betwist',
+  'device.none': 'Nog geen apparaat heeft toegang gehad.',
+  'notice.subject': 'Een nieuw apparaat heeft toegang op uw naam',
+  'notice.code': 'Was u het niet? Scan dit, of vul de code in op {address}',
+  'notice.intro': 'Wij schrijven u als een telefoon of computer toegang krijgt op uw naam.',
+  'notice.notYou':
+    'Was u dat? Dan hoeft u niets te doen. Zo niet, blokkeer het apparaat dan nu met de code hierboven. Iets ' +
+    'anders kan de code niet.',
+  'notice.help': 'U kunt ook contact met ons opnemen: {help}.',
 };
