@@ -1,4 +1,4 @@
-// The strings of the officer's screens about phones, in the user's language.
+import { defineTexts } from '../kit/kit.js';
 import en from './en.js';
 import nl from './nl.js';
 
