@@ -16,6 +16,7 @@ test('a label becomes a name that the contract takes', () => {
   assert.equal(freeName('18 or older', []), 'is_18_or_older');
   assert.equal(freeName('Café', ['cafe', 'cafe_2']), 'cafe_3');
   assert.equal(freeName('Status', []), 'status_2');
+  assert.equal(freeName('Address', []), 'address_2');
   assert.equal(freeName('???', []), 'field');
   assert.ok(freeName('x'.repeat(80), ['x'.repeat(28)]).length <= 32);
 });

@@ -9,6 +9,7 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,9 +27,12 @@ import org.tallystick.certificates.CertificateVerdict;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.CertificateVerdict.Subject;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
 import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
+import org.tallystick.examples.municipality.demo.FakePerson;
 
 /** The life of certificates on the screens of officers and a resident. zbarimg reads what they print and show. */
 class TownCertificatesIT extends TownBrowser {
@@ -38,6 +42,8 @@ class TownCertificatesIT extends TownBrowser {
     private static final int MARGINS = 8;
 
     private final CertificateDesk driver = new CertificateDesk(town);
+
+    private final FakePerson holder = resident(NAME);
 
     @TempDir
     Path directory;
@@ -57,7 +63,12 @@ class TownCertificatesIT extends TownBrowser {
         driver.admitKey(366, 366);
         renewAndSaveForWallet(phone);
         revoke(desk, paper);
+        getAfterSignIn();
         lookInDutchOnAPhone(desk);
+    }
+
+    private FakePerson resident(String name) {
+        return town.population().add(name, LocalDate.of(1990, 5, 17)).livesAt("Burgemeester Kerflaan", 12, "9999 AB");
     }
 
     private Page signedInAtDesk() {
@@ -96,9 +107,11 @@ class TownCertificatesIT extends TownBrowser {
     private Page askAndFetch(Page desk) throws IOException {
         speak("nl");
         Page phone = open("papers/ask");
+        press(phone, "Per post of aan de balie");
+        phone.selectOption("[name=how]", "phone");
         phone.selectOption("[name=kind]", new SelectOption().setLabel("Bewijs van inschrijving"));
         phone.fill("[name=name]", NAME);
-        phone.fill("[name=born]", "1990-05-17");
+        phone.fill("[name=bsn]", holder.bsn());
         look(phone, "Uw volledige naam", "certificates-ask");
         press(phone, "Aanvragen");
         look(phone, "Kom binnen 14 dagen", "certificates-waiting");
@@ -107,25 +120,24 @@ class TownCertificatesIT extends TownBrowser {
         go(desk, "desk");
         look(desk, NAME, "certificates-counter");
         press(desk, NAME);
-        fillIn(desk, NAME);
+        desk.check("[name=sure]");
         desk.fill("[name=code]", "no code");
-        press(desk, "Issue");
+        press(desk, "Ask a colleague to approve");
         look(desk, "This is not the code of this request", "certificates-request");
         desk.fill("[name=code]", phone.innerText(".code"));
-        press(desk, "Issue");
-        read(desk, "can fetch it now");
+        press(desk, "Ask a colleague to approve");
+        approve(desk, "can then pass as this person", "certificates-order-phone");
+        DemoWait.await(
+                "the certificate",
+                () -> town.certificateOfficer(0)
+                                .call(new FindCertificates("Hoeven"))
+                                .size()
+                        == 1);
 
         speak("nl");
         press(phone, "Opnieuw kijken");
         look(phone, ADDRESS, "certificates-mine");
         return phone;
-    }
-
-    private static void fillIn(Page desk, String name) {
-        desk.fill("[name=value_name]", name);
-        desk.fill("[name=value_date_of_birth]", "1990-05-17");
-        desk.fill("[name=value_address]", ADDRESS);
-        desk.check("[name=sure]");
     }
 
     private void showOnlyTheAge(Page phone) throws Exception {
@@ -164,7 +176,10 @@ class TownCertificatesIT extends TownBrowser {
         speak("en");
         go(desk, "desk");
         press(desk, "Proof of residence");
-        fillIn(desk, "Pieter Papierman");
+        desk.fill("[name=bsn]", resident("Pieter Papierman").bsn());
+        desk.check("[name=sure]");
+        press(desk, "Is the register wrong or incomplete\\?");
+        look(desk, "Type only what differs", "certificates-issue");
         press(desk, "Issue");
         look(desk, "Print it now", "certificates-issued");
         desk.fill("[name=address]", "P. Papierman\nBurgemeester Kerflaan 12\n9999 AB Kerfstede");
@@ -235,10 +250,13 @@ class TownCertificatesIT extends TownBrowser {
         press(desk, "Report a theft");
         tick(desk, "sure");
         look(desk, "Key " + key, "certificates-keys");
-        press(desk, "Report it stolen");
-        read(desk, "The key is void");
+        press(desk, "Stop issuing and report it");
+        read(desk, "The town issues no certificates");
+        assertThat(check(paper)).isEqualTo(Status.VALID);
+        approve(desk, "become invalid", "certificates-order-theft");
         assertThat(check(paper)).isEqualTo(Status.KEY_STOLEN);
 
+        go(desk, "desk/keys");
         press(desk, "Vouch for the honest certificates");
         first(desk.locator("[name=extent]")).selectOption("all");
         look(desk, "What did the thief reach?", "certificates-stolen");
@@ -272,6 +290,19 @@ class TownCertificatesIT extends TownBrowser {
         press(desk, "Revoke");
         look(desk, "The certificate is revoked", "certificates-revoked");
         assertThat(check(paper)).isEqualTo(Status.REVOKED);
+    }
+
+    private void getAfterSignIn() throws IOException {
+        Page phone = visitor(
+                "en", 360, town.uri() + "/app/kit/resident-sign-in.html#as=" + holder.bsn() + "&back=%23/papers/ask");
+        look(phone, "It has your details", "certificates-signed-in");
+        phone.selectOption("[name=wanted]", new SelectOption().setLabel("Proof of residence"));
+        press(phone, "Put it on this phone");
+        read(phone, "The certificate is on this phone");
+        assertThat(phone.innerText("main")).contains(ADDRESS);
+        phone.evaluate(
+                "async () => document.querySelector('main').append(await (await import('/app/certificates/home.js')).certificatesSection())");
+        look(phone, "on another phone", "certificates-home");
     }
 
     private void lookInDutchOnAPhone(Page desk) throws IOException {

@@ -23,16 +23,17 @@ import org.tallystick.model.Bytes;
 
 /** The page on which a landlord checks a certificate: served, without connection, and as a saved file. */
 class TownCheckIT extends TownBrowser {
-    private static final Certified EXTRACT =
-            CertificateDesk.extract("Noor Çelik-de Wit", LocalDate.of(1994, 3, 5), "Spaarne 100%, Haarlem");
-
+    private final Certified extract = CertificateDesk.extract(town.population()
+            .add("Noor Çelik-de Wit", LocalDate.of(1994, 3, 5))
+            .livesAt("Spaarne 100%", 1, "9999 SP")
+            .bsn());
     private final CertificateDesk desk = new CertificateDesk(town).open();
     private final List<String> requests = new ArrayList<>();
 
     @Test
     void aLandlordChecksWithoutSendingOrKeepingAnythingAlsoOffline() throws Exception {
         speak("nl");
-        HeldCertificate held = desk.onPhone(EXTRACT);
+        HeldCertificate held = desk.onPhone(extract);
         CertificateView certificate = held.certificate();
         Page page = open("check");
         look(page, "De lijsten van uitgevers", "check");
@@ -94,7 +95,7 @@ class TownCheckIT extends TownBrowser {
     @Test
     void aSavedCopyNeedsNoServiceAndTakesOnlyNewerLists(@TempDir Path folder) throws Exception {
         speak("en");
-        CertificateView certificate = desk.onPaper(List.of(EXTRACT)).get(0);
+        CertificateView certificate = desk.onPaper(List.of(extract)).get(0);
         Bytes older = desk.knowledgeFile();
         Page served = open("check");
         Path copy = folder.resolve("check.html");

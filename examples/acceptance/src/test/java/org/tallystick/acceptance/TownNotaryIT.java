@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.anchor.notary.NotarizedFile;
@@ -52,6 +54,14 @@ class TownNotaryIT extends TownBrowser {
         press(page, CHECK);
     }
 
+    private static List<String> timesOn(Page page) {
+        return Pattern.compile("\\d\\d?:\\d\\d")
+                .matcher(page.innerText("main"))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
     private Proven proven(Path proof) throws IOException {
         LightClient client = LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier);
         return (Proven) NotaryProof.verify(Bytes.wrap(Files.readAllBytes(proof)), client);
@@ -73,6 +83,7 @@ class TownNotaryIT extends TownBrowser {
         Path first = download(page, "|Leg vast", "first.notary");
         look(page, "|Uw 2 documenten zijn vastgelegd", "notary-recorded");
         String code = page.innerText("p.code");
+        List<String> recordedAt = timesOn(page);
         assertThat(proven(first).files()).containsExactlyInAnyOrder(NotarizedFile.of(lease), NotarizedFile.of(film));
         assertThat(String.join("\n", sent))
                 .contains("RecordSignedRoot")
@@ -91,6 +102,7 @@ class TownNotaryIT extends TownBrowser {
         press(page, "|Details", "|Maak een bewijs voor één document");
         Path one = download(page, "|Download dit bewijs", "one.notary");
         look(page, EXISTED, "notary-check");
+        assertThat(timesOn(page)).hasSize(1).isEqualTo(recordedAt);
         assertThat(proven(one).files()).containsExactly(NotarizedFile.of(film));
     }
 

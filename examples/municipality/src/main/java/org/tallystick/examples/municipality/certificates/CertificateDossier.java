@@ -3,16 +3,16 @@ package org.tallystick.examples.municipality.certificates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.certificates.IssuedCertificate;
 import org.tallystick.certificates.contract.CertificateRecords.Field;
 import org.tallystick.certificates.contract.CertificateRecords.Revoke;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /**
  * The town's record of a certificate, for reprinting, revocation and vouching. It is the only link between a status index and a
@@ -21,8 +21,6 @@ import org.tallystick.model.Bytes;
  * @param kind its number on the ledger
  * @param subject the values by which an officer finds it
  * @param values with the derived answers
- * @param asker the browser's key that has asked for it
- * @param holderKey the key that it is bound to; empty for paper
  */
 record CertificateDossier(
         int kind,
@@ -30,8 +28,12 @@ record CertificateDossier(
         Map<String, String> values,
         Instant issuedAt,
         IssuedCertificate issued,
-        Optional<AccountId> asker,
-        Optional<Bytes> holderKey) {
+        CertificateDelivery delivery) {
+    static final Index<CertificateDossier> BY_BSN = Index.of(
+            CertificateDossier.class,
+            "bsn",
+            dossier -> dossier.delivery().bsn().stream().toList());
+
     static final Index<CertificateDossier> BY_KEY = Index.of(
             CertificateDossier.class, "key", dossier -> List.of(dossier.issued().key()));
 
@@ -41,6 +43,7 @@ record CertificateDossier(
             dossier -> List.of(Town.day(dossier.issued().validUntil()).getYear()));
 
     static final Dossiers.Kind<CertificateDossier> KIND = Dossiers.Kind.of(CertificateDossier.class)
+            .with(BY_BSN)
             .with(BY_KEY)
             .with(BY_LAST_YEAR)
             .searchedBy(dossier -> List.of(dossier.subject()));
@@ -52,6 +55,11 @@ record CertificateDossier(
                 .map(field -> values.get(field.name()))
                 .collect(Collectors.joining(", "));
         return identifying.isEmpty() ? values.get(fields.get(0).name()) : identifying;
+    }
+
+    /** Returns the id of the dossier that answers a request or an order. */
+    static Hash idFor(Hash request) {
+        return Sha256.hash(Bytes.utf8("certificate for the request " + request.toHex()));
     }
 
     Revoke revocation() {

@@ -58,6 +58,10 @@ final class CertificateMaintenanceTask {
     }
 
     private Optional<String> warningAbout(TownCatalogue catalogue) {
+        if (keys.isIssuingSuspended()) {
+            return Optional.of(
+                    "Issuing certificates is suspended by a theft report. Have a second officer approve or reject it, under Approvals.");
+        }
         String remedy = " Have two officers admit a key, under Keys at the desk for certificates.";
         Optional<IssuerKey> signing = keys.signing(catalogue).map(IssuerKeys.HeldKey::admitted);
         if (signing.isEmpty()) {

@@ -1,7 +1,6 @@
 package org.tallystick.examples.municipality.certificates;
 
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import org.tallystick.application.Orders.Draft;
 import org.tallystick.certificates.contract.CertificateRecords;
 import org.tallystick.certificates.contract.CertificateRecords.Field;
 import org.tallystick.certificates.contract.CertificateRecords.Wording;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
@@ -21,8 +21,17 @@ public final class CertificateOperations {
     /** Maximum certificates issued per operation. */
     public static final int MAX_ISSUED = 100;
 
-    /** Maximum certificates revoked per operation; they fit in one transaction. */
-    public static final int MAX_REVOKED = 15;
+    /** Maximum certificates that one officer revokes per operation; they fit in one transaction. */
+    public static final int MAX_REVOKED = 10;
+
+    /** Maximum certificates that one officer revokes without a colleague, in any 365 days. */
+    public static final int MAX_REVOKED_ALONE = 25;
+
+    /** Maximum certificates in an order to revoke. */
+    public static final int MAX_REVOKED_BY_ORDER = 1_000;
+
+    /** Maximum certificates that a resident gets on her phones, in any 30 days. */
+    public static final int MAX_SELF_ISSUED = 10;
 
     /** Maximum number of pending requests. */
     public static final int MAX_WAITING = 200;
@@ -54,14 +63,14 @@ public final class CertificateOperations {
             implements Write<Draft> {}
 
     /**
-     * A resident's certificate request. The name and birth date are unverified; the officer uses them to look up the person.
+     * A certificate request without sign-in. The name and the BSN are unverified.
      *
      * @param holderKey the phone's compressed P-256 public key; empty for a paper certificate
      */
     public record AskForCertificate(
             @MaxBytes(32) String kind,
             @MaxBytes(200) String name,
-            LocalDate born,
+            @MaxBytes(20) String bsn,
             @MaxBytes(33) Optional<Bytes> holderKey)
             implements Write<RequestTicket> {}
 
@@ -90,7 +99,7 @@ public final class CertificateOperations {
     public record RenewCertificate(Hash id) implements Write<CertificateView> {}
 
     /** A pending request. */
-    public record WaitingRequest(Hash id, String kind, String name, LocalDate born, boolean isForPhone, Instant at) {}
+    public record WaitingRequest(Hash id, String kind, String name, String bsn, boolean isForPhone, Instant at) {}
 
     /** Lists pending requests, oldest first. */
     public record ListCertificateRequests() implements Read<List<WaitingRequest>> {}
@@ -100,21 +109,48 @@ public final class CertificateOperations {
             @MaxItems(MAX_WAITING) List<Hash> ids) implements Write<Void> {}
 
     /**
-     * The data an officer certifies.
+     * A certificate whose values all come from the population register.
      *
      * @param kind the name of the certificate kind
-     * @param values keyed by field name, excluding derived values
      * @param days the validity period; defaults to the kind's maximum
      */
-    public record Certified(@MaxBytes(32) String kind, Map<String, String> values, Optional<Integer> days) {}
+    public record Certified(
+            @MaxBytes(32) String kind, @MaxBytes(20) String bsn, Optional<Integer> days) {}
+
+    /** Fulfils a request for paper with the register's values, at most once. */
+    public record AnswerCertificateRequest(Hash request) implements Write<CertificateView> {}
+
+    /** A pending request, and the code that the resident's phone shows. A request for paper needs no code. */
+    public record CounterRequest(Hash id, @MaxBytes(20) String code) {}
 
     /**
-     * Fulfils a request, at most once.
+     * Orders a certificate that one officer may not issue: one for a phone at the counter, one with typed values, or one for a
+     * person who is no resident or has a secrecy flag. It is issued on approval.
      *
-     * @param code the code shown on the resident's phone; not needed for a paper certificate
+     * @param certified its BSN is empty for a person who is not in the register; with a request, it has the request's kind and BSN
+     * @param typed by field name, the values that replace or complete those of the register
      */
-    public record AnswerCertificateRequest(
-            Hash request, @MaxBytes(20) String code, Certified certified) implements Write<CertificateView> {}
+    public record OrderCertificate(Certified certified, Map<String, String> typed, Optional<CounterRequest> request)
+            implements Write<Draft> {}
+
+    /**
+     * Issues the signed-in resident a certificate with the register's values.
+     *
+     * @param holderKey the phone's compressed P-256 public key
+     * @param collector the account with which that phone later collects and renews it
+     */
+    public record IssueMyCertificate(
+            @MaxBytes(32) String kind, @MaxBytes(33) Bytes holderKey, AccountId collector)
+            implements Write<OwnCertificate> {}
+
+    /** A new certificate, and its id for {@link CollectCertificate}. */
+    public record OwnCertificate(Hash request, CertificateView certificate) {}
+
+    /** Lists the certificates about the signed-in resident that are neither revoked nor expired, whoever has requested them. */
+    public record ListMyCertificates() implements Read<List<CertificateLine>> {}
+
+    /** Revokes a certificate about the signed-in resident. */
+    public record RevokeMyCertificate(Hash id) implements Write<Void> {}
 
     /** Issues printed certificates without a request. Results are in input order. */
     public record IssueCertificates(@MaxItems(MAX_ISSUED) List<Certified> certified)
@@ -128,7 +164,7 @@ public final class CertificateOperations {
         VOUCHED,
         /** The signing key was stolen. */
         KEY_STOLEN,
-        /** Revoked by an officer. */
+        /** Revoked by the town or by its subject. */
         REVOKED,
         /** It has expired. */
         EXPIRED
@@ -151,6 +187,7 @@ public final class CertificateOperations {
      * @param key the number of the issuer's key
      * @param paper the text of its QR code, with all fields shown
      * @param sdJwt the same as SD-JWT VC
+     * @param recipient the registered name and address, if it was requested by post; otherwise empty
      */
     public record CertificateView(
             CertificateLine line,
@@ -158,7 +195,8 @@ public final class CertificateOperations {
             Map<String, String> values,
             int key,
             String paper,
-            String sdJwt) {
+            String sdJwt,
+            List<String> recipient) {
         /** Omits the values, which must not be logged. */
         @Override
         public String toString() {
@@ -169,11 +207,18 @@ public final class CertificateOperations {
     /** Finds up to 50 certificates by subject keywords. An empty query returns the newest. */
     public record FindCertificates(@MaxBytes(100) String search) implements Read<List<CertificateLine>> {}
 
-    /** One certificate. */
+    /** One certificate; if it is on a phone, without its values and texts. */
     public record ShowCertificate(Hash id) implements Read<CertificateView> {}
 
-    /** Revokes certificates immediately and permanently. Skips those already revoked or expired. */
-    public record RevokeCertificates(@MaxItems(MAX_REVOKED) List<Hash> ids) implements Write<Void> {}
+    /**
+     * Revokes certificates permanently, skipping those already revoked or expired. It takes effect at once within
+     * {@link #MAX_REVOKED} and {@link #MAX_REVOKED_ALONE}; otherwise it is an order.
+     */
+    public record RevokeCertificates(
+            @MaxItems(MAX_REVOKED_BY_ORDER) List<Hash> ids) implements Write<RevocationResult> {}
+
+    /** The order, if the revocation needs one. */
+    public record RevocationResult(Optional<Draft> order) {}
 
     /** Erases the dossier of a certificate that is revoked or expired. */
     public record EraseCertificate(Hash id) implements Write<Draft> {}
@@ -217,8 +262,8 @@ public final class CertificateOperations {
      */
     public record SpareKey(Bytes publicKey, String signingRequest) {}
 
-    /** The town's keys, newest first. */
-    public record IssuerKeyList(List<AdmittedKey> admitted, List<SpareKey> spare) {}
+    /** The town's keys, newest first, and whether a theft report awaits approval. */
+    public record IssuerKeyList(List<AdmittedKey> admitted, List<SpareKey> spare, boolean isIssuingSuspended) {}
 
     /** Lists the issuer keys. */
     public record ListIssuerKeys() implements Read<IssuerKeyList> {}
@@ -240,10 +285,13 @@ public final class CertificateOperations {
             @MaxBytes(10_000) String chain) implements Write<Draft> {}
 
     /** Retires a key so that it can no longer sign. */
-    public record RetireIssuerKey(int key) implements Write<Void> {}
+    public record RetireIssuerKey(int key) implements Write<Draft> {}
 
-    /** Invalidates everything the key has signed. Also destroys the spare keys, which may be compromised too. */
-    public record ReportKeyStolen(int key) implements Write<Void> {}
+    /**
+     * Suspends all issuing as soon as its preparer signs the order. The approval invalidates everything that the key has signed,
+     * and destroys the spare keys, which may be compromised too. A rejection resumes issuing.
+     */
+    public record ReportKeyStolen(int key) implements Write<Draft> {}
 
     /**
      * Vouches for the otherwise valid certificates of a stolen key.

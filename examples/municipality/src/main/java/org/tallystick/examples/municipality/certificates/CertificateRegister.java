@@ -2,24 +2,24 @@ package org.tallystick.examples.municipality.certificates;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Orders.Step;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.contract.Call;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateLine;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.EraseCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
 import org.tallystick.model.Hash;
 
-/** Finds, revokes and erases the certificates that the town has issued. */
+/** Finds and erases the certificates that the town has issued. */
 record CertificateRegister(Kit kit) {
     static final OrderKind ERASING = OrderKind.of("erase-certificates", Town.CERTIFICATE_OFFICER);
 
@@ -37,40 +37,20 @@ record CertificateRegister(Kit kit) {
         return found.stream().map(TownCatalogue.of(kit)::lineOf).toList();
     }
 
+    /** Omits the content of a certificate on a phone. An officer need not print it, and its subject may have a secrecy flag. */
     CertificateView show(Hash id) {
         Version<CertificateDossier> version = get(id);
-        return TownCatalogue.of(kit).viewOf(version);
-    }
-
-    /** If a revocation races with a renewal, the later one fails. Otherwise the new certificate would stay valid. */
-    void revoke(RevokeCertificates operation, WriteRequest request) {
-        List<Version<CertificateDossier>> versions =
-                operation.ids().stream().distinct().map(this::get).toList();
-        TownCatalogue catalogue = TownCatalogue.of(kit);
-        Operation.require(!versions.stream().allMatch(version -> hasEnded(catalogue, version)), "NothingToDo");
-        List<Call<?>> calls = new ArrayList<>();
-        for (Version<CertificateDossier> version : versions) {
-            CertificateDossier dossier = version.value();
-            if (mayBeRenewed(catalogue, dossier)) { // a new version invalidates an in-flight renewal
-                request.file(version.revise(dossier), dossier.revocation());
-            } else if (!hasEnded(catalogue, version)) {
-                calls.addAll(List.of(kit.dossiers().whileCurrent(version), dossier.revocation()));
-            }
-        }
-        request.callTogether(calls);
-    }
-
-    private static boolean mayBeRenewed(TownCatalogue catalogue, CertificateDossier dossier) {
-        CertificateStanding standing = catalogue.standingOf(dossier.issued());
-        return dossier.holderKey().isPresent()
-                && (standing == CertificateStanding.VOUCHED || standing == CertificateStanding.KEY_STOLEN);
+        CertificateView view = TownCatalogue.of(kit).viewOf(version);
+        return view.line().isForPhone()
+                ? new CertificateView(view.line(), view.kind(), Map.of(), view.key(), "", "", List.of())
+                : view;
     }
 
     /** A certificate can no longer be revoked once its dossier is erased. */
     Draft erase(EraseCertificate operation, WriteRequest request) {
         Version<CertificateDossier> version = get(operation.id());
-        Operation.require(hasEnded(TownCatalogue.of(kit), version), "CertificateNotEnded");
-        return request.prepare(ERASING, kit.dossiers().erasure(List.of(operation.id())));
+        Operation.require(TownCatalogue.of(kit).hasEnded(version.value()), "CertificateNotEnded");
+        return request.prepare(ERASING, erasure(List.of(operation.id())));
     }
 
     Draft eraseExpired(WriteRequest request) {
@@ -83,15 +63,19 @@ record CertificateRegister(Kit kit) {
                     .forEach(version -> ids.add(version.id()));
         }
         Operation.require(!ids.isEmpty(), "NoExpiredCertificates");
-        return request.prepare(ERASING, kit.dossiers().erasure(ids));
+        return request.prepare(ERASING, erasure(ids));
+    }
+
+    /** Includes the dossier of the order by which a certificate was issued. */
+    private List<Step> erasure(List<Hash> certificates) {
+        Stream<Hash> ordered = certificates.stream()
+                .map(OrderedCertificate::idFor)
+                .filter(id -> kit.dossiers().find(id, OrderedCertificate.class).isPresent());
+        return kit.dossiers()
+                .erasure(Stream.concat(certificates.stream(), ordered).toList());
     }
 
     private Version<CertificateDossier> get(Hash id) {
         return kit.dossiers().get(id, CertificateDossier.class);
-    }
-
-    private static boolean hasEnded(TownCatalogue catalogue, Version<CertificateDossier> version) {
-        CertificateStanding standing = catalogue.standingOf(version.value().issued());
-        return standing == CertificateStanding.REVOKED || standing == CertificateStanding.EXPIRED;
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality.certificates;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,9 +16,9 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Request;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.crypto.Sha256;
+import org.tallystick.certificates.contract.CertificateRecords.Kind;
+import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.PendingDraftLimiter;
-import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
@@ -29,42 +30,42 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.R
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.TurnDownCertificateRequests;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.WaitingRequest;
-import org.tallystick.model.Bytes;
+import org.tallystick.examples.municipality.register.PopulationRegister;
 import org.tallystick.model.Hash;
 
 /**
- * Handles residents' certificate requests. Any key can request in any name, so a request is no proof of identity. Printed
- * certificates are posted to the registered address. A phone gets its certificate when its owner shows an identity card and the
- * request code at the counter. The request queue is shared fairly among origins.
+ * Handles certificate requests without sign-in. Any key can request in any name, so a request is no proof of identity. Printed
+ * certificates are posted to the registered address. A phone gets its certificate through {@link CertificateOrders}, when its
+ * owner shows an identity card and the request code at the counter. The request queue is shared fairly among origins.
  */
-record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLimiter limiter) {
+record CertificateRequests(
+        Kit kit, PopulationRegister register, CertificateIssuance issuing, PendingDraftLimiter limiter) {
     static final Duration REQUEST_TTL = Duration.ofDays(14);
 
     private static final int MAX_NAME_LENGTH = 100;
-    private static final int POINT_BYTES = 33;
     private static final long CODES = 100_000_000;
 
-    CertificateRequests(Kit kit, CertificateIssuance issuing) {
-        this(kit, issuing, new PendingDraftLimiter(CertificateOperations.MAX_WAITING, "CertificateRequestsFull"));
+    CertificateRequests(Organisation organisation, CertificateIssuance issuing) {
+        this(
+                organisation.kit(),
+                organisation.register(),
+                issuing,
+                new PendingDraftLimiter(CertificateOperations.MAX_WAITING, "CertificateRequestsFull"));
     }
 
+    /** Does not query the register, so that the response says nothing about a BSN. */
     RequestTicket ask(AskForCertificate operation, WriteRequest request) {
         TownCatalogue.of(kit).requireLatest(operation.kind());
         String name = TypedText.required(operation.name(), MAX_NAME_LENGTH);
-        Operation.require(
-                operation.born().getYear() >= 1900 && !operation.born().isAfter(Town.day(kit.now())), "BadDateOfBirth");
-        Operation.require(operation.holderKey().stream().allMatch(CertificateRequests::isCompressed), "BadHolderKey");
+        String bsn = RegisterExtract.checkedBsn(operation.bsn());
+        operation.holderKey().ifPresent(CertificateDelivery::requireHolderKey);
         String code = String.format(
                 Locale.ROOT, "%08d", Math.floorMod(Secrets.random().word(0), CODES));
-        CertificateRequest certificateRequest = new CertificateRequest(
-                operation.kind(), name, operation.born(), request.caller(), operation.holderKey(), code);
+        CertificateRequest certificateRequest =
+                new CertificateRequest(operation.kind(), name, bsn, request.caller(), operation.holderKey(), code);
         Edit<CertificateRequest> edit = Edit.create(certificateRequest);
         limiter.take(edit.id(), request, this::waiting, () -> request.draft(edit));
         return new RequestTicket(edit.id(), code);
-    }
-
-    private static boolean isCompressed(Bytes point) {
-        return point.size() == POINT_BYTES && (point.get(0) == 2 || point.get(0) == 3);
     }
 
     /** Reads the request before its result. Otherwise a concurrent decision could hide both, and the phone would stop polling. */
@@ -73,13 +74,13 @@ record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLim
                 .filter(found -> found.value().asker().equals(request.caller()))
                 .isPresent();
         Optional<Version<CertificateDossier>> answered = kit.dossiers()
-                .find(responseIdOf(operation.request()), CertificateDossier.class)
-                .filter(found -> found.value().asker().equals(Optional.of(request.caller())));
+                .find(CertificateDossier.idFor(operation.request()), CertificateDossier.class)
+                .filter(found -> found.value().delivery().asker().equals(Optional.of(request.caller())));
         if (answered.isEmpty()) {
             return new Collected(waits ? RequestOutcome.WAITING : RequestOutcome.ENDED, Optional.empty());
         }
         // No officer has identified the requester of a paper certificate, so that key must not learn what was printed.
-        return answered.get().value().holderKey().isEmpty()
+        return answered.get().value().delivery().holderKey().isEmpty()
                 ? new Collected(RequestOutcome.PRINTED, Optional.empty())
                 : new Collected(RequestOutcome.DELIVERED, answered.map(TownCatalogue.of(kit)::viewOf));
     }
@@ -97,21 +98,28 @@ record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLim
                 version.id(),
                 certificateRequest.kind(),
                 certificateRequest.name(),
-                certificateRequest.born(),
+                certificateRequest.bsn(),
                 certificateRequest.holderKey().isPresent(),
                 version.at());
     }
 
     /** If two officers respond concurrently, the second gets {@code Overtaken}, as both would file the same dossier. */
     CertificateView answer(AnswerCertificateRequest operation, WriteRequest request) {
-        Version<CertificateRequest> version =
-                find(operation.request()).orElseThrow(() -> Operation.rejection("NoCertificateRequest"));
-        CertificateRequest certificateRequest = version.value();
-        boolean hasCode = operation.code().replaceAll("[\\s-]", "").equals(certificateRequest.code());
-        Operation.require(hasCode || certificateRequest.holderKey().isEmpty(), "WrongRequestCode");
+        Version<CertificateRequest> version = require(operation.request());
+        CertificateRequest asked = version.value();
+        Operation.require(asked.holderKey().isEmpty(), "PhoneNeedsApproval");
         TownCatalogue catalogue = TownCatalogue.of(kit);
-        CertificateDossier dossier = issuing.issueFor(catalogue, certificateRequest, operation.certified(), request);
-        return catalogue.viewOf(request.file(Edit.create(responseIdOf(version.id()), dossier), discarding(version)));
+        Kind kind = catalogue.requireLatest(asked.kind());
+        RegisterExtract extract = asked.extract(register, kind).requireRoutine();
+        Instant until = issuing.endWithinKey(catalogue, CertificateIssuance.validity(kind, Optional.empty()));
+        CertificateIssuance.Unsigned unsigned =
+                new CertificateIssuance.Unsigned(kind, extract.values(), until, asked.delivery(extract));
+        return catalogue.viewOf(issuing.issue(catalogue, version.id(), unsigned, request, discarding(version)));
+    }
+
+    /** Returns a pending request, or rejects the operation. */
+    Version<CertificateRequest> require(Hash id) {
+        return find(id).orElseThrow(() -> Operation.rejection("NoCertificateRequest"));
     }
 
     void turnDown(TurnDownCertificateRequests operation, WriteRequest request) {
@@ -124,11 +132,11 @@ record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLim
         request.callEach(discards);
     }
 
-    private Discard discarding(Version<?> draft) {
+    Discard discarding(Version<?> draft) {
         return new Discard(new VersionId(new DossierId(kit.organisation(), draft.id()), draft.number()));
     }
 
-    private Optional<Version<CertificateRequest>> find(Hash id) {
+    Optional<Version<CertificateRequest>> find(Hash id) {
         return kit.dossiers().draftOf(id, CertificateRequest.class).filter(this::isPending);
     }
 
@@ -141,9 +149,5 @@ record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLim
 
     private boolean isPending(Version<CertificateRequest> version) {
         return kit.now().isBefore(version.at().plus(REQUEST_TTL));
-    }
-
-    private static Hash responseIdOf(Hash request) {
-        return Sha256.hash(Bytes.utf8("certificate for the request " + request.toHex()));
     }
 }

@@ -17,23 +17,29 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.E
 import org.tallystick.examples.municipality.certificates.CertificateOperations.EraseExpiredCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueMyCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ListCertificateKinds;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ListCertificateRequests;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ListIssuerKeys;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ListMyCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.OrderCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RenewCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RetireIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeMyCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.TurnDownCertificateRequests;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
 import org.tallystick.model.Amount;
 import org.tallystick.node.NodeApplication.Option;
+import org.tallystick.node.NodeApplication.Setup;
+import org.tallystick.node.Setting;
 
 /**
- * Installs certificate kinds, requests, issuance, revocation and issuer keys. One officer can issue and revoke. Changes that
- * affect what verifiers trust need four-eyes approval. See {@code docs/certificates.md}.
+ * Installs certificate kinds, requests, issuance, revocation and issuer keys. One officer prints the population
+ * register's values and revokes a few certificates. Everything else needs four-eyes approval. See {@code docs/certificates.md}.
  */
 public final class CertificatesPart {
     /** The setting for the folder of the issuer's private keys. */
@@ -43,7 +49,7 @@ public final class CertificatesPart {
     /** Relative to the web UI's URL: {@code /knowledge}, {@code /status/KEY} and {@code /kinds/KIND}. */
     public static final String PUBLIC_PATH = "public/certificates";
 
-    /** Lifetime revocation limit per service key, which bounds the impact of its theft. Governance can raise it. */
+    /** Lifetime revocation limit per service key, which bounds the impact of its theft. It is too low for a theft report. */
     static final long MAX_REVOCATIONS = 20_000;
 
     /** Kinds, keys and pages of vouchers. At maximum size they use less than half the capacity shared by all issuers. */
@@ -59,14 +65,27 @@ public final class CertificatesPart {
 
     /** Registers the dossiers, orders and operations of this package. */
     public static void install(Organisation organisation, Definition application) {
+        Setup setup = application.setup();
+        install(
+                organisation,
+                application,
+                new KeyFolder(
+                        setup.values().path(KEYS.key()), () -> setup.settings().secret(Setting.PASSPHRASE_FILE)));
+    }
+
+    static void install(Organisation organisation, Definition application, KeyFolder folder) {
         Kit kit = organisation.kit();
-        KeyFolder folder = new KeyFolder(application.setup().values().path(KEYS.key()));
         IssuerKeys keys = new IssuerKeys(organisation, folder);
         String address = organisation.publicUrl().resolve(PUBLIC_PATH).toString();
-        CertificateIssuance issuing = new CertificateIssuance(kit, keys);
+        CertificateIssuance issuing = new CertificateIssuance(organisation, keys);
         installKinds(new KindOrders(organisation), application);
         installKeys(keys, new KeyOrders(kit, keys, address), application);
-        installIssuing(issuing, new CertificateRequests(kit, issuing), application);
+        CertificateRequests requests = new CertificateRequests(organisation, issuing);
+        installIssuing(issuing, requests, application);
+        installOrders(new CertificateOrders(organisation, issuing, requests), application);
+        CertificateRevocation revocation = new CertificateRevocation(kit);
+        installRevocation(revocation, application);
+        installForResidents(new ResidentCertificates(kit, organisation.register(), issuing, revocation), application);
         installRegister(new CertificateRegister(kit), application);
         application.publish("certificates", new PublicLists(kit, keys, address)::at);
         CertificateMaintenanceTask maintenance = new CertificateMaintenanceTask(kit, keys);
@@ -85,8 +104,8 @@ public final class CertificatesPart {
         application.read(ListIssuerKeys.class, Town.CERTIFICATE_OFFICERS, (query, request) -> keys.list());
         application.write(MakeIssuerKey.class, Town.CERTIFICATE_OFFICERS, (wish, request) -> keys.generate());
         application.write(AdmitIssuerKey.class, Town.CERTIFICATE_OFFICERS, orders::admit);
-        application.act(RetireIssuerKey.class, Town.CERTIFICATE_OFFICERS, keys::retire);
-        application.act(ReportKeyStolen.class, Town.CERTIFICATE_OFFICERS, keys::reportStolen);
+        application.write(RetireIssuerKey.class, Town.CERTIFICATE_OFFICERS, orders::retire);
+        application.write(ReportKeyStolen.class, Town.CERTIFICATE_OFFICERS, orders::reportStolen);
         application.write(VouchForCertificates.class, Town.CERTIFICATE_OFFICERS, orders::vouch);
     }
 
@@ -104,12 +123,30 @@ public final class CertificatesPart {
         application.write(IssueCertificates.class, Town.CERTIFICATE_OFFICERS, issuing::onPaper);
     }
 
+    private static void installOrders(CertificateOrders orders, Definition application) {
+        application.keep(OrderedCertificate.KIND);
+        application.order(orders.kind());
+        application.write(OrderCertificate.class, Town.CERTIFICATE_OFFICERS, orders::prepare);
+    }
+
+    private static void installRevocation(CertificateRevocation revocation, Definition application) {
+        application.keep(CertificateRevocation.HISTORY);
+        application.order(revocation.kind());
+        application.write(RevokeCertificates.class, Town.CERTIFICATE_OFFICERS, revocation::revoke);
+    }
+
+    private static void installForResidents(ResidentCertificates certificates, Definition application) {
+        Access writers = Access.resident().rateLimitPerKey(10);
+        application.write(IssueMyCertificate.class, writers, certificates::issue);
+        application.read(ListMyCertificates.class, Access.resident(), (query, request) -> certificates.list(request));
+        application.act(RevokeMyCertificate.class, writers, certificates::revoke);
+    }
+
     private static void installRegister(CertificateRegister register, Definition application) {
         application.order(CertificateRegister.ERASING);
         application.read(FindCertificates.class, Town.CERTIFICATE_OFFICERS, (query, request) -> register.find(query));
         application.read(
                 ShowCertificate.class, Town.CERTIFICATE_OFFICERS, (query, request) -> register.show(query.id()));
-        application.act(RevokeCertificates.class, Town.CERTIFICATE_OFFICERS, register::revoke);
         application.write(EraseCertificate.class, Town.CERTIFICATE_OFFICERS, register::erase);
         application.write(
                 EraseExpiredCertificates.class,

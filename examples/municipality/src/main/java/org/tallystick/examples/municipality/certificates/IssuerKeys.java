@@ -1,29 +1,29 @@
 package org.tallystick.examples.municipality.certificates;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Kit;
-import org.tallystick.application.Operation;
-import org.tallystick.application.WriteRequest;
+import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.certificates.CertificateIssuer;
 import org.tallystick.certificates.P256Key;
 import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
 import org.tallystick.certificates.contract.CertificateRecords.KeyStatus;
 import org.tallystick.certificates.contract.CertificateRecords.NumberOf;
 import org.tallystick.certificates.contract.CertificateRecords.Point;
-import org.tallystick.certificates.contract.CertificateRecords.ReportStolen;
-import org.tallystick.certificates.contract.CertificateRecords.RetireKey;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmittedKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.IssuerKeyList;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.KeyStanding;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.RetireIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.SpareKey;
 import org.tallystick.model.Bytes;
 
 /** The town's issuer keys, combining the ledger's records with the {@link KeyFolder}. Thread-safe. */
 final class IssuerKeys {
+    static final OrderKind THEFT_REPORT =
+            OrderKind.of("report-key-stolen", Town.CERTIFICATE_OFFICER).openFor(Duration.ofDays(30));
+
     private final Organisation organisation;
     private final Kit kit;
     private final KeyFolder folder;
@@ -101,7 +101,7 @@ final class IssuerKeys {
                         has(key.terms().publicKey()),
                         !key.terms().chain().isEmpty()))
                 .toList();
-        return new IssuerKeyList(admitted, spares().stream().map(this::viewOf).toList());
+        return new IssuerKeyList(admitted, spares().stream().map(this::viewOf).toList(), isIssuingSuspended());
     }
 
     synchronized SpareKey generate() {
@@ -113,21 +113,16 @@ final class IssuerKeys {
                 key.publicKey(), ChainPem.write("CERTIFICATE REQUEST", key.signingRequest(organisation.name())));
     }
 
-    void retire(RetireIssuerKey operation, WriteRequest request) {
-        TownCatalogue catalogue = TownCatalogue.of(kit);
-        Operation.require(catalogue.standingOf(own(catalogue, operation.key())) == KeyStanding.SIGNING, "NothingToDo");
-        request.call(new RetireKey(operation.key()));
+    /** Whether a theft report awaits approval. One officer can thus stop all issuing at once, without invalidating anything. */
+    boolean isIssuingSuspended() {
+        return kit.orders().open(THEFT_REPORT).stream()
+                .anyMatch(order -> !order.summary().state().hasEnded());
     }
 
-    /** Spare keys are deleted after the report, so that a full disk cannot delay it, and also on a repeated report. */
-    void reportStolen(ReportKeyStolen operation, WriteRequest request) {
-        if (own(TownCatalogue.of(kit), operation.key()).stolen().isEmpty()) {
-            request.call(new ReportStolen(operation.key()));
-        }
-        folder.all().stream().filter(key -> !isAdmitted(key)).forEach(key -> folder.destroy(key.publicKey()));
-    }
-
-    private static IssuerKey own(TownCatalogue catalogue, int number) {
-        return catalogue.key(number).map(KeyStatus::key).orElseThrow(() -> Operation.rejection("NotFound"));
+    /** Deletes the keys that were generated before the latest theft and never admitted. */
+    synchronized void destroyCompromisedSpares() {
+        folder.all().stream()
+                .filter(key -> !isAdmitted(key) && !isSpare(key))
+                .forEach(key -> folder.destroy(key.publicKey()));
     }
 }

@@ -29,6 +29,8 @@ import org.tallystick.certificates.contract.CertificateRecords.AdmitKey;
 import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
 import org.tallystick.certificates.contract.CertificateRecords.KeyStatus;
 import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
+import org.tallystick.certificates.contract.CertificateRecords.ReportStolen;
+import org.tallystick.certificates.contract.CertificateRecords.RetireKey;
 import org.tallystick.certificates.contract.CertificateRecords.Vouch;
 import org.tallystick.certificates.contract.Certificates;
 import org.tallystick.contract.ContractRevert;
@@ -37,10 +39,12 @@ import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.KeyStanding;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.RetireIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
 import org.tallystick.model.Hash;
 
-/** Prepares the orders that admit a key or vouch for certificates legitimately signed by a stolen key. */
+/** Prepares the orders that admit or retire a key, report it stolen, or vouch for its legitimate certificates. */
 final class KeyOrders {
     /** Maximum clock skew between the town's servers. */
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
@@ -49,6 +53,8 @@ final class KeyOrders {
     private final IssuerKeys keys;
     private final String address;
     private final OrderKind admitting;
+    private final OrderKind retiring;
+    private final OrderKind reporting;
     private final OrderKind vouching;
 
     /** @param address the base URL where wallets fetch the {@link PublicLists} */
@@ -58,12 +64,16 @@ final class KeyOrders {
         this.address = address;
         this.admitting =
                 OrderKind.of("admit-issuer-key", Town.CERTIFICATE_OFFICER).notes(this::admissionNotes);
+        this.retiring = OrderKind.of("retire-issuer-key", Town.CERTIFICATE_OFFICER);
+        this.reporting = IssuerKeys.THEFT_REPORT
+                .notes(KeyOrders::theftNotes)
+                .onEnded((order, clerk) -> keys.destroyCompromisedSpares());
         this.vouching =
                 OrderKind.of("vouch-for-certificates", Town.CERTIFICATE_OFFICER).notes(this::vouchingNotes);
     }
 
     List<OrderKind> kinds() {
-        return List.of(admitting, vouching);
+        return List.of(admitting, retiring, reporting, vouching);
     }
 
     Draft admit(AdmitIssuerKey operation, WriteRequest request) {
@@ -116,6 +126,31 @@ final class KeyOrders {
             }
         }
         return notes;
+    }
+
+    Draft retire(RetireIssuerKey operation, WriteRequest request) {
+        Operation.require(standingOf(operation.key()) == KeyStanding.SIGNING, "NothingToDo");
+        return request.prepare(retiring, Step.of(new RetireKey(operation.key())));
+    }
+
+    Draft reportStolen(ReportKeyStolen operation, WriteRequest request) {
+        KeyStanding standing = standingOf(operation.key());
+        Operation.require(standing == KeyStanding.SIGNING || standing == KeyStanding.RETIRED, "NothingToDo");
+        return request.prepare(reporting, Step.of(new ReportStolen(operation.key())));
+    }
+
+    private KeyStanding standingOf(int key) {
+        TownCatalogue catalogue = TownCatalogue.of(kit);
+        return catalogue.standingOf(catalogue
+                .key(key)
+                .orElseThrow(() -> Operation.rejection("NotFound"))
+                .key());
+    }
+
+    private static List<Note> theftNotes(Content order) {
+        return order.calls(ReportStolen.class).stream()
+                .map(call -> Note.warning("certificates.voids", "key", call.key()))
+                .toList();
     }
 
     /** The filing time comes from the ledger, so unlike a certificate's date it cannot be forged by an attacker. */

@@ -59,6 +59,11 @@ final class KindOrders {
         } catch (ContractRevert e) {
             throw Operation.rejection("FlawedKind");
         }
+        boolean fitsSources = operation.fields().stream()
+                .allMatch(field -> RegisterSource.of(field)
+                        .filter(source -> source.type() != field.type())
+                        .isEmpty());
+        Operation.require(fitsSources, "FlawedKind");
         Optional<Kind> present = TownCatalogue.of(organisation.kit()).latest(operation.name());
         Operation.require(!present.map(Kind::definition).equals(Optional.of(definition)), "NothingToDo");
         return request.prepare(defining, Step.of(new Define(definition)));

@@ -83,6 +83,12 @@ record TownCatalogue(String issuer, Catalogue all, Instant now) {
         return key.isVouched(certificate.fingerprint()) ? CertificateStanding.VOUCHED : CertificateStanding.KEY_STOLEN;
     }
 
+    /** Whether a certificate is revoked or expired. */
+    boolean hasEnded(CertificateDossier dossier) {
+        CertificateStanding standing = standingOf(dossier.issued());
+        return standing == CertificateStanding.REVOKED || standing == CertificateStanding.EXPIRED;
+    }
+
     CertificateKind viewOf(Kind kind) {
         Definition definition = kind.definition();
         return new CertificateKind(
@@ -101,7 +107,7 @@ record TownCatalogue(String issuer, Catalogue all, Instant now) {
                 version.id(),
                 dossier.subject(),
                 all.kind(dossier.kind()).orElseThrow().definition().title(),
-                dossier.holderKey().isPresent(),
+                dossier.delivery().holderKey().isPresent(),
                 dossier.issuedAt(),
                 dossier.issued().validUntil(),
                 standingOf(dossier.issued()));
@@ -112,6 +118,12 @@ record TownCatalogue(String issuer, Catalogue all, Instant now) {
         IssuedCertificate issued = dossier.issued();
         CertificateKind kind = viewOf(all.kind(dossier.kind()).orElseThrow());
         return new CertificateView(
-                lineOf(version), kind, dossier.values(), issued.key(), issued.paper(), issued.sdJwt());
+                lineOf(version),
+                kind,
+                dossier.values(),
+                issued.key(),
+                issued.paper(),
+                issued.sdJwt(),
+                dossier.delivery().recipient());
     }
 }

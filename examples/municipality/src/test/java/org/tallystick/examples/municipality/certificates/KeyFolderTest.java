@@ -5,26 +5,43 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.certificates.P256Key;
+import org.tallystick.internal.crypto.RandomPassphrases;
+import org.tallystick.model.Bytes;
 
 class KeyFolderTest {
     @TempDir
     Path home;
 
+    private final String passphrase = RandomPassphrases.generate();
+
+    private KeyFolder folder(String secret) {
+        return new KeyFolder(home.resolve("keys"), secret::toCharArray);
+    }
+
+    @Test
+    void aFileIsUselessWithoutThePassphrase() {
+        Bytes publicKey = folder(passphrase).generate(3).publicKey();
+
+        assertThat(folder(RandomPassphrases.generate()).find(publicKey)).isEmpty();
+        assertThat(folder(passphrase).theftsBefore(publicKey)).isEqualTo(3);
+    }
+
     private Path fileOf(P256Key key) {
-        return home.resolve("keys").resolve(key.publicKey().toHex() + ".seed");
+        return home.resolve("keys").resolve(key.publicKey().toHex() + ".p12");
     }
 
     @Test
     void aKeyIsFoundAgainAndOnlyItsOwnerCanReadIt() throws IOException {
-        assertThat(new KeyFolder(home.resolve("keys")).all()).isEmpty();
+        assertThat(folder(passphrase).all()).isEmpty();
 
-        P256Key key = new KeyFolder(home.resolve("keys")).generate(0);
+        P256Key key = folder(passphrase).generate(0);
 
-        assertThat(new KeyFolder(home.resolve("keys")).find(key.publicKey())).isPresent();
+        assertThat(folder(passphrase).find(key.publicKey())).isPresent();
         if (home.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(fileOf(key))))
                     .isEqualTo("rw-------");
@@ -33,10 +50,10 @@ class KeyFolderTest {
 
     @Test
     void corruptAndStrayFilesAreNoKeys() throws IOException {
-        KeyFolder folder = new KeyFolder(home.resolve("keys"));
+        KeyFolder folder = folder(passphrase);
         P256Key key = folder.generate(0);
 
-        Files.move(fileOf(key), home.resolve("keys/key1.draft"));
+        Files.copy(fileOf(key), home.resolve("keys/key1.p12"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.write(fileOf(key), new byte[32]);
         Files.writeString(home.resolve("keys/README"), "Keep these safe.");
 

@@ -94,7 +94,7 @@ record CertificateRules(CertificateTables tables) {
 
     void reportStolen(ReportStolen call, CallContext context) throws ContractRevert {
         IssuerKey key = key(context, call.key());
-        requireRevoker(context, key, 0);
+        requireRevoker(context, key, key.stolen().isEmpty() ? CertificateRecords.LIST_SIZE : 0);
         if (key.stolen().isEmpty()) {
             endSigning(context, key, Optional.of(context.timestamp()));
             context.noteAct(THEFT, Bytes.utf8(key.terms().issuer()));

@@ -46,7 +46,10 @@ public final class Certificates extends RecordContract {
      */
     public static final String CERTIFIER = "certifier";
 
-    /** The role that can only invalidate certificates and needs no second approval. Each revocation uses 1 unit of its allowance. */
+    /**
+     * The role that can only invalidate certificates and needs no second approval. Each revocation uses 1 unit of its allowance.
+     * A theft report invalidates a whole status list, and uses {@link CertificateRecords#LIST_SIZE}.
+     */
     public static final String REVOKER = "revoker";
 
     /** Version 1. */

@@ -185,7 +185,8 @@ class CertificateRulesTest extends CertifiersFixture {
 
         assertThatExceptionOfType(ContractRevert.class).isThrownBy(() -> harness.call(service, new Revoke(key, 3)));
         order(new Revoke(key, 3));
-        harness.call(service, new ReportStolen(key));
+        assertThatExceptionOfType(ContractRevert.class).isThrownBy(() -> harness.call(service, new ReportStolen(key)));
+        order(new ReportStolen(key));
         assertThat(status(key).key().revoked()).isEqualTo(3);
     }
 

@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.demo;
 
-import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.Stream;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
 import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
@@ -14,20 +14,19 @@ public final class CertificateDemoData {
     public static List<RoleLink> seed(DemoTown town) {
         CertificateDesk desk = new CertificateDesk(town).open();
         if (town.certificateOfficer(0).call(new FindCertificates("")).isEmpty()) {
-            List<CertificateView> issued = desk.onPaper(List.of(
-                    CertificateDesk.extract(
-                            "Sanne de Boer", LocalDate.of(1991, 4, 12), "Molenpad 8, 9999 KS Kerfstede"),
-                    CertificateDesk.extract(
-                            "Yusuf Demir", town.today().minusYears(16), "Vaartweg 21, 9999 KS Kerfstede"),
-                    CertificateDesk.extract(
-                            "Henk Smit", LocalDate.of(1958, 11, 3), "Kerkstraat 2, 9999 KS Kerfstede")));
+            List<CertificateView> issued = desk.onPaper(
+                    Stream.of(DemoResident.NEW_PARENT, DemoResident.PARENT_WITH_BENEFITS, DemoResident.SINGLE_ADULT)
+                            .map(resident -> CertificateDesk.extract(resident.bsn()))
+                            .toList());
             desk.revoke(issued.subList(2, 3));
         }
         String pages = town.uri() + "/app/#/";
         return List.of(
-                new RoleLink("Resident", pages + "papers", "Ask for an extract, then choose what to show."),
+                new RoleLink("Resident", pages + "papers", "Sign in to get an extract, then choose what to show."),
                 new RoleLink(
-                        "Desk", pages + "desk", "Answer that request with the resident's code; print or revoke one."),
+                        "Desk",
+                        pages + "desk",
+                        "Print an extract for BSN " + DemoResident.SINGLE_ADULT.bsn() + ", or revoke one."),
                 new RoleLink(
                         "Landlord", pages + "check", "Check a code by camera, from a photo or as text; also offline."),
                 new RoleLink(

@@ -7,19 +7,17 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.Secrets;
+import org.tallystick.application.signin.DemoResidentBroker;
 import org.tallystick.certificates.CertificateIssuer;
 import org.tallystick.certificates.CertificateRegistrySnapshot;
 import org.tallystick.certificates.P256Key;
@@ -37,27 +35,28 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.certificates.CertificateOperations;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmittedKey;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.CollectCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.DefineCertificateKind;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueMyCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.KeyStanding;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ListCertificateKinds;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ListIssuerKeys;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.OwnCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RenewCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RetireIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
 import org.tallystick.examples.municipality.certificates.CertificatesPart;
 import org.tallystick.examples.municipality.certificates.ChainPem;
+import org.tallystick.examples.municipality.certificates.KeyFolder;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
 import org.tallystick.proof.LightClient;
 
 /** HTTP client that simulates the certificate screens for officers, residents and verifiers. Thread-safe. */
@@ -97,10 +96,9 @@ public final class CertificateDesk {
         return new DefineCertificateKind(EXTRACT, title, fields, days);
     }
 
-    /** Returns the officer's input for an extract, with the kind's maximum validity. */
-    public static Certified extract(String name, LocalDate born, String address) {
-        return new Certified(
-                EXTRACT, Map.of("name", name, "born", born.toString(), "address", address), Optional.empty());
+    /** Returns the input for an extract about a person, with the kind's maximum validity. */
+    public static Certified extract(String bsn) {
+        return new Certified(EXTRACT, bsn, Optional.empty());
     }
 
     /** Defines the extract kind with one year's validity and admits a key, skipping whichever already exists. */
@@ -137,29 +135,30 @@ public final class CertificateDesk {
         return keys().get(0).number();
     }
 
-    /** One officer retires a key. */
+    /** Two officers retire a key. */
     public void retire(int key) {
-        officer().call(new RetireIssuerKey(key));
+        town.carryOut(Town.CERTIFICATE_OFFICER, new RetireIssuerKey(key));
     }
 
-    /** Simulates the theft of a key file, and returns an issuer that signs with it. */
+    /** Simulates the theft of a key file and of the node's passphrase, and returns an issuer that signs with that key. */
     public CertificateIssuer steal(int key) {
         IssuerKey admitted = town.query(new KeyOf(key)).orElseThrow();
-        Path file = town.home(DemoTown.TOWN)
-                .resolve(CertificatesPart.KEYS.preset())
-                .resolve(admitted.terms().publicKey().toHex() + ".seed");
-        try {
-            P256Key secret =
-                    P256Key.fromSeed(Bytes.wrap(Files.readAllBytes(file)).slice(0, Hash.SIZE));
-            return new CertificateIssuer(town.ledger().chainId(), admitted, secret);
+        Path home = town.home(DemoTown.TOWN);
+        try (NodeSettings settings = DemoTownNode.settingsIn(home)) {
+            KeyFolder folder = new KeyFolder(
+                    home.resolve(CertificatesPart.KEYS.preset()), () -> settings.secret(Setting.PASSPHRASE_FILE));
+            return new CertificateIssuer(
+                    town.ledger().chainId(),
+                    admitted,
+                    folder.find(admitted.terms().publicKey()).orElseThrow());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** One officer reports a key stolen. */
+    /** Two officers report a key stolen. */
     public void reportStolen(int key) {
-        officer().call(new ReportKeyStolen(key));
+        town.carryOut(Town.CERTIFICATE_OFFICER, new ReportKeyStolen(key));
     }
 
     /** Two officers vouch for all certificates of a stolen key that are in the town's dossiers, and neither revoked nor expired. */
@@ -175,23 +174,15 @@ public final class CertificateDesk {
                 .toList();
     }
 
-    /**
-     * Simulates a resident who applies from a new phone, visits the counter and fetches the certificate. Requires a name and
-     * birth date.
-     */
+    /** Simulates a resident who signs in on a new phone and gets a certificate there, with the kind's maximum validity. */
     public HeldCertificate onPhone(Certified certified) {
         ApplicationClient browser =
                 town.client(PrivateKey.fromSeed(Secrets.random().toArray()));
+        DemoResidentBroker.signIn(browser, certified.bsn());
         P256Key key = P256Key.generate();
-        RequestTicket ticket = browser.call(new AskForCertificate(
-                certified.kind(),
-                certified.values().get("name"),
-                LocalDate.parse(certified.values().get("born")),
-                Optional.of(key.publicKey())));
-        officer().call(new AnswerCertificateRequest(ticket.id(), ticket.code(), certified));
-        CertificateView certificate =
-                browser.call(new CollectCertificate(ticket.id())).certificate().orElseThrow();
-        return new HeldCertificate(browser, ticket.id(), key, certificate);
+        OwnCertificate issued =
+                browser.call(new IssueMyCertificate(certified.kind(), key.publicKey(), browser.account()));
+        return new HeldCertificate(browser, issued.request(), key, issued.certificate());
     }
 
     /** Exchanges a vouched-for certificate, revoking the old one. Its browser client must point to the current gateway. */
@@ -201,11 +192,11 @@ public final class CertificateDesk {
         return new HeldCertificate(old.browser(), old.request(), old.key(), next);
     }
 
-    /** One officer revokes any number of certificates that are neither revoked nor expired. */
+    /** Revokes any number of certificates that are neither revoked nor expired. Beyond the officer's allowance a colleague approves. */
     public void revoke(List<CertificateView> certificates) {
         List<Hash> ids = certificates.stream().map(view -> view.line().id()).toList();
-        inBatches(ids, CertificateOperations.MAX_REVOKED)
-                .forEach(part -> officer().call(new RevokeCertificates(part)));
+        inBatches(ids, CertificateOperations.MAX_REVOKED_BY_ORDER)
+                .forEach(part -> town.carryOut(Town.CERTIFICATE_OFFICER, new RevokeCertificates(part)));
     }
 
     /** Downloads the verification data, without authentication. */

@@ -24,6 +24,7 @@ public final class FakePerson {
     private final List<FakePerson> partners = new ArrayList<>();
     private Optional<RegisterDate> born;
     private Optional<RegisteredAddress> address = Optional.empty();
+    private String birthplace = "Kerfstede";
     private String municipality = FakePopulation.MUNICIPALITY;
     private String suspension = "";
     private boolean isSecret;
@@ -39,6 +40,7 @@ public final class FakePerson {
             String bsn,
             String name,
             Optional<RegisterDate> born,
+            String birthplace,
             Optional<RegisteredAddress> address,
             String municipality,
             String suspension,
@@ -93,6 +95,12 @@ public final class FakePerson {
     /** Replaces the date of birth by an incomplete one, or an unknown one if empty. */
     public synchronized FakePerson born(Optional<RegisterDate> date) {
         born = date;
+        return this;
+    }
+
+    /** Sets the place of birth. */
+    public synchronized FakePerson bornIn(String place) {
+        birthplace = place;
         return this;
     }
 
@@ -151,6 +159,7 @@ public final class FakePerson {
                 bsn,
                 name,
                 born,
+                birthplace,
                 address,
                 municipality,
                 suspension,

@@ -42,7 +42,7 @@ final class PersonJson {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put(BSN, person.bsn());
         writeName(json, person.name());
         ObjectNode birth = json.putObject("geboorte").set("datum", dateOf(person.born()));
-        birth.putObject("plaats").put("code", FakePopulation.MUNICIPALITY).put("omschrijving", "Kerfstede");
+        birth.putObject("plaats").put("omschrijving", person.birthplace());
         person.born()
                 .filter(born -> born.minAgeOn(today) == born.maxAgeOn(today)
                         && !person.suspension().equals("O"))

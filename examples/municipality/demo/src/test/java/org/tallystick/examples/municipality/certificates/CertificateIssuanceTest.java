@@ -5,10 +5,13 @@ import static org.tallystick.examples.municipality.certificates.HarnessCounter.A
 import static org.tallystick.examples.municipality.certificates.HarnessCounter.BRAM;
 
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.time.LocalDate;
+import java.time.Year;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +39,9 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.R
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
+import org.tallystick.examples.municipality.demo.FakePerson;
+import org.tallystick.examples.municipality.register.PersonField;
+import org.tallystick.examples.municipality.register.RegisterDate;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -84,15 +90,27 @@ class CertificateIssuanceTest {
     }
 
     @Test
-    void anOfficerCannotTypeAnAnswerOrAValueThatDoesNotFit() {
-        for (Map<String, String> change :
-                List.of(Map.of("adult", "true"), Map.of("born", "2015-02-30"), Map.of("name", " \u202e"))) {
-            Map<String, String> values = new HashMap<>(BRAM.values());
-            values.putAll(change);
-            Certified bad = new Certified(BRAM.kind(), values, Optional.empty());
+    void oneOfficerCertifiesOnlyWhatTheRegisterSupports() {
+        Map<String, Consumer<FakePerson>> changes = new LinkedHashMap<>();
+        changes.put("CertifiedPersonNotResident dead", FakePerson::dies);
+        changes.put("CertifiedPersonNotResident abroad", FakePerson::emigrates);
+        changes.put("CertifiedPersonNotResident elsewhere", FakePerson::movesAway);
+        changes.put("CertifiedPersonSecret", FakePerson::secret);
+        changes.put("CertifiedValueInvestigated", person -> person.underInvestigation(PersonField.ADDRESS));
+        changes.put("CertifiedValueMissing address", FakePerson::withCorrespondenceAddress);
+        changes.put("CertifiedValueMissing day", person -> person.born(Optional.of(RegisterDate.of(Year.of(1970)))));
+        changes.put(
+                "ImpossibleCertifiedDate",
+                person -> person.born(Optional.of(RegisterDate.of(LocalDate.of(2090, 1, 1)))));
 
-            counter.rejects("BadCertificateValues", new IssueCertificates(List.of(ANNA, bad)));
-        }
+        changes.forEach((reason, change) -> {
+            change.accept(counter.population.add(BRAM.bsn(), "Bram Smit", LocalDate.of(2015, 1, 2)));
+            counter.rejects(reason.split(" ")[0], new IssueCertificates(List.of(ANNA, BRAM)));
+        });
+        counter.rejects("CertifiedPersonUnknown", new IssueCertificates(List.of(CertificateDesk.extract("999990032"))));
+        counter.rejects("BadCertifiedBsn", new IssueCertificates(List.of(CertificateDesk.extract("999990033"))));
+        counter.population.setAvailable(false);
+        counter.rejects("RegisterUnavailable", new IssueCertificates(List.of(ANNA)));
         assertThat(counter.officer(new FindCertificates(""))).isEmpty();
     }
 
@@ -111,7 +129,7 @@ class CertificateIssuanceTest {
     }
 
     private static IssueCertificates annaFor(int days) {
-        return new IssueCertificates(List.of(new Certified(ANNA.kind(), ANNA.values(), Optional.of(days))));
+        return new IssueCertificates(List.of(new Certified(ANNA.kind(), ANNA.bsn(), Optional.of(days))));
     }
 
     @Test
@@ -119,7 +137,7 @@ class CertificateIssuanceTest {
         CertificateView old = counter.onPhone();
         RenewCertificate renew = new RenewCertificate(old.line().id());
         counter.rejects("NothingToDo", counter.phone, renew);
-        counter.officer(new ReportKeyStolen(1));
+        counter.carryOut(new ReportKeyStolen(1));
         counter.admitKey();
         counter.rejects("NothingToDo", counter.phone, renew);
         counter.carryOut(new VouchForCertificates(1, counter.kit.now()));
@@ -137,7 +155,7 @@ class CertificateIssuanceTest {
     @Test
     void theKeyThatAskedForPaperNeverGetsItByRenewing() {
         RequestTicket ticket = counter.ask(Optional.empty());
-        CertificateView posted = counter.officer(new AnswerCertificateRequest(ticket.id(), "", ANNA));
+        CertificateView posted = counter.officer(new AnswerCertificateRequest(ticket.id()));
         counter.stealAndVouch();
         counter.admitKey();
 
@@ -157,7 +175,12 @@ class CertificateIssuanceTest {
                 .value();
         Optional<Bytes> thiefsKey = Optional.of(P256Key.generate().publicKey());
         CertificateDossier forged = new CertificateDossier(
-                real.kind(), "Bram", BRAM.values(), real.issuedAt(), real.issued(), Optional.of(thief), thiefsKey);
+                real.kind(),
+                "Bram",
+                Map.of("name", "Bram"),
+                real.issuedAt(),
+                real.issued(),
+                new CertificateDelivery(Optional.empty(), Optional.of(thief), thiefsKey, List.of()));
         Hash id = counter.service.clerk().file(Edit.create(forged)).id();
 
         CertificateView renewed = counter.service.call(thief, new RenewCertificate(id));

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Kit;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
@@ -59,6 +61,59 @@ class CertificateRegisterTest {
         counter.officer(new RevokeCertificates(ids));
 
         assertThat(counter.key(1).revoked()).isEqualTo(CertificateOperations.MAX_REVOKED);
+    }
+
+    @Test
+    void beyondAnOfficersAllowanceForAYearRevokingIsAnOrder() {
+        int allowance = CertificateOperations.MAX_REVOKED_ALONE;
+        List<CertificateView> issued = counter.officer(new IssueCertificates(
+                Stream.generate(() -> ANNA).limit(allowance + 2).toList()));
+        List<Hash> ids = issued.stream().map(view -> view.line().id()).toList();
+        assertThat(counter.officer(new RevokeCertificates(ids)).order()).isPresent();
+        for (int from = 0; from < allowance; from += 5) {
+            assertThat(counter.officer(new RevokeCertificates(ids.subList(from, from + 5)))
+                            .order())
+                    .isEmpty();
+        }
+        counter.restart();
+        counter.advanceDays(60);
+
+        Draft order = counter.officer(new RevokeCertificates(List.of(ids.get(allowance))))
+                .order()
+                .orElseThrow();
+
+        assertThat(counter.key(1).revoked()).isEqualTo(allowance);
+        assertThat(counter.service.notes(order))
+                .extracting(Note::key)
+                .containsExactly("certificates.revokes", "certificates.revokesOf");
+        counter.approve(order);
+        assertThat(counter.standing(issued.get(allowance))).isEqualTo(CertificateStanding.REVOKED);
+        assertThat(counter.service
+                        .call(counter.colleague, new RevokeCertificates(ids))
+                        .order())
+                .isEmpty();
+        counter.advanceDays(306);
+        counter.admitKey();
+        assertThat(counter.officer(new RevokeCertificates(
+                                List.of(counter.onPaper(BRAM).line().id())))
+                        .order())
+                .isEmpty();
+    }
+
+    @Test
+    void aCertificateIsNotRenewedWhileAnOrderRevokesIt() {
+        Hash id = counter.onPhone().line().id();
+        counter.stealAndVouch();
+        counter.admitKey();
+        List<Certified> others = Stream.generate(() -> BRAM)
+                .limit(CertificateOperations.MAX_REVOKED)
+                .toList();
+        Stream<Hash> ids = counter.officer(new IssueCertificates(others)).stream()
+                .map(view -> view.line().id());
+
+        counter.officer(new RevokeCertificates(Stream.concat(ids, Stream.of(id)).toList()));
+
+        counter.rejects("NothingToDo", counter.phone, new RenewCertificate(id));
     }
 
     @Test

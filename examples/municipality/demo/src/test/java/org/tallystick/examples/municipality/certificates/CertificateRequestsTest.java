@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.examples.municipality.certificates.HarnessCounter.ANNA;
 
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Kit;
+import org.tallystick.application.Orders.Draft;
 import org.tallystick.certificates.CertificateHolder;
 import org.tallystick.certificates.CertificateHolder.Challenge;
 import org.tallystick.certificates.CertificateVerdict.Status;
@@ -20,6 +20,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CollectCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Collected;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ListCertificateRequests;
@@ -46,7 +47,12 @@ class CertificateRequestsTest {
         RequestTicket ticket = counter.ask(Optional.of(counter.phoneKey.publicKey()));
         assertThat(collect(counter.phone, ticket).outcome()).isEqualTo(RequestOutcome.WAITING);
 
-        counter.officer(new AnswerCertificateRequest(ticket.id(), ticket.code().replaceFirst("....", "$0 "), ANNA));
+        counter.rejects("PhoneNeedsApproval", new AnswerCertificateRequest(ticket.id()));
+        Draft order =
+                counter.officer(HarnessCounter.atCounter(ticket, ticket.code().replaceFirst("....", "$0 ")));
+        assertThat(counter.warnings(order)).containsExactly("certificates.concern.FOR_A_PHONE");
+        assertThat(collect(counter.phone, ticket).outcome()).isEqualTo(RequestOutcome.WAITING);
+        counter.approve(order);
 
         String paper =
                 collect(counter.phone, ticket).certificate().orElseThrow().paper();
@@ -59,23 +65,24 @@ class CertificateRequestsTest {
         assertThat(collect(counter.account("stranger"), ticket))
                 .isEqualTo(new Collected(RequestOutcome.ENDED, Optional.empty()));
         assertThat(counter.officer(new ListCertificateRequests())).isEmpty();
-        counter.rejects("NoCertificateRequest", new AnswerCertificateRequest(ticket.id(), ticket.code(), ANNA));
+        counter.rejects("NoCertificateRequest", HarnessCounter.atCounter(ticket, ticket.code()));
     }
 
     @Test
     void anImpostorsRequestIsNotAnsweredWithoutItsCode() {
         RequestTicket impostors = counter.ask(Optional.of(counter.phoneKey.publicKey()));
 
-        counter.rejects("WrongRequestCode", new AnswerCertificateRequest(impostors.id(), "", ANNA));
-        counter.rejects("WrongRequestCode", new AnswerCertificateRequest(impostors.id(), impostors.code() + "0", ANNA));
+        counter.rejects("WrongRequestCode", HarnessCounter.atCounter(impostors, ""));
+        counter.rejects("WrongRequestCode", HarnessCounter.atCounter(impostors, impostors.code() + "0"));
     }
 
     @Test
     void aRequestForPaperLearnsNothingOfWhatWasPrinted() {
         RequestTicket ticket = counter.ask(Optional.empty());
 
-        counter.officer(new AnswerCertificateRequest(ticket.id(), "", ANNA));
+        CertificateView printed = counter.officer(new AnswerCertificateRequest(ticket.id()));
 
+        assertThat(printed.recipient()).containsExactly("A. de Vries", "Kerkstraat 1", "9999 AB Kerfstede");
         assertThat(collect(counter.phone, ticket)).isEqualTo(new Collected(RequestOutcome.PRINTED, Optional.empty()));
     }
 
@@ -95,8 +102,8 @@ class CertificateRequestsTest {
 
     @Test
     void unknownClientsFillTheQueueButDoNotBlockTheCounter() {
-        LocalDate born = LocalDate.of(2000, 1, 1);
-        CertificateRequest noise = new CertificateRequest("extract", "N", born, counter.phone, Optional.empty(), "0");
+        CertificateRequest noise =
+                new CertificateRequest("extract", "N", ANNA.bsn(), counter.phone, Optional.empty(), "0");
         counter.service
                 .clerk()
                 .draftAll(Stream.generate(() -> Edit.create(noise))
@@ -110,7 +117,7 @@ class CertificateRequestsTest {
 
     @Test
     void oneAddressLeavesSlotsToOthers() {
-        AskForCertificate wish = new AskForCertificate("extract", "N", LocalDate.of(2000, 1, 1), Optional.empty());
+        AskForCertificate wish = new AskForCertificate("extract", "N", ANNA.bsn(), Optional.empty());
         for (int count = 0; count < CertificateOperations.MAX_WAITING / 5; count++) {
             counter.service.callFrom("hostile", counter.phone, wish);
         }
@@ -122,18 +129,17 @@ class CertificateRequestsTest {
 
     @Test
     void aRequestIsCheckedBeforeItIsKept() {
-        LocalDate born = LocalDate.of(2000, 1, 1);
         Optional<Bytes> paper = Optional.empty();
-        counter.rejects("NoCertificateKind", counter.phone, new AskForCertificate("passport", "A", born, paper));
-        counter.rejects("BadText", counter.phone, new AskForCertificate("extract", "\n", born, paper));
-        counter.rejects("BadDateOfBirth", counter.phone, new AskForCertificate("extract", "A", LocalDate.MAX, paper));
+        counter.rejects("NoCertificateKind", counter.phone, new AskForCertificate("passport", "A", ANNA.bsn(), paper));
+        counter.rejects("BadText", counter.phone, new AskForCertificate("extract", "\n", ANNA.bsn(), paper));
+        counter.rejects("BadCertifiedBsn", counter.phone, new AskForCertificate("extract", "A", "12", paper));
         HarnessTown.assertRejected("BadHolderKey", () -> counter.ask(Optional.of(Bytes.utf8("no point"))));
     }
 
     @Test
     void aPhoneThatAsksWhileTheOfficerAnswersIsNotToldThatItsRequestHasEnded() {
         RequestTicket ticket = counter.ask(Optional.of(counter.phoneKey.publicKey()));
-        Runnable answer = () -> counter.officer(new AnswerCertificateRequest(ticket.id(), ticket.code(), ANNA));
+        Runnable answer = () -> counter.carryOut(HarnessCounter.atCounter(ticket, ticket.code()));
         Kit racing = Interleaving.before(Kit.class, counter.kit, "dossiers", 2, answer);
 
         Collected collected = counter.serviceOn(racing).call(counter.phone, new CollectCertificate(ticket.id()));

@@ -25,31 +25,34 @@ import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.CounterRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueMyCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.OrderCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
+import org.tallystick.examples.municipality.demo.FakePerson;
+import org.tallystick.examples.municipality.demo.FakePopulation;
 import org.tallystick.examples.municipality.harness.HarnessKit;
 import org.tallystick.examples.municipality.harness.HarnessService;
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
+import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** A town's desk for certificates on a new ledger, with two officers, an extract that is valid for 90 days, and key 1. */
 final class HarnessCounter {
-    static final Certified ANNA =
-            CertificateDesk.extract("Anna de Vries", LocalDate.of(1990, 5, 17), "Kerkstraat 1, Kerfstede");
-    static final Certified BRAM =
-            CertificateDesk.extract("Bram Smit", LocalDate.of(2015, 1, 2), "Molenweg 2, Kerfstede");
+    static final Certified ANNA = CertificateDesk.extract("999990019");
+    static final Certified BRAM = CertificateDesk.extract("999990020");
     static final String ADDRESS = "https://kerfstede.example/app/public/certificates";
 
     final TownHarnessLedger ledger = new TownHarnessLedger();
@@ -58,15 +61,19 @@ final class HarnessCounter {
     final AccountId officer = account("first officer");
     final AccountId phone = account("phone");
     final P256Key phoneKey = P256Key.fromSeed(Hash.ZERO.toBytes());
+    final FakePopulation population = new FakePopulation(kit::now);
+    final FakePerson anna = population
+            .add(ANNA.bsn(), "Anna de Vries", LocalDate.of(1990, 5, 17))
+            .livesAt("Kerkstraat", 1, "9999 AB");
+    final FakePerson bram = population.add(BRAM.bsn(), "Bram Smit", LocalDate.of(2015, 1, 2));
     final KeyFolder folder;
     HarnessService service;
 
-    private final AccountId colleague = account("second officer");
-    private final Path keys;
+    final AccountId colleague = account("second officer");
 
     HarnessCounter(Path keys) {
-        this.keys = keys;
-        this.folder = new KeyFolder(keys);
+        char[] passphrase = RandomPassphrases.generate().toCharArray();
+        this.folder = new KeyFolder(keys, passphrase::clone);
         ledger.harness().advanceTo(Instant.parse("2027-03-01T09:00:00Z"));
         Mandate mandate =
                 new Mandate(HarnessKit.TOWN, kit.service(), ledger.harness().custodians(HarnessKit.TOWN));
@@ -85,9 +92,12 @@ final class HarnessCounter {
 
     /** A further server of the town, which reads through the given kit. */
     HarnessService serviceOn(Kit seen) {
-        HarnessService started = new HarnessService(harnessKit, Map.of(CertificatesPart.KEYS.key(), keys.toString()));
+        HarnessService started = new HarnessService(harnessKit);
         CertificatesPart.install(
-                new Organisation(seen, "Kerfstede", URI.create("https://kerfstede.example/app/")), started);
+                new Organisation(
+                        seen, "Kerfstede", URI.create("https://kerfstede.example/app/"), population.register()),
+                started,
+                folder);
         return started;
     }
 
@@ -136,17 +146,35 @@ final class HarnessCounter {
     }
 
     RequestTicket ask(Optional<Bytes> holderKey) {
-        return service.call(
-                phone, new AskForCertificate(CertificateDesk.EXTRACT, "Anna", LocalDate.of(1990, 5, 17), holderKey));
+        return service.call(phone, new AskForCertificate(CertificateDesk.EXTRACT, "Anna", ANNA.bsn(), holderKey));
+    }
+
+    /** The order for Anna's request, with the code that is typed at the counter. */
+    static OrderCertificate atCounter(RequestTicket ticket, String code) {
+        return new OrderCertificate(ANNA, Map.of(), Optional.of(new CounterRequest(ticket.id(), code)));
+    }
+
+    /** Returns the key of a resident who has signed in. */
+    AccountId signedIn(Certified person) {
+        AccountId session = account("session of " + person.bsn());
+        harnessKit.residents().signIn(session, person.bsn());
+        return session;
+    }
+
+    IssueMyCertificate forPhone() {
+        return new IssueMyCertificate(CertificateDesk.EXTRACT, phoneKey.publicKey(), phone);
     }
 
     CertificateView onPhone() {
-        RequestTicket ticket = ask(Optional.of(phoneKey.publicKey()));
-        return officer(new AnswerCertificateRequest(ticket.id(), ticket.code(), ANNA));
+        return service.call(signedIn(ANNA), forPhone()).certificate();
+    }
+
+    void reject(Draft order) {
+        service.reject(colleague, order);
     }
 
     void stealAndVouch() {
-        officer(new ReportKeyStolen(1));
+        carryOut(new ReportKeyStolen(1));
         carryOut(new VouchForCertificates(1, kit.now()));
     }
 

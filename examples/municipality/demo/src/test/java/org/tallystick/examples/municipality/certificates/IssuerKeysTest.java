@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.certificates.CertificateVerdict.Status;
+import org.tallystick.certificates.contract.CertificateRecords.ReportStolen;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmittedKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
@@ -46,7 +48,7 @@ class IssuerKeysTest {
     @Test
     void theNewestKeySignsAndARetiredOnesCertificatesStayValid() {
         CertificateView earlier = counter.onPaper(ANNA);
-        counter.officer(new RetireIssuerKey(1));
+        counter.carryOut(new RetireIssuerKey(1));
         counter.rejects("NoSigningKey", new IssueCertificates(List.of(BRAM)));
 
         counter.admitKey();
@@ -60,13 +62,37 @@ class IssuerKeysTest {
     }
 
     @Test
+    void oneOfficerStopsIssuingAtOnceButVoidsNothing() {
+        CertificateView earlier = counter.onPaper(ANNA);
+        SpareKey spare = counter.officer(new MakeIssuerKey());
+        counter.officer(new RetireIssuerKey(1));
+        counter.onPaper(BRAM);
+
+        Draft report = counter.officer(new ReportKeyStolen(1));
+
+        counter.rejects("IssuingSuspended", new IssueCertificates(List.of(BRAM)));
+        counter.rejects("IssuingSuspended", counter.signedIn(ANNA), counter.forPhone());
+        counter.service.runTasks();
+        assertThat(counter.service.health()).singleElement().asString().contains("suspended");
+        assertThat(counter.check(earlier.paper())).isEqualTo(Status.VALID);
+        counter.reject(report);
+        assertThat(counter.onPaper(BRAM).key()).isEqualTo(1);
+        assertThat(counter.officer(new MakeIssuerKey()).publicKey()).isEqualTo(spare.publicKey());
+    }
+
+    @Test
+    void theServiceKeyAloneCannotVoidAKey() {
+        HarnessTown.assertRejected("MissingRole", () -> counter.service.clerk().call(new ReportStolen(1)));
+    }
+
+    @Test
     void aTheftVoidsTheKeyAndDestroysTheSpareOne() {
         CertificateView earlier = counter.onPaper(ANNA);
         SpareKey spare = counter.officer(new MakeIssuerKey());
         assertThat(counter.officer(new MakeIssuerKey()).publicKey()).isEqualTo(spare.publicKey());
         Draft admission = counter.officer(new AdmitIssuerKey(spare.publicKey(), 9, 9, ""));
 
-        counter.officer(new ReportKeyStolen(1));
+        counter.carryOut(new ReportKeyStolen(1));
 
         assertThat(counter.check(earlier.paper())).isEqualTo(Status.KEY_STOLEN);
         assertThat(counter.standing(earlier)).isEqualTo(CertificateStanding.KEY_STOLEN);
@@ -79,9 +105,9 @@ class IssuerKeysTest {
     void aSpareKeyFromBeforeATheftIsNotOfferedWhenItsFileComesBack(@TempDir Path backup) throws IOException {
         SpareKey stolen = counter.officer(new MakeIssuerKey());
         Draft admission = counter.officer(new AdmitIssuerKey(stolen.publicKey(), 9, 9, ""));
-        String file = stolen.publicKey().toHex() + ".seed";
+        String file = stolen.publicKey().toHex() + ".p12";
         Files.move(keys.resolve(file), backup.resolve(file));
-        counter.officer(new ReportKeyStolen(1));
+        counter.carryOut(new ReportKeyStolen(1));
 
         Files.move(backup.resolve(file), keys.resolve(file));
 

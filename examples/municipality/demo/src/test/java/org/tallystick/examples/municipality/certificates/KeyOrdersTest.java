@@ -80,7 +80,7 @@ class KeyOrdersTest {
         CertificateView doubtful = counter.onPaper(BRAM);
         VouchForCertificates vouch = new VouchForCertificates(1, breakIn);
         counter.rejects("KeyNotStolen", vouch);
-        counter.officer(new ReportKeyStolen(1));
+        counter.carryOut(new ReportKeyStolen(1));
 
         Draft order = counter.officer(vouch);
         assertThat(counter.warnings(order)).containsExactly("certificates.vouches");
@@ -95,7 +95,7 @@ class KeyOrdersTest {
     @Test
     void theApproverIsWarnedOfFingerprintsWithoutADossier() {
         Hash id = counter.onPaper(ANNA).line().id();
-        counter.officer(new ReportKeyStolen(1));
+        counter.carryOut(new ReportKeyStolen(1));
         Draft order = counter.officer(new VouchForCertificates(1, counter.kit.now()));
         counter.officer(new RevokeCertificates(List.of(id)));
 

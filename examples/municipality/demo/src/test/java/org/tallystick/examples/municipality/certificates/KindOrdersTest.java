@@ -52,6 +52,8 @@ class KindOrdersTest {
         counter.rejects(
                 "FlawedKind",
                 new DefineCertificateKind("short", good.title(), good.fields().subList(0, 1), 9));
+        List<Field> birthAsText = List.of(good.fields().get(0), Field.of("born", good.title(), ValueType.TEXT));
+        counter.rejects("FlawedKind", new DefineCertificateKind("mistyped", good.title(), birthAsText, 9));
     }
 
     @Test

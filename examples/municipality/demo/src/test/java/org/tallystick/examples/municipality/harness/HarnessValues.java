@@ -9,7 +9,7 @@ import org.tallystick.node.NodeApplication;
 import org.tallystick.node.SettingException;
 
 /** The application's options in the test harness, without keys. */
-record HarnessValues(Map<String, String> options) implements NodeApplication.Values {
+public record HarnessValues(Map<String, String> options) implements NodeApplication.Values {
     @Override
     public String text(String key) {
         return Objects.requireNonNull(options.get(key), key);

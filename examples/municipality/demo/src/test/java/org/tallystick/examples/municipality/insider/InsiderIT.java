@@ -10,5 +10,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 class InsiderIT {
     @Nested
+    class Certificates extends CertificateCases {}
+
+    @Nested
     class SpotChecks extends SpotCheckCases {}
 }

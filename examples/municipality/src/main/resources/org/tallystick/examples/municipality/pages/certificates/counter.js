@@ -9,9 +9,9 @@ import {
   dataTable,
   disclosure,
   el,
+  ensure,
   facts,
   form,
-  formatDay,
   inputField,
   link,
   linkButton,
@@ -27,10 +27,11 @@ import {
   write,
 } from '../kit/kit.js';
 import { listKeys } from './keys.js';
-import { latestKinds, worded } from './parts.js';
+import { isFromRegister } from './kind-fields.js';
+import { BSN_ATTRIBUTES, latestKinds, worded } from './parts.js';
 import { t } from './texts.js';
 
-/** @typedef {{id: string, kind: string, name: string, born: string, isForPhone: boolean, at: string}} Request */
+/** @typedef {{id: string, kind: string, name: string, bsn: string, isForPhone: boolean, at: string}} Request */
 
 const MAX_VALUE_LENGTH = 200;
 const VALUE_PREFIX = 'value_';
@@ -42,6 +43,7 @@ export async function drawCounter() {
   const canSign = keys.admitted.some(({ standing, isHeld }) => standing === 'SIGNING' && isHeld);
   const choices = kinds.map(({ name, title }) => linkButton(pathInRole('issue', { kind: name }), worded(title)));
   return [
+    keys.isIssuingSuspended && note('warn', t('reason.IssuingSuspended')),
     !canSign && note('warn', t('counter.noKey'), ' ', link(pathInRole('keys'), t('keys.title'))),
     kinds.length === 0 && note('warn', t('kinds.none'), ' ', link(pathInRole('kind'), t('kinds.new'))),
     card(t('counter.requests'), requestTable(requests, kinds), requests.length > 1 && turnDownAll(requests)),
@@ -88,36 +90,56 @@ function valueField({ name, label, type }) {
     return selectField(worded(label), VALUE_PREFIX + name, answers);
   }
   const attributes = { TEXT: { maxlength: MAX_VALUE_LENGTH }, DATE: { type: 'date' }, NUMBER: { type: 'number' } };
-  return inputField(worded(label), VALUE_PREFIX + name, attributes[type]);
+  return inputField(worded(label), VALUE_PREFIX + name, { ...attributes[type], required: !isFromRegister(name) });
 }
 
-/**
- * Nothing is prefilled from a request: the values come from the town's registers.
- * @param {Kind} kind
- */
-function valueFields({ fields, days }) {
+/** @param {Kind} kind */
+function valueFields({ fields }) {
+  const given = fields.filter(({ age }) => !age);
+  const registered = given.filter(({ name }) => isFromRegister(name));
   return [
     el('p.soft', t('issue.fromRegister')),
-    fields.filter(({ age }) => !age).map(valueField),
-    inputField(t('issue.days'), 'days', { type: 'number', min: 1, max: days, value: days }),
+    given.filter(({ name }) => !isFromRegister(name)).map(valueField),
+    registered.length > 0 &&
+      disclosure(t('issue.exception'), el('p', t('issue.exceptionExplained')), registered.map(valueField)),
   ];
 }
 
 /**
  * @param {Kind} kind
  * @param {Record<string, string>} filledIn
+ * @returns {Record<string, string>} the values that the officer has typed, by field name
  */
-function certified({ name, fields }, filledIn) {
-  const given = fields.filter(({ age }) => !age).map((field) => [field.name, filledIn[VALUE_PREFIX + field.name]]);
-  return { kind: name, values: Object.fromEntries(given), days: Number(filledIn.days) };
+function typedValues({ fields }, filledIn) {
+  const entries = fields.map(({ name }) => [name, filledIn[VALUE_PREFIX + name]?.trim()]);
+  return Object.fromEntries(entries.filter(([, value]) => value));
 }
 
-/** @param {Certificate} certificate */
-function showIssued({ line }) {
-  return redraw(
-    t(line.isForPhone ? 'issue.sentToPhone' : 'issue.printNow'),
-    pathInRole('certificate', { id: line.id }),
-  );
+/**
+ * The button with which one officer issues the register's values on paper.
+ * @param {Kind} kind
+ * @param {(filledIn: Record<string, string>) => Promise<Certificate>} issue
+ */
+function issueAction(kind, issue) {
+  /** @param {Record<string, string>} filledIn */
+  const run = async (filledIn) => {
+    ensure(Object.keys(typedValues(kind, filledIn)).length === 0, 'TypedValuesNeedApproval');
+    const { line } = await issue(filledIn);
+    return redraw(t('issue.printNow'), pathInRole('certificate', { id: line.id }));
+  };
+  return { label: t('issue.issue'), run };
+}
+
+/**
+ * The button that prepares an order.
+ * @param {Kind} kind
+ * @param {(filledIn: Record<string, string>) => object} fieldsOf the other fields of `OrderCertificate`
+ */
+function orderAction(kind, fieldsOf) {
+  /** @param {Record<string, string>} filledIn */
+  const run = (filledIn) =>
+    saveAndRedraw('OrderCertificate', { ...fieldsOf(filledIn), typed: typedValues(kind, filledIn) }, null, 'desk');
+  return { label: t('common.askApproval'), run };
 }
 
 /**
@@ -127,12 +149,19 @@ function showIssued({ line }) {
 export async function drawIssue(parameters) {
   const kind = await kindNamed(parameters.kind);
   /** @param {Record<string, string>} filledIn */
-  const run = async (filledIn) => {
-    const [issued] = await write('IssueCertificates', { certified: [certified(kind, filledIn)] });
-    return showIssued(issued);
-  };
-  const fields = [valueFields(kind), confirmation(t('issue.sawIdentityCard'))];
-  return card(worded(kind.title), form(fields, { label: t('issue.issue'), run }));
+  const certified = ({ bsn, days }) => ({ kind: kind.name, bsn, days: Number(days) });
+  const fields = [
+    inputField(t('request.bsn'), 'bsn', { ...BSN_ATTRIBUTES, required: false }),
+    inputField(t('issue.days'), 'days', { type: 'number', min: 1, max: kind.days, value: kind.days }),
+    valueFields(kind),
+    confirmation(t('issue.sawIdentityCard')),
+  ];
+  const issue = issueAction(
+    kind,
+    async (filledIn) => (await write('IssueCertificates', { certified: [certified(filledIn)] }))[0],
+  );
+  const order = orderAction(kind, (filledIn) => ({ certified: certified(filledIn) }));
+  return card(worded(kind.title), form(fields, issue, order));
 }
 
 /**
@@ -144,24 +173,26 @@ export async function drawRequest({ id }) {
   const waiting = await read('ListCertificateRequests');
   const request = waiting.find((candidate) => candidate.id === id) ?? refuse('NoCertificateRequest');
   const kind = await kindNamed(request.kind);
-  const checks = request.isForPhone
-    ? [codeField(t('request.code'), 'code'), confirmation(t('issue.sawIdentityCard'))]
-    : confirmation(t('request.goesByPost'));
-  /** @param {Record<string, string>} filledIn */
-  const run = async (filledIn) => {
-    const answer = { request: id, code: filledIn.code ?? '', certified: certified(kind, filledIn) };
-    return showIssued(await write('AnswerCertificateRequest', answer));
-  };
-  const answerCard = card(worded(kind.title), form([valueFields(kind), checks], { label: t('issue.issue'), run }));
-  return el('div.halves', claimCard(request), answerCard);
+  const order = orderAction(kind, ({ code }) => ({
+    certified: { kind: kind.name, bsn: request.bsn },
+    request: { id, code: code ?? '' },
+  }));
+  const answer = request.isForPhone
+    ? form([codeField(t('request.code'), 'code'), valueFields(kind), confirmation(t('issue.sawIdentityCard'))], order)
+    : form(
+        [valueFields(kind), confirmation(t('request.goesByPost'))],
+        issueAction(kind, () => write('AnswerCertificateRequest', { request: id })),
+        order,
+      );
+  return el('div.halves', claimCard(request), card(worded(kind.title), answer));
 }
 
 /** @param {Request} request */
-function claimCard({ id, name, born, isForPhone }) {
+function claimCard({ id, name, bsn, isForPhone }) {
   const run = () => saveAndRedraw('TurnDownCertificateRequests', { ids: [id] }, t('request.isTurnedDown'), 'desk');
   return card(
     t('request.claim'),
-    facts([t('request.name'), name], [t('request.born'), formatDay(born)]),
+    facts([t('request.name'), name], [t('request.bsn'), bsn]),
     el('p', t(isForPhone ? 'request.forPhone' : 'request.forPaper')),
     buttons({ label: t('request.turnDown'), run }),
   );

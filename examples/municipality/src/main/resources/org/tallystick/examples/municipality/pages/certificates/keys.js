@@ -1,5 +1,4 @@
-// The town's signing keys. Retirement and theft reports take effect immediately; all other changes need four-eyes
-// approval.
+// The town's signing keys. Every change needs four-eyes approval, but a theft report suspends issuing at once.
 /** @import { Child } from '../../parts.js' */
 import {
   badge,
@@ -42,7 +41,7 @@ import { t } from './texts.js';
  */
 
 /** @typedef {{publicKey: string, signingRequest: string}} SpareKey */
-/** @typedef {{admitted: AdmittedKey[], spare: SpareKey[]}} KeyList */
+/** @typedef {{admitted: AdmittedKey[], spare: SpareKey[], isIssuingSuspended: boolean}} KeyList */
 
 const TONES = { SIGNING: 'good', RETIRED: 'warn', STOLEN: 'bad', EXPIRED: 'warn' };
 const YEAR_IN_DAYS = 366;
@@ -56,7 +55,7 @@ export function listKeys() {
 
 /** @returns {Promise<Child>} */
 export async function drawKeys() {
-  const [{ admitted, spare }, kinds] = await Promise.all([listKeys(), latestKinds()]);
+  const [{ admitted, spare, isIssuingSuspended }, kinds] = await Promise.all([listKeys(), latestKinds()]);
   const longest = Math.max(YEAR_IN_DAYS, ...kinds.map(({ days }) => days));
   const make = { label: t('keys.make'), run: () => saveAndRedraw('MakeIssuerKey', {}, t('keys.isMade')) };
   const next = card(
@@ -64,7 +63,10 @@ export async function drawKeys() {
     el('p', t('keys.explained')),
     spare.length > 0 ? spare.map((key) => admissionForm(key, longest)) : buttons(make),
   );
-  return el('div.halves', el('div', admitted.length > 0 ? admitted.map(keyCard) : card(null, t('keys.none'))), next);
+  return [
+    isIssuingSuspended && note('warn', t('reason.IssuingSuspended')),
+    el('div.halves', el('div', admitted.length > 0 ? admitted.map(keyCard) : card(null, t('keys.none'))), next),
+  ];
 }
 
 /**
@@ -125,7 +127,7 @@ function keyCard(key) {
  * @param {number} key
  */
 function endingForm(ending, operation, key) {
-  const run = () => saveAndRedraw(operation, { key }, t(`${ending}.done`));
+  const run = () => saveAndRedraw(operation, { key });
   const action = form(confirmation(t(`${ending}.sure`)), { label: t(`${ending}.now`), run });
   return disclosure(t(`${ending}.title`), el('p', t(`${ending}.explained`)), action);
 }

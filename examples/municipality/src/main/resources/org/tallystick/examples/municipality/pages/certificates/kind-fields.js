@@ -1,9 +1,31 @@
 // Derives field names and age fields for a certificate kind. Does not use the DOM.
-/** @import { Field, Wording } from './parts.js' */
+/** @import { Field, ValueType, Wording } from './parts.js' */
 import { refuse } from '../kit/errors.js';
 
 /** Reserved JWT and SD-JWT VC claims, as defined in the contract. */
 const RESERVED = ['iss', 'sub', 'aud', 'exp', 'nbf', 'iat', 'jti', 'cnf', 'vct', 'status'];
+
+/**
+ * As `RegisterSource`: a field with one of these names takes its value from the population register.
+ * @type {Record<string, ValueType>}
+ */
+export const REGISTER_SOURCES = {
+  name: 'TEXT',
+  given_names: 'TEXT',
+  family_name: 'TEXT',
+  born: 'DATE',
+  birthplace: 'TEXT',
+  address: 'TEXT',
+  registered_since: 'DATE',
+};
+
+/**
+ * @param {string} name of a field
+ * @returns {boolean}
+ */
+export function isFromRegister(name) {
+  return Object.hasOwn(REGISTER_SOURCES, name);
+}
 
 /** Leaves space for a number within the 32-character name limit. */
 const MAX_STEM = 28;
@@ -19,7 +41,7 @@ export function freeName(label, taken) {
   const words = (plain.match(/[a-z\d]+/g) ?? ['field']).join('_');
   const stem = (/^\d/.test(words) ? `is_${words}` : words).slice(0, MAX_STEM);
   let name = stem;
-  for (let number = 2; taken.includes(name) || RESERVED.includes(name); number++) {
+  for (let number = 2; taken.includes(name) || RESERVED.includes(name) || isFromRegister(name); number++) {
     name = `${stem}_${number}`;
   }
   return name;

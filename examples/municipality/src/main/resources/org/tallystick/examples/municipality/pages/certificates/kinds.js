@@ -17,7 +17,7 @@ import {
   saveAndRedraw,
   selectField,
 } from '../kit/kit.js';
-import { ageField, freeName } from './kind-fields.js';
+import { REGISTER_SOURCES, ageField, freeName, isFromRegister } from './kind-fields.js';
 import { latestKinds, worded } from './parts.js';
 import { describeType } from './sentences.js';
 import { t } from './texts.js';
@@ -36,9 +36,9 @@ function example(key) {
 function exampleKind() {
   /** @type {Field[]} */
   const fields = [
-    { name: '', label: example('name'), type: 'TEXT', identifies: true },
-    { name: '', label: example('born'), type: 'DATE', identifies: true },
-    { name: '', label: example('address'), type: 'TEXT', identifies: false },
+    { name: 'name', label: example('name'), type: 'TEXT', identifies: true },
+    { name: 'born', label: example('born'), type: 'DATE', identifies: true },
+    { name: 'address', label: example('address'), type: 'TEXT', identifies: false },
     { name: '', label: example('adult'), type: 'YES_NO', identifies: false, age: { field: '', years: 18 } },
   ];
   return { name: '', title: example('title'), fields, days: 90 };
@@ -129,8 +129,17 @@ function wordingOf(values, name) {
  * @param {number} index
  */
 function fieldGroup(field, index) {
-  const types = Object.fromEntries(TYPES.map((type) => [type, t(`type.${type}`)]));
-  const type = selectField(t('kind.type'), `type${index}`, types, field?.age ? 'AGE' : field?.type);
+  const types = Object.fromEntries([
+    ...Object.keys(REGISTER_SOURCES).map((source) => [source, t(`source.${source}`)]),
+    ...TYPES.map((type) => [type, t(`type.${type}`)]),
+  ]);
+  const typed = field?.age ? 'AGE' : field?.type;
+  const type = selectField(
+    t('kind.type'),
+    `type${index}`,
+    types,
+    field && isFromRegister(field.name) ? field.name : typed,
+  );
   const age = { type: 'number', min: 1, max: 150, value: field?.age?.years ?? 18 };
   const years = inputField(t('kind.years'), `years${index}`, age);
   const identifies = checkbox(t('kind.identifies'), `identifies${index}`, { checked: field?.identifies });
@@ -161,8 +170,11 @@ function typedFields(values, earlier) {
     const label = wordingOf(values, `label${index}`);
     if (label.nl || label.en) {
       ensure(label.nl && label.en, 'LabelInOneLanguage');
-      const name = earlier[index]?.name || freeName(label.en, taken);
-      const type = /** @type {ValueType | 'AGE'} */ (values[`type${index}`]);
+      const choice = values[`type${index}`];
+      const kept = earlier[index]?.name ?? '';
+      const ownName = kept && !isFromRegister(kept) ? kept : freeName(label.en, taken);
+      const name = isFromRegister(choice) ? choice : ownName;
+      const type = isFromRegister(choice) ? REGISTER_SOURCES[choice] : /** @type {ValueType | 'AGE'} */ (choice);
       taken.push(name);
       fields.push(
         type === 'AGE'

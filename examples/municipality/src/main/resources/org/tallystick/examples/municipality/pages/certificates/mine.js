@@ -1,6 +1,6 @@
 // A resident's certificates, and the request form.
 /** @import { Child } from '../../parts.js' */
-/** @import { Certificate } from './parts.js' */
+/** @import { Certificate, Kind } from './parts.js' */
 /** @import { Entry } from './wallet.js' */
 import { newHolderKey } from '../check/format/es256.js';
 import {
@@ -12,21 +12,20 @@ import {
   download,
   el,
   form,
-  formatIsoDay,
   inputField,
   isUnreachable,
   keepsStorage,
   linkButton,
   note,
-  pathInRole,
   quickly,
   redraw,
   row,
   selectField,
 } from '../kit/kit.js';
-import { certificateFacts, isGood, standingBadge, worded } from './parts.js';
+import { residentClient, residentSignInCard } from '../kit/resident.js';
+import { BSN_ATTRIBUTES, certificateFacts, isGood, standingBadge, worded } from './parts.js';
 import { t } from './texts.js';
-import { allEntries, ask, forget, offeredKinds, update } from './wallet.js';
+import { allEntries, ask, forget, getSignedIn, offeredKinds, update } from './wallet.js';
 
 const MAX_NAME_LENGTH = 100;
 
@@ -36,7 +35,7 @@ export async function drawMine() {
   return [
     entries.length === 0 && el('p.lead', t('mine.lead')),
     entries.map((entry) => (entry.certificate ? certificateCard(entry, entry.certificate) : requestCard(entry))),
-    row(linkButton(pathInRole('ask'), t('ask.title'), { primary: entries.length === 0 })),
+    row(linkButton('papers/ask', t('ask.title'), { primary: entries.length === 0 })),
   ];
 }
 
@@ -92,7 +91,7 @@ function certificateCard(entry, certificate) {
     buttons({ label: t('mine.forWallet'), run: () => download('certificate.sd-jwt', sdJwt) }),
   );
   const removal = form(confirmation(t('mine.removeForGood')), { label: t('mine.remove'), run: () => remove(entry) });
-  const show = linkButton(pathInRole('show', { id: entry.id }), t('mine.show'), { primary: true });
+  const show = linkButton(`papers/show?id=${entry.id}`, t('mine.show'), { primary: true });
   return card(
     worded(line.title),
     isGood(standing) ? row(show) : el('p', standingBadge(standing)),
@@ -104,22 +103,55 @@ function certificateCard(entry, certificate) {
 
 /** @returns {Promise<Child>} */
 export async function drawAsk() {
-  const kinds = await offeredKinds();
+  const [kinds, resident, isStorageKept] = await Promise.all([offeredKinds(), residentClient(), keepsStorage()]);
   if (kinds.length === 0) {
     return note('warn', t('kinds.none'));
   }
+  return [
+    !isStorageKept && note('warn', t('ask.mayForget')),
+    resident ? card(null, signedInForm(kinds, resident)) : [el('p.lead', t('ask.signInFirst')), residentSignInCard()],
+    disclosure(t('ask.otherWays'), requestForm(kinds)),
+  ];
+}
+
+/**
+ * @param {Kind[]} kinds
+ * @param {string} name of the form's field, whose value is an index of the kinds
+ */
+function kindField(kinds, name) {
+  return selectField(
+    t('request.kind'),
+    name,
+    Object.fromEntries(kinds.map(({ title }, index) => [index, worded(title)])),
+  );
+}
+
+/**
+ * @param {Kind[]} kinds
+ * @param {import('../../tallystick.js').Client} resident
+ */
+function signedInForm(kinds, resident) {
+  /** @param {Record<string, string>} values */
+  const run = async ({ wanted }) => {
+    await getSignedIn(kinds[Number(wanted)], resident, await newHolderKey());
+    await redraw(t('ask.received'), 'papers');
+  };
+  return form([kindField(kinds, 'wanted'), el('p.soft', t('ask.fromRegister'))], { label: t('ask.getNow'), run });
+}
+
+/** @param {Kind[]} kinds */
+function requestForm(kinds) {
   const fields = [
-    selectField(t('request.kind'), 'kind', Object.fromEntries(kinds.map(({ title }, index) => [index, worded(title)]))),
+    kindField(kinds, 'kind'),
     inputField(t('ask.name'), 'name', { maxlength: MAX_NAME_LENGTH, autocomplete: 'name' }),
-    inputField(t('request.born'), 'born', { type: 'date', max: formatIsoDay(Date.now()), autocomplete: 'bday' }),
-    selectField(t('ask.how'), 'how', { phone: t('ask.onPhone'), paper: t('ask.byPost') }),
+    inputField(t('request.bsn'), 'bsn', BSN_ATTRIBUTES),
+    selectField(t('ask.how'), 'how', { paper: t('ask.byPost'), phone: t('ask.onPhone') }),
     el('p.soft', t('ask.privacy')),
-    !(await keepsStorage()) && note('warn', t('ask.mayForget')),
   ];
   /** @param {Record<string, string>} values */
-  const run = async ({ kind, name, born, how }) => {
-    await ask(kinds[Number(kind)], { name, born }, how === 'phone' ? await newHolderKey() : undefined);
+  const run = async ({ kind, name, bsn, how }) => {
+    await ask(kinds[Number(kind)], { name, bsn }, how === 'phone' ? await newHolderKey() : undefined);
     await redraw(t('ask.done'), 'papers');
   };
-  return card(null, form(fields, { label: t('ask.send'), run }));
+  return form(fields, { label: t('ask.send'), run });
 }

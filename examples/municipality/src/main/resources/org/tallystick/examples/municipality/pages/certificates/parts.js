@@ -21,7 +21,10 @@ import { t } from './texts.js';
  * @property {Standing} standing
  */
 
-/** @typedef {{line: Line, kind: Kind, values: Record<string, string>, key: number, paper: string, sdJwt: string}} Certificate */
+/** @typedef {{line: Line, kind: Kind, values: Record<string, string>, key: number, paper: string, sdJwt: string, recipient: string[]}} Certificate */
+
+/** The attributes of a field for a citizen service number. */
+export const BSN_ATTRIBUTES = { inputmode: 'numeric', maxlength: 11, autocomplete: 'off' };
 
 const TONES = { VALID: 'good', VOUCHED: 'good', KEY_STOLEN: 'bad', REVOKED: 'bad', EXPIRED: 'warn' };
 

@@ -77,7 +77,7 @@ export async function drawCertificate({ id }) {
   );
   const hasEnded = line.standing === 'REVOKED' || line.standing === 'EXPIRED';
   const actions = [
-    isGood(line.standing) && card(t('sheet.title'), printForm(certificate)),
+    isGood(line.standing) && !line.isForPhone && card(t('sheet.title'), printForm(certificate)),
     hasEnded ? erasureCard(id) : revocationCard(id),
   ];
   return el('div.halves', details, el('div', actions));

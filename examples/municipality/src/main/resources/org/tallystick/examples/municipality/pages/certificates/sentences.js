@@ -4,6 +4,7 @@
 import { DURATION } from '../../js/client/scalars.js';
 import { el, lines } from '../kit/kit.js';
 import { defineCallSentences } from '../kit/oversight.js';
+import { isFromRegister } from './kind-fields.js';
 import { worded } from './parts.js';
 import { t } from './texts.js';
 
@@ -20,12 +21,13 @@ function inBothLanguages({ nl, en }) {
  * @param {Field[]} fields all of its kind
  * @returns {string}
  */
-export function describeType({ type, identifies, age }, fields) {
+export function describeType({ name: fieldName, type, identifies, age }, fields) {
   if (age) {
     const date = fields.find(({ name }) => name === age.field);
     return t('kinds.derived', { years: age.years, date: date ? worded(date.label) : age.field });
   }
-  return identifies ? t('kinds.identifying', { type: t(`type.${type}`) }) : t(`type.${type}`);
+  const source = isFromRegister(fieldName) ? t(`source.${fieldName}`) : t(`type.${type}`);
+  return identifies ? t('kinds.identifying', { type: source }) : source;
 }
 
 /** @param {{definition: {title: Wording, longest: string, fields: Field[]}}} call */

@@ -43,7 +43,15 @@ export async function printCertificate(certificate, names, recipient = []) {
  * @returns {Child}
  */
 export function printForm(certificate) {
-  const address = el('label', t('sheet.address'), el('textarea', { name: 'address', rows: 3, maxlength: 300 }));
+  const address = el(
+    'label',
+    t('sheet.address'),
+    el(
+      'textarea',
+      { name: 'address', rows: 3, maxlength: 300, readonly: certificate.recipient.length > 0 },
+      certificate.recipient.join('\n'),
+    ),
+  );
   /** @param {Record<string, string>} values */
   const run = (values) => {
     const names = chosenFields(certificate, values);

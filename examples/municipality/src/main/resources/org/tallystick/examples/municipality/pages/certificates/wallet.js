@@ -76,7 +76,7 @@ async function townClient() {
 
 /**
  * @param {import('./parts.js').Kind} kind
- * @param {{name: string, born: string}} claim
+ * @param {{name: string, bsn: string}} claim
  * @param {import('../check/format/es256.js').HolderKey} [holderKey] absent for paper
  * @returns {Promise<Entry>}
  */
@@ -84,6 +84,21 @@ export async function ask({ name: kind, title }, claim, holderKey) {
   const fields = { kind, ...claim, holderKey: holderKey?.point };
   const { id, code } = await write('AskForCertificate', fields, { client: await townClient() });
   return keep({ id, title, askedAt: Date.now(), code, privateKey: holderKey?.privateKey, outcome: 'WAITING' });
+}
+
+/**
+ * Gets a certificate with the register's values at once.
+ * @param {import('./parts.js').Kind} kind
+ * @param {import('../../tallystick.js').Client} client of the signed-in resident
+ * @param {import('../check/format/es256.js').HolderKey} holderKey
+ * @returns {Promise<Entry>}
+ */
+export async function getSignedIn({ name: kind, title }, client, { point, privateKey }) {
+  await allEntries(); // fails before the town issues a certificate that this browser cannot store
+  const fields = { kind, holderKey: point, collector: (await townClient()).account };
+  const { request, certificate } = await write('IssueMyCertificate', fields, { client });
+  installForOfflineUse().catch(() => undefined);
+  return keep({ id: request, title, askedAt: Date.now(), code: '', privateKey, outcome: 'DELIVERED', certificate });
 }
 
 /**

@@ -49,11 +49,33 @@ function firstLines(items) {
 }
 
 /**
- * The witnesses' time stamps, in the town's time zone like the result.
- * @param {Anchor} anchor
+ * Says who vouches for the time of the result, without a time of its own.
+ * @param {Anchor | null | undefined} anchor
+ * @returns {HTMLElement}
  */
 export function witnessNote(anchor) {
-  return anchorNote(anchor, false, formatSecond);
+  if (!anchor) {
+    return el('p', t('check.noAnchor'));
+  }
+  const earliest = anchor.receipts.find(({ status, time }) => status === 'CONFIRMED' && time === anchor.existedBy);
+  return earliest
+    ? el('p', t('check.witnessed', { witness: quoted(earliest.witness ?? '') }))
+    : note('warn', t('check.unconfirmed'));
+}
+
+/**
+ * The times behind the result, for a reader who wants to trace it.
+ * @param {Proven} proven
+ */
+function timeEvidence({ entry, ledger }) {
+  return (
+    ledger.anchor &&
+    disclosure(
+      t('check.evidence'),
+      el('p', t('check.recorded', { time: formatSecond(entry.time) })),
+      anchorNote(ledger.anchor, false, formatSecond),
+    )
+  );
 }
 
 /**
@@ -63,7 +85,7 @@ export function witnessNote(anchor) {
  */
 function conclusion(proven, given) {
   const { entry, files, ledger } = proven;
-  const time = formatMoment(entry.time);
+  const time = formatMoment(existedBy(proven));
   if (given.length === 0) {
     const names = files.map((file) => quoted(file.name)).sort();
     return note('warn', el('strong', t('check.notCompared')), el('p', t('check.covers', { time })), firstLines(names));
@@ -76,12 +98,11 @@ function conclusion(proven, given) {
   const names = compared.map(({ name, provenAs }) =>
     provenAs === name ? quoted(name) : t('check.renamed', { name: quoted(name), earlier: quoted(provenAs ?? '') }),
   );
-  const existed = t('check.existed', { count: given.length, time: formatMoment(existedBy(proven)) });
+  const existed = t('check.existed', { count: given.length, time });
   return [
     note('good', el('strong', existed), firstLines(names)),
-    ledger.anchor?.existedBy && el('p', t('check.recorded', { time })),
     entry.version > 1 && el('p', t('check.version', { version: entry.version })),
-    ledger.anchor ? witnessNote(ledger.anchor) : el('p', t('check.noAnchor')),
+    witnessNote(ledger.anchor),
   ];
 }
 
@@ -143,7 +164,13 @@ export function drawCheck({ genesis, trust, services }) {
     const offers = services?.(proof, file.name.replace(/\.notary$/, ''));
     const given = await bar.hash(documents.files());
     return verifyNotarized(proof, genesis, trust()).then(
-      (proven) => [conclusion(proven, given), particulars(proven), proven.files.length > 1 && cutForm(proven), offers],
+      (proven) => [
+        conclusion(proven, given),
+        particulars(proven),
+        timeEvidence(proven),
+        proven.files.length > 1 && cutForm(proven),
+        offers,
+      ],
       (error) => [unproven(error), offers],
     );
   };

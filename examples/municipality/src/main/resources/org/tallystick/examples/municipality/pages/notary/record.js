@@ -31,7 +31,7 @@ import {
 import { hashingBar, openProof, saveProof } from './files.js';
 import { prepareProof } from './proof-file.js';
 import { t } from './texts.js';
-import { verifyNotarized } from './verdict.js';
+import { existedBy, verifyNotarized } from './verdict.js';
 
 /**
  * The signer of a root, and the root's predecessor.
@@ -89,8 +89,9 @@ function codeNote(code) {
  * @param {string} name for the proof
  * @param {string | null} code if it is new
  */
-function recorded({ proof, entry, files }, name, code) {
-  const sentence = t('done.recorded', { count: files.length, time: formatMoment(entry.time) });
+function recorded(proven, name, code) {
+  const { proof, entry, files } = proven;
+  const sentence = t('done.recorded', { count: files.length, time: formatMoment(existedBy(proven)) });
   return card(
     null,
     note('good', el('strong', sentence), entry.version > 1 && el('p', t('done.version', { version: entry.version }))),

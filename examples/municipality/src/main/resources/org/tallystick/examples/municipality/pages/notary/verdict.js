@@ -50,8 +50,8 @@ export async function verifyNotarized(proof, genesis, trust) {
 }
 
 /**
- * The time by which the files existed, rounded up to the minute for display. If there is a witness, its time is used,
- * because members who backdate an entry can still have it time-stamped today.
+ * The one time that the pages show for a proof: that by which the files existed, rounded up to the minute for display. If there is a witness,
+ * its time is used, because members who backdate an entry can still have it time-stamped today.
  * @param {Proven} proven
  * @returns {number} Unix milliseconds
  */

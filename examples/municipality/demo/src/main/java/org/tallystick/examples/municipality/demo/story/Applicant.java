@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.anchor.notary.NotarizedFile;
+import org.tallystick.examples.municipality.demo.FakePopulation;
 import org.tallystick.model.Bytes;
 
 /** A synthetic person, derived from a number, who requests a certificate and has a document notarized. */
@@ -14,7 +15,7 @@ record Applicant(int number) {
             List.of("de Vries", "El Idrissi", "Öztürk", "van der Heijden-Kowalska", "Pinas");
     private static final List<String> STREETS = List.of("Lindelaan", "Molenpad", "Burgemeester van Walsumweg");
     private static final List<String> BIRTHPLACES =
-            List.of("’s-Hertogenbosch", "Paramaribo", "Al Hoceima", "Groningen");
+            List.of("'s-Hertogenbosch", "Paramaribo", "Al Hoceima", "Groningen");
 
     /** Early enough that no date in the scenario or a log equals a birthday. */
     private static final LocalDate LAST_BIRTH = LocalDate.of(2019, 12, 31);
@@ -29,7 +30,20 @@ record Applicant(int number) {
     }
 
     String address() {
-        return street() + " " + (1 + number % 400) + ", 9999 KS Kerfstede";
+        return street() + " " + house() + ", 9999 KS Kerfstede";
+    }
+
+    /** Adds this person to a population register, and returns the new BSN. */
+    String registerIn(FakePopulation population) {
+        return population
+                .add(name(), born())
+                .bornIn(birthplace())
+                .livesAt(street(), house(), "9999 KS")
+                .bsn();
+    }
+
+    private int house() {
+        return 1 + number % 400;
     }
 
     String birthplace() {

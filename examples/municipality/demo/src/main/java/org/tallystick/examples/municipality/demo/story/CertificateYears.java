@@ -138,13 +138,13 @@ final class CertificateYears {
     void stealKey() {
         Kind extract = landlord.knowledge().catalogue().kind(1).orElseThrow();
         thief = new KeyThief(landlord, desk.steal(key.number()), extract);
-        thief.forge(certified(new Applicant(0)).values(), sample(ofPresentKey()), town.now());
+        thief.forge(valuesOf(new Applicant(0)), sample(ofPresentKey()), town.now());
         acceptedForgeries = thief.accepted(town.now());
         scene.log().accept("key " + key.number() + " is stolen; " + acceptedForgeries + " forged codes pass for now");
     }
 
     /**
-     * An officer reports the theft; two officers admit a new key and vouch for the genuine certificates. Phones then fetch
+     * Two officers report the theft, admit a new key and vouch for the genuine certificates. Phones then fetch
      * replacements.
      */
     void handleTheft() throws MalformedException {
@@ -229,8 +229,8 @@ final class CertificateYears {
     }
 
     private List<TrackedCertificate> onPaper(List<Applicant> applicants) {
-        List<CertificateView> views = desk.onPaper(
-                applicants.stream().map(CertificateYears::certified).toList());
+        List<CertificateView> views =
+                desk.onPaper(applicants.stream().map(this::certified).toList());
         return IntStream.range(0, views.size())
                 .mapToObj(index -> track(applicants.get(index), views.get(index), Optional.empty()))
                 .toList();
@@ -241,21 +241,28 @@ final class CertificateYears {
         return track(applicant, held.certificate(), Optional.of(held));
     }
 
-    private static Certified certified(Applicant applicant) {
-        Certified extract = CertificateDesk.extract(applicant.name(), applicant.born(), applicant.address());
-        if (applicant.number() % 3 != 2) {
-            return extract;
+    private static String kindOf(Applicant applicant) {
+        return applicant.number() % 3 == 2 ? RESIDENCE : CertificateDesk.EXTRACT;
+    }
+
+    /** Adds the applicant to the population register, from which the town takes the values. */
+    private Certified certified(Applicant applicant) {
+        return new Certified(kindOf(applicant), applicant.registerIn(town.population()), Optional.empty());
+    }
+
+    private static Map<String, String> valuesOf(Applicant applicant) {
+        Map<String, String> values = new HashMap<>(
+                Map.of("name", applicant.name(), "born", applicant.born().toString(), "address", applicant.address()));
+        if (kindOf(applicant).equals(RESIDENCE)) {
+            values.put("birthplace", applicant.birthplace());
         }
-        Map<String, String> values = new HashMap<>(extract.values());
-        values.put("birthplace", applicant.birthplace());
-        return new Certified(RESIDENCE, values, Optional.empty());
+        return values;
     }
 
     /** Uses no value from the town's response; the age is computed independently. */
     private TrackedCertificate track(Applicant applicant, CertificateView view, Optional<HeldCertificate> phone) {
-        Certified certified = certified(applicant);
-        Map<String, String> values = new HashMap<>(certified.values());
-        if (certified.kind().equals(CertificateDesk.EXTRACT)) {
+        Map<String, String> values = valuesOf(applicant);
+        if (kindOf(applicant).equals(CertificateDesk.EXTRACT)) {
             values.put("adult", String.valueOf(ChronoUnit.YEARS.between(applicant.born(), town.today()) >= 18));
         }
         return new TrackedCertificate(applicant, view, values, phone, key.expires());

@@ -28,7 +28,7 @@ class TrackedCertificateTest {
         Wording title = new Wording("Uittreksel", "Extract");
         CertificateLine line = new CertificateLine(Hash.ZERO, "", title, false, NOW, END, CertificateStanding.VALID);
         return new CertificateView(
-                line, new CertificateKind(1, 1, true, "extract", title, List.of(), 1), Map.of(), 1, "", "");
+                line, new CertificateKind(1, 1, true, "extract", title, List.of(), 1), Map.of(), 1, "", "", List.of());
     }
 
     private List<Status> bothForms(Instant at) {

@@ -1,0 +1,165 @@
+package org.tallystick.examples.municipality.register;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.tallystick.examples.municipality.HarnessTown.assertRejected;
+
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.Year;
+import java.time.YearMonth;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.tallystick.examples.municipality.demo.DemoResident;
+import org.tallystick.examples.municipality.demo.FakePerson;
+import org.tallystick.examples.municipality.demo.FakePopulation;
+import org.tallystick.examples.municipality.demo.FakeRegisterServer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Validates the client's requests and the stub's HTTP responses against the OpenAPI description of the BRP API Personen. */
+@Tag("slow")
+class BrpConformanceTest {
+    private static final Path DESCRIPTION =
+            Path.of(System.getProperty("tallystick.vectors", "absent"), "brp/openapi.json");
+
+    private final FakePopulation population = new FakePopulation(() -> Instant.parse("2027-03-01T09:00:00Z"));
+    private final SchemaRegistry validators = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
+    private JsonNode api;
+
+    @BeforeEach
+    void readDescription() {
+        assumeTrue(Files.exists(DESCRIPTION), "needs -Dtallystick.vectors");
+        api = JsonMapper.shared().readTree(DESCRIPTION);
+    }
+
+    @Test
+    void requestsAndResponsesMatchTheDescription() throws IOException {
+        DemoResident.addAll(population, LocalDate.of(2027, 3, 1));
+        List<String> unusual = Stream.of(
+                        adult().dies(),
+                        adult().emigrates(),
+                        adult().withoutAddress(),
+                        adult().withCorrespondenceAddress(),
+                        adult().born(Optional.empty()),
+                        adult().born(Optional.of(RegisterDate.of(Year.of(1970)))),
+                        adult().born(Optional.of(RegisterDate.of(YearMonth.of(1970, 9)))),
+                        adult().underInvestigation(PersonField.ADDRESS).underInvestigation(PersonField.BIRTH_DATE),
+                        adult().marries(adult()))
+                .map(FakePerson::bsn)
+                .toList();
+        try (FakeRegisterServer server = new FakeRegisterServer(population)) {
+            RegisterTransport http = new HttpRegisterTransport(
+                    URI.create(server.uri() + "/personen"), Optional.empty(), Optional.empty(), Duration.ofSeconds(30));
+            PopulationRegister register = new PopulationRegister(
+                    query -> checked(query, http.send(query)), FakePopulation.MUNICIPALITY, true);
+
+            assertThat(register.persons(unusual, PersonField.values())).containsOnlyKeys(unusual);
+            assertThat(register.household(unusual.get(unusual.size() - 1))
+                            .orElseThrow()
+                            .partner())
+                    .isPresent();
+            RegisteredHousehold household = register.household(DemoResident.WITH_SECRECY.bsn(), PersonField.values())
+                    .orElseThrow();
+            assertThat(register.occupants(household.person().dwelling().orElseThrow()))
+                    .hasSize(2);
+            population.setAvailable(false);
+            assertRejected("RegisterUnavailable", () -> register.persons(unusual));
+        }
+    }
+
+    @Test
+    void theCheckFindsAMisspeltPropertyAndAWrongValueInASubtype() {
+        for (String person :
+                List.of("{'name':{}}", "{'geboorte':{'datum':{'type':'JaarDatum','langFormaat':'0','jaar':0}}}")) {
+            JsonNode json = JsonMapper.shared().readTree(person.replace('\'', '"'));
+            assertThatThrownBy(() -> validate(json, named("Persoon"))).isInstanceOf(AssertionError.class);
+        }
+    }
+
+    private FakePerson adult() {
+        return population.add("Zoë van der Hoeven", LocalDate.of(1980, 6, 15));
+    }
+
+    private JsonNode checked(JsonNode query, JsonNode response) {
+        validate(query, named("PersonenQuery"));
+        validate(response, named("PersonenQueryResponse"));
+        JsonNode person =
+                propertiesOf(named(query.get("type").asString() + "Response")).get("personen");
+        query.get("fields")
+                .forEach(path -> assertThat(
+                                hasPath(person, List.of(path.asString().split("\\."))))
+                        .as("the field %s exists", path)
+                        .isTrue());
+        return response;
+    }
+
+    /** JSON Schema ignores discriminators and allows unknown properties, so this follows the former and rejects the latter. */
+    private void validate(JsonNode value, JsonNode declared) {
+        JsonNode schema = resolved(declared);
+        if (value.isArray()) {
+            JsonNode items = schema.get("items");
+            value.forEach(element -> validate(element, items));
+        } else if (value.isObject()) {
+            JsonNode subtype = schema.has("discriminator")
+                    ? at(schema.at("/discriminator/mapping")
+                            .required(value.get("type").asString()))
+                    : schema;
+            ObjectNode standalone = (ObjectNode) subtype.deepCopy();
+            standalone.set("components", api.get("components"));
+            assertThat(validators.getSchema(standalone).validate(value)).isEmpty();
+            Map<String, JsonNode> properties = propertiesOf(subtype);
+            assertThat(properties.keySet()).containsAll(value.propertyNames());
+            value.forEachEntry((name, child) -> validate(child, properties.get(name)));
+        }
+    }
+
+    private boolean hasPath(JsonNode declared, List<String> path) {
+        JsonNode schema = resolved(declared);
+        if (path.isEmpty()) {
+            return true;
+        } else if (schema.has("items")) {
+            return hasPath(schema.get("items"), path);
+        }
+        return Stream.concat(
+                        Stream.of(schema),
+                        schema.at("/discriminator/mapping").valueStream().map(this::at))
+                .map(type -> propertiesOf(type).get(path.get(0)))
+                .anyMatch(property -> property != null && hasPath(property, path.subList(1, path.size())));
+    }
+
+    private Map<String, JsonNode> propertiesOf(JsonNode declared) {
+        JsonNode schema = resolved(declared);
+        Map<String, JsonNode> properties = new HashMap<>();
+        schema.path("allOf").forEach(part -> properties.putAll(propertiesOf(part)));
+        schema.path("properties").forEachEntry(properties::put);
+        return properties;
+    }
+
+    private JsonNode resolved(JsonNode schema) {
+        return schema.has("$ref") ? at(schema.get("$ref")) : schema;
+    }
+
+    private JsonNode at(JsonNode reference) {
+        return api.requiredAt(reference.asString().substring(1));
+    }
+
+    private JsonNode named(String schema) {
+        return api.requiredAt("/components/schemas/" + schema);
+    }
+}

@@ -1,0 +1,49 @@
+package org.tallystick.examples.municipality.certificates;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.application.Dossiers;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * A certificate that awaits four-eyes approval. Only an order makes this dossier current, and only then is it signed.
+ *
+ * @param request the id of the resident's request or, without one, a random id
+ * @param kind its number on the ledger
+ * @param values without the derived answers
+ * @param registerValues what the register said when the order was prepared
+ */
+record OrderedCertificate(
+        Hash request,
+        int kind,
+        String subject,
+        Map<String, String> values,
+        Map<String, String> registerValues,
+        List<Concern> concerns,
+        Duration validity,
+        CertificateDelivery delivery) {
+    static final Dossiers.Kind<OrderedCertificate> KIND =
+            Dossiers.Kind.of(OrderedCertificate.class).guarded().searchedBy(ordered -> List.of(ordered.subject()));
+
+    /** A reason, other than a typed value, why one officer may not issue it. */
+    enum Concern {
+        FOR_A_PHONE,
+        NOT_IN_REGISTER,
+        NOT_A_RESIDENT,
+        SECRECY,
+        UNDER_INVESTIGATION
+    }
+
+    /** Returns the id of the dossier that belongs to a certificate's, so that both are erased together. */
+    static Hash idFor(Hash certificate) {
+        return Sha256.hash(Bytes.utf8("order for the certificate " + certificate.toHex()));
+    }
+
+    @Override
+    public String toString() {
+        return "an order for a certificate of kind " + kind;
+    }
+}

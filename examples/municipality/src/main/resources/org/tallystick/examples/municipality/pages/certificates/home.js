@@ -1,0 +1,62 @@
+// The certificates on a resident's home page: those on this phone, and all others that the town has issued about her.
+/** @import { Child } from '../../parts.js' */
+/** @import { Client } from '../../tallystick.js' */
+/** @import { Line } from './parts.js' */
+import {
+  card,
+  confirmation,
+  disclosure,
+  el,
+  form,
+  formatDay,
+  linkButton,
+  read,
+  redraw,
+  row,
+  write,
+} from '../kit/kit.js';
+import { residentClient } from '../kit/resident.js';
+import { isGood, worded } from './parts.js';
+import { t } from './texts.js';
+import { allEntries, update } from './wallet.js';
+
+/** @returns {Promise<HTMLElement>} a card, also for a visitor who is not signed in */
+export async function certificatesSection() {
+  const [entries, resident] = await Promise.all([allEntries().catch(() => []), residentClient()]);
+  const held = entries.flatMap(({ id, certificate }) =>
+    certificate && isGood(certificate.line.standing) && Date.parse(certificate.line.validUntil) > Date.now()
+      ? row(linkButton(`papers/show?id=${id}`, t('home.show', { title: worded(certificate.line.title) })))
+      : [],
+  );
+  return card(
+    t('home.title'),
+    held.length === 0 ? el('p', t('mine.lead')) : held,
+    row(linkButton('papers/ask', t('ask.title')), entries.length > 0 && linkButton('papers', t('mine.title'))),
+    resident && (await issuedList(resident, entries)),
+  );
+}
+
+/**
+ * @param {Client} resident
+ * @param {import('./wallet.js').Entry[]} entries
+ * @returns {Promise<Child>}
+ */
+async function issuedList(resident, entries) {
+  /** @type {Line[]} */
+  const issued = await read('ListMyCertificates', {}, resident);
+  const items = issued.map((line) => {
+    const own = entries.find(({ certificate }) => certificate?.line.id === line.id);
+    const elsewhere = line.isForPhone ? 'home.onOtherPhone' : 'home.onPaper';
+    const run = async () => {
+      await write('RevokeMyCertificate', { id: line.id }, { client: resident });
+      await (own && update(own));
+      await redraw(t('revoke.done'));
+    };
+    const summary = t(own ? 'home.onThisPhone' : elsewhere, {
+      title: worded(line.title),
+      day: formatDay(line.issuedAt),
+    });
+    return disclosure(summary, form(confirmation(t('revoke.sure')), { label: t('revoke.now'), run }));
+  });
+  return items.length > 0 && [el('p', t('home.issued')), items];
+}
