@@ -31,7 +31,7 @@ import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.model.Bytes;
 
-/** A poll of the town, with ballots of the page and of {@code belenios-tool}, before the verifiers of three authors. */
+/** A poll of the town, with a replaced code and ballots of the page and of {@code belenios-tool}, before the verifiers of three authors. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TownPollRecordIT extends TownBrowser {
     private static final int VOTERS = 12;
@@ -55,7 +55,7 @@ class TownPollRecordIT extends TownBrowser {
         QuestionSpec bridge = QuestionSpec.oneOf("Een brug in Fryslân, of 橋?", YES, NO);
         QuestionSpec plans = QuestionSpec.between(0, 2, "Hangi planı / أي خطة؟", List.of(TREES, CAFE));
         poll = desk.open(
-                desk.outline("De \"Brêge\" 🌉", "A\\B </script> \\u0041", Duration.ofHours(1), 2, bridge, plans),
+                desk.outline("De \"Brêge\" 🌉", "A\\B </script> \\u0041", Duration.ofDays(4), 2, bridge, plans),
                 VOTERS);
         opened = desk.voter().prove(poll.id());
 
@@ -66,9 +66,11 @@ class TownPollRecordIT extends TownBrowser {
         voteInThePage(1, YES, TREES, CAFE);
         voteInThePage(2, NO, TREES);
         voteInThePage(3, "Blanco");
-        for (String code : poll.codes().subList(4, VOTERS)) {
+        for (String code : poll.codes().subList(5, VOTERS)) {
             desk.vote(poll.id(), code, List.of(List.of(0), List.of(0)));
         }
+        String replacement = desk.replace(poll.id(), PollDesk.bsnOf(5)).code();
+        desk.vote(poll.id(), replacement, List.of(List.of(0), List.of(0)));
 
         desk.finish(poll.id());
         record = OtherVerifiers.save(directory, poll.id(), download("record.bel"));

@@ -11,44 +11,61 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.ballot.Registrar;
+import org.tallystick.application.PostalLetter;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
 import org.tallystick.ballot.contract.PollRecords.Phase;
-import org.tallystick.ballot.contract.PollRecords.TermsOf;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
 import org.tallystick.examples.municipality.polls.PollOperations.ShowPoll;
+import org.tallystick.examples.municipality.polls.VotingLetter;
 
-/** The officers' screens of polls, from a draft to its letters. zbarimg reads what they print. */
+/** The officers' screens of polls, from a draft to its letters. zbarimg reads the printed letters. */
 class TownPollsIT extends TownBrowser {
     private static final String TITLE = "Plannen voor het Oosterpark";
 
     /** Enough for the page to pack the list. */
-    private static final int OTHER_RESIDENTS = 20_000;
+    private static final int OTHER_RESIDENTS = 50_000;
+
+    /** Renders a letter as the print station does, in its longest form. */
+    private static final String PRINT_REPLACEMENT = """
+            async ([recipient, json, codes]) => {
+              const [{ renderLetter, showForPrinting }] =
+                await Promise.all([import('./kit/kit.js'), import('./print/templates.js')]);
+              const values = { ...JSON.parse(json), isReplacement: true };
+              showForPrinting(await renderLetter({ template: 'poll', recipient, values, codes }, 'nl'));
+            }""";
 
     private final PollDesk desk = new PollDesk(town);
 
     @TempDir
     private Path folder;
 
-    private static byte[] residents() {
-        StringBuilder csv = new StringBuilder("""
-                Naam;Adres;Wijk
-                Zoë van der Hoeven;Burgemeester Kerflaan 12, 9999 AB Kerfstede;Oosterpark
-                M. Öztürk;Lindelaan 3, 9999 LL Kerfstede;Oosterpark
-                M. Öztürk;Lindelaan 3, 9999 LL Kerfstede;Oosterpark
-                """);
+    private byte[] residents() {
+        LocalDate born = LocalDate.of(1985, 4, 12);
+        String zoe = town.population()
+                .add("Zoë van der Hoeven", born)
+                .livesAt("Burgemeester Kerflaan", 12, "9999 AB")
+                .bsn();
+        String mehmet = town.population()
+                .add("Mehmet Öztürk", born)
+                .livesAt("Lindelaan", 3, "9999 LL")
+                .bsn();
+        String baby = town.population()
+                .add("Noor Öztürk", town.today().minusMonths(3))
+                .bsn();
+        StringBuilder csv = new StringBuilder("BSN;Wijk\n");
+        Stream.of(zoe, mehmet, mehmet, baby).forEach(bsn -> csv.append(bsn + ";Oosterpark\n"));
         for (int number = 1; number <= OTHER_RESIDENTS; number++) {
-            csv.append(PollDesk.nameOf(number) + ";Sluisweg " + number + ", 9999 KT Kerfstede;Havenkwartier\n");
+            csv.append((100_000_000 + number) + ";Havenkwartier\n");
         }
         return csv.toString().getBytes(StandardCharsets.UTF_8);
     }
 
     @Test
-    void twoOfficersTakeAPollFromItsDraftToItsLettersAndWithdrawIt() throws Exception {
+    void twoOfficersTakeAPollFromItsDraftToItsLettersAndAnnulIt() throws Exception {
         speak("nl");
         Page author = staff(town.organisation(DemoTown.TOWN), Town.POLL_OFFICER, 0, "polls");
         String poll = draft(author);
@@ -66,8 +83,9 @@ class TownPollsIT extends TownBrowser {
         look(colleague, "Has consented|Heeft ingestemd", "polls-trustees");
         Stream.of(DemoTown.TOWN, DemoTown.FOUNDATION, DemoTown.AUDITOR).forEach(name -> desk.consent(poll, name));
         desk.await(poll, Phase.OPEN);
-        printLetters(colleague, poll);
-        withdraw(colleague, poll);
+        readLetters(colleague, poll);
+        replaceLetter(colleague, poll);
+        annul(colleague, poll);
     }
 
     private String draft(Page page) throws IOException {
@@ -82,7 +100,7 @@ class TownPollsIT extends TownBrowser {
         page.fill("[name=max1]", "2");
         page.fill("[name=budget1]", "30000");
         page.fill("[name=minTurnout]", "2");
-        page.fill("[name=opens]", today.plusDays(7) + "T09:00");
+        page.fill("[name=opens]", today + "T00:00");
         page.fill("[name=closes]", today.plusDays(21) + "T21:00");
         press(page, "Save the draft|Concept opslaan");
         look(page, "“Bomen” has no cost|Bij ‘Bomen’ staan geen kosten", "polls-editor");
@@ -107,9 +125,10 @@ class TownPollsIT extends TownBrowser {
         choose(page, "inwoners.csv", residents());
         press(page, "Count the residents|Tel de inwoners");
         tick(page, "district1");
-        look(page, "Line 4 gets no letter|Regel 4 krijgt geen brief", "polls-voters");
+        look(page, "Minimum age|Minimumleeftijd", "polls-voters");
         press(page, "Let them vote|Laat hen stemmen");
-        look(page, "2 residents may vote|2 inwoners mogen stemmen", "polls-draft");
+        read(page, "Line 4 gets no letter|Regel 4 krijgt geen brief");
+        look(page, "Too young. Line 5|Te jong. Regel 5", "polls-draft");
     }
 
     private void approve(Page page, String poll) throws IOException {
@@ -127,60 +146,57 @@ class TownPollsIT extends TownBrowser {
         DemoWait.await("the proposal", () -> town.query(new HeadOf(poll)).isPresent());
     }
 
-    private void printLetters(Page page, String poll) throws Exception {
+    private void readLetters(Page page, String poll) throws Exception {
+        String code = desk.codes(poll).get(0);
         go(page, "polls/poll?id=" + poll);
-        look(page, "you can print the letters|u kunt de brieven afdrukken", "polls-open");
-        press(page, "Letters|Brieven", "Ask to print the letters|Vraag om de brieven af te drukken");
-        approveAndReturn(page, poll);
-        press(page, "Print part 1|Druk deel 1 af");
-        look(page, "Zoë van der Hoeven", "polls-print");
-        List<String> codes = page.locator(".code").allTextContents();
-        assertThat(Registrar.of(poll, codes).list())
-                .isEqualTo(town.query(new TermsOf(poll)).credentials());
-        assertThat(scanSheets(page))
-                .containsExactly(desk.address(poll, codes.get(0)), desk.address(poll, codes.get(1)));
+        look(page, "Letters sent to the print service: 2 of 2|", "polls-open");
 
-        press(page, "Back|Terug");
-        type(page, "search", "ozturk");
-        press(page, "Search|Zoeken");
-        look(page, "Lindelaan 3", "polls-letters");
-        press(page, "Ask to print letter 2 again|Vraag om brief 2 opnieuw af te drukken");
-        approveAndReturn(page, poll);
-        press(page, "Print letter 2 again|Druk brief 2 opnieuw af");
-        page.waitForSelector(".letter");
-        assertThat(page.locator(".code").allTextContents()).containsExactly(codes.get(1));
+        PostalLetter first = town.printService()
+                .await(
+                        DemoTown.TOWN,
+                        VotingLetter.TEMPLATE,
+                        letter -> letter.codes().contains(code));
+        Page station = open("results");
+        read(station, TITLE);
+        station.evaluate(PRINT_REPLACEMENT, List.of(first.recipient(), first.json(), first.codes()));
+        assertThat(station.locator(".code").allTextContents()).containsExactly(code);
+        assertThat(scanSheet(station)).containsExactly(desk.address(poll, code));
     }
 
-    private void approveAndReturn(Page page, String poll) {
+    private void replaceLetter(Page page, String poll) throws Exception {
+        press(page, "Cancel or replace a letter|");
+        type(page, "search", "ozturk");
+        press(page, "Search|", "Cancel the code of M. Öztürk|");
+        look(page, "Lindelaan 3", "polls-letters");
+        press(page, "Ask for approval|");
         page.waitForSelector(".note.warn b");
         approveLatest(Town.POLL_OFFICER);
-        go(page, "polls/letters?id=" + poll);
+        DemoWait.await("the cancellation", () -> desk.head(poll).interventions().cancelled() == 1);
+        town.catchUp();
+
+        Page voter = visitor(language, 360, desk.address(poll, desk.codes(poll).get(1)));
+        look(voter, "This code is cancelled|", "vote-cancelled");
     }
 
-    /** Each letter is one sheet. */
-    private List<String> scanSheets(Page page) throws Exception {
+    /** A letter is one sheet. */
+    private List<String> scanSheet(Page page) throws Exception {
         Path pdf = folder.resolve("letters.pdf");
         page.pdf(new Page.PdfOptions().setPath(pdf).setFormat("A4").setPreferCSSPageSize(true));
-        assertThat(Programs.run(new ProcessBuilder("pdfinfo", pdf.toString()))).containsPattern("Pages: +2\n");
+        assertThat(Programs.run(new ProcessBuilder("pdfinfo", pdf.toString()))).containsPattern("Pages: +1\n");
         String sheet = Path.of("target", "screenshots", "town-sheet-poll").toString();
         Programs.run(new ProcessBuilder("pdftoppm", "-png", "-r", "150", pdf.toString(), sheet));
         ProcessBuilder scanner = new ProcessBuilder(
-                "zbarimg",
-                "--quiet",
-                "--nodbus",
-                "--raw",
-                "-Sdisable",
-                "-Sqrcode.enable",
-                sheet + "-1.png",
-                sheet + "-2.png");
+                "zbarimg", "--quiet", "--nodbus", "--raw", "-Sdisable", "-Sqrcode.enable", sheet + "-1.png");
         return Programs.run(scanner).lines().toList();
     }
 
-    private void withdraw(Page page, String poll) throws IOException {
+    private void annul(Page page, String poll) throws IOException {
+        String reason = "A mailbag was stolen";
         go(page, "polls/poll?id=" + poll);
-        press(page, "Withdraw this poll|Deze peiling intrekken");
+        press(page, "Annul this poll|");
+        page.fill("[name=reason]", reason);
         tick(page, "sure");
-        press(page, "Withdraw|Intrekken");
+        press(page, "Annul|");
         page.waitForSelector(".note.warn b");
         approveLatest(Town.POLL_OFFICER);
         DemoWait.await(
@@ -189,9 +205,17 @@ class TownPollsIT extends TownBrowser {
                         .call(new FollowPoll(poll))
                         .codesDestroyed()
                         .isPresent());
+        town.catchUp();
         go(page, "polls/poll?id=" + poll);
-        look(page, "The server destroyed the codes|De server heeft de codes vernietigd", "polls-withdrawn");
+        look(page, "The server destroyed the codes|", "polls-annulled");
         go(page, "polls");
         look(page, TITLE, "polls-list");
+
+        look(visitor(language, 360, desk.address(poll, desk.codes(poll).get(0))), reason, "vote-annulled");
+        Page results = open("results/poll?id=" + poll);
+        read(results, reason);
+        read(results, "Codes cancelled: 1 of at most 10|");
+        press(results, "Check in this browser|");
+        look(results, "The record is right. The poll was annulled|", "results-annulled");
     }
 }

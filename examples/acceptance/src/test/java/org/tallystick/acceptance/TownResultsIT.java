@@ -62,7 +62,7 @@ class TownResultsIT extends TownBrowser {
         voided = desk.propose(desk.outline("De stille steeg", "", OPEN_FOR, MIN_TURNOUT, square), VOTERS);
         List.of(counted, voided).forEach(desk::consent);
         List.of(counted, voided).forEach(poll -> desk.await(poll, Phase.OPEN));
-        List<String> codes = desk.print(counted);
+        List<String> codes = desk.codes(counted);
         desk.vote(counted, codes.get(0), List.of(List.of(0), List.of(1, 2)));
         desk.vote(counted, codes.get(1), List.of(List.of(0), List.of(1, 2)));
         desk.vote(counted, codes.get(2), List.of(List.of(), List.of(0, 2)));

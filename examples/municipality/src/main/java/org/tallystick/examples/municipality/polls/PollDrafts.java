@@ -11,25 +11,27 @@ import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
-import org.tallystick.application.Secrets;
 import org.tallystick.ballot.Registrar;
 import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.LeftOut;
 import org.tallystick.examples.municipality.polls.PollOperations.ListPolls;
 import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
 import org.tallystick.examples.municipality.polls.PollOperations.PollPage;
 import org.tallystick.examples.municipality.polls.PollOperations.PollView;
 import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
 import org.tallystick.examples.municipality.polls.PollStore.PollDraft;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Edits the questions and voters of a draft poll. Needs only one officer. */
-record PollDrafts(PollStore store, PollOrders orders) {
+record PollDrafts(PollStore store, PollOrders orders, RollChecks checks) {
     private static final int PAGE = 50;
+    private static final int LOWEST_MIN_AGE = 12;
+    private static final int HIGHEST_MIN_AGE = 100;
 
     PollPage list(ListPolls query) {
         Dossiers.Page<PollDraft> page =
@@ -59,7 +61,7 @@ record PollDrafts(PollStore store, PollOrders orders) {
         String poll = operation.poll().orElseGet(Registrar::newPollId);
         Optional<Version<PollDraft>> before = operation.poll().map(orders::changeableDraft);
         PollDraft draft = new PollDraft(poll, operation.outline().cleaned(), false);
-        orders.checkOutline(poll, draft.outline(), PollRecords.MAX_CREDENTIALS);
+        orders.checkOutline(poll, draft.outline(), PollRecords.MAX_VOTERS);
         clerk.file(before.map(version -> version.revise(draft))
                 .orElseGet(() -> Edit.create(PollStore.draftId(poll), draft)));
         return poll;
@@ -67,25 +69,37 @@ record PollDrafts(PollStore store, PollOrders orders) {
 
     void drop(DropPollDraft operation, Clerk clerk) {
         Version<PollDraft> draft = orders.changeableDraft(operation.poll());
-        store.roll(operation.poll()).ifPresent(clerk::discard);
+        checks.discard(operation.poll(), clerk);
         clerk.file(draft.revise(new PollDraft(operation.poll(), draft.value().outline(), true)));
     }
 
-    VoterRoll chooseVoters(ChooseVoters operation, Clerk clerk) throws IOException {
-        orders.changeableDraft(operation.poll());
+    void chooseVoters(ChooseVoters operation, Clerk clerk) throws IOException {
+        PollOutline outline = orders.changeableDraft(operation.poll()).value().outline();
+        int minAge = operation.minAge();
+        require(
+                minAge >= LOWEST_MIN_AGE && minAge <= HIGHEST_MIN_AGE,
+                "WrongMinAge",
+                "min",
+                LOWEST_MIN_AGE,
+                "max",
+                HIGHEST_MIN_AGE);
         Set<String> districts = Set.copyOf(operation.districts());
-        List<ListedVoter> voters = ResidentList.read(operation.list()).votersOf(districts);
-        Bytes file = new RollFile(Secrets.random(), voters).toBytes();
-        require(file.size() <= Dossiers.MAX_FILE_BYTES, "ListTOO_LARGE");
-        store.roll(operation.poll()).ifPresent(clerk::discard); // an order that is not signed yet could still adopt it
-        VoterRoll roll = VoterRoll.of(operation.poll(), districts, voters);
-        return clerk.draft(Edit.create(PollStore.rollId(operation.poll()), roll).withFile(file))
-                .value();
+        RollFile candidates = ResidentList.read(operation.list()).candidatesOf(districts);
+        checks.start(
+                VoterRoll.unchecked(operation.poll(), districts, minAge, Town.day(outline.opens()), candidates),
+                candidates,
+                clerk);
+    }
+
+    List<LeftOut> leftOut(String poll) {
+        return checkedRoll(poll).map(RollFile::leftOutByFlaw).orElse(List.of());
     }
 
     List<ListedVoter> find(FindVoters query) {
-        return store.roll(query.poll())
-                .map(roll -> store.fileOf(roll).find(query.text()))
-                .orElse(List.of());
+        return checkedRoll(query.poll()).map(roll -> roll.find(query.text())).orElse(List.of());
+    }
+
+    private Optional<RollFile> checkedRoll(String poll) {
+        return store.roll(poll).filter(roll -> roll.value().isChecked()).map(store::fileOf);
     }
 }

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.Staff;
+import org.tallystick.ballot.contract.PollRecords;
+import org.tallystick.ballot.contract.PollRecords.CancellationGround;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.Terms;
 import org.tallystick.ballot.contract.TrusteeRecords;
@@ -17,7 +18,7 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.officefiles.lists.ColumnMapping;
 
-/** Officers' operations on polls, and their responses. None reveals who has voted. See {@code docs/polls.md}. */
+/** Officers' operations on polls, and their responses. None returns a code or a credential, or reveals who has voted. See {@code docs/polls.md}. */
 public final class PollOperations {
     private PollOperations() {}
 
@@ -49,7 +50,7 @@ public final class PollOperations {
     public record InspectResidents(Blob file, Optional<Integer> sheet) implements Operation.Read<ListLayout> {}
 
     /**
-     * A resident list and its parsing options.
+     * An extract of the population register, with a BSN and optionally a district in each row, and its parsing options.
      *
      * @param sheet zero-based; defaults to the sheet whose headers match best
      * @param mapping defaults to the suggested mapping
@@ -62,40 +63,72 @@ public final class PollOperations {
      */
     public record CountResidents(ResidentFile list) implements Operation.Write<ResidentCount> {}
 
-    /** Valid rows by district (unnamed if the list has no districts) and excluded rows by reason. */
-    public record ResidentCount(List<District> districts, List<LeftOut> leftOut) {}
+    /** The rows by district, which is unnamed if the list has none. */
+    public record ResidentCount(List<District> districts) {}
 
     /** A district in a list. */
     public record District(String name, int residents) {}
 
     /** Why a row gets no letter. */
     public enum LineFlaw {
-        /** The name or address is missing. */
-        INCOMPLETE,
-        /** The name or address does not fit on an envelope. */
-        TOO_LONG,
-        /** The row exactly duplicates an earlier one. */
-        REPEATED,
         /** The row is hidden in the workbook. */
-        HIDDEN
+        HIDDEN,
+        /** The BSN is missing or fails its check digit. */
+        NO_BSN,
+        /** An earlier row has the same BSN. */
+        REPEATED,
+        /** The register has no such person. */
+        UNKNOWN,
+        /** The person has died. */
+        DECEASED,
+        /** The person is not registered in this municipality. */
+        NOT_RESIDENT,
+        /** The person is below the minimum age on the first day of voting. */
+        TOO_YOUNG,
+        /** The date of birth is too incomplete to show that the person has the minimum age. */
+        AGE_UNKNOWN,
+        /** The register has no name or postal address. */
+        NO_ADDRESS
     }
 
-    /** The count of rows with a flaw, and the first few row numbers. */
-    public record LeftOut(LineFlaw flaw, int count, List<Integer> firstLines) {}
+    /** The numbers of all rows with a flaw. */
+    public record LeftOut(LineFlaw flaw, List<Integer> lines) {}
 
-    /** Replaces a draft's voters with the residents of the given districts. No other rows or columns are stored. */
+    /**
+     * Replaces a draft's voters with the BSNs of the given districts; no other rows or columns are stored. The server then checks
+     * them against the population register, which {@link ShowVoterRoll} follows.
+     *
+     * @param minAge in years on the first day of voting, from 12 to 100
+     */
     public record ChooseVoters(
             String poll,
             ResidentFile list,
-            @MaxItems(ResidentList.MAX_DISTRICTS) List<String> districts) implements Operation.Write<VoterRoll> {}
+            @MaxItems(ResidentList.MAX_DISTRICTS) List<String> districts,
+            int minAge) implements Operation.Write<Void> {}
 
     /** Returns statistics on a poll's voters; empty before they are chosen and after their names are erased. */
-    public record ShowVoterRoll(String poll) implements Operation.Read<Optional<VoterRoll>> {}
+    public record ShowVoterRoll(String poll) implements Operation.Read<Optional<RollView>> {}
 
-    /** Returns the first voters whose name and address match each search word by prefix. */
+    /**
+     * A voter roll and the progress of its check.
+     *
+     * @param checked how many BSNs the register has answered so far, while the roll is not checked
+     * @param isStalled whether the latest query of the register has failed; it is retried
+     */
+    public record RollView(VoterRoll roll, int checked, boolean isStalled) {}
+
+    /** Returns the rows of the chosen districts that get no letter. */
+    public record ListLeftOut(String poll) implements Operation.Read<List<LeftOut>> {}
+
+    /** Returns the first voters whose name and address match each search word by prefix, or the voter with a BSN. */
     public record FindVoters(String poll, @MaxBytes(200) String text) implements Operation.Read<List<ListedVoter>> {}
 
-    /** A voter and their 1-based letter number. */
+    /**
+     * A voter, as the register described her when the roll was checked.
+     *
+     * @param number her row in the uploaded list
+     * @param address empty if she has asked for secrecy
+     */
     public record ListedVoter(int number, String name, String address) {}
 
     /** Prepares the order that proposes a draft to the trustees, and sets the day on which its names are erased. */
@@ -104,6 +137,14 @@ public final class PollOperations {
     /** Prepares the order that withdraws a poll before voting begins. */
     public record WithdrawPoll(String poll) implements Operation.Write<Draft> {}
 
+    /** Prepares the order that annuls a poll. The reason becomes public. */
+    public record AnnulPoll(
+            String poll, @MaxBytes(PollRecords.MAX_REASON) String reason) implements Operation.Write<Draft> {}
+
+    /** Prepares the order that cancels a voter's code. Unless she has died, the server then posts a new one. */
+    public record CancelVotingCode(String poll, int voter, CancellationGround ground)
+            implements Operation.Write<Draft> {}
+
     /** Returns the progress of a proposed poll. Reads no personal data, so the UI may call it repeatedly. */
     public record FollowPoll(String poll) implements Operation.Read<PollProgress> {}
 
@@ -111,7 +152,8 @@ public final class PollOperations {
      * The progress of a proposed poll.
      *
      * @param deadline of its phase, extended by any pauses
-     * @param hasCodes whether this server can print its letters
+     * @param hasCodes whether this server can send its letters
+     * @param mailing what has gone to the print service
      * @param codesDestroyed when the service destroyed the seed of the codes
      * @param namesKeptUntil when the custodians start erasing the names
      * @param namesErased the custodians' erasure receipt
@@ -123,6 +165,7 @@ public final class PollOperations {
             Instant deadline,
             List<TrusteeProgress> trustees,
             boolean hasCodes,
+            PollMailing mailing,
             Optional<Instant> codesDestroyed,
             Optional<Instant> namesKeptUntil,
             Optional<ErasureReceipt> namesErased) {}
@@ -132,49 +175,4 @@ public final class PollOperations {
 
     /** The ledger's proof of {@link PollProgress#namesErased}. */
     public record ProveVotersErased(String poll) implements Operation.Read<Blob> {}
-
-    /** Which letters have been printed, and by whom. */
-    public record ShowPollLetters(String poll) implements Operation.Read<PollLetterLog> {}
-
-    /**
-     * The print log for a poll's letters.
-     *
-     * @param maxPrints the print limit per part
-     * @param reprints reprints of individual letters, newest first
-     * @param maxReprints the overall limit on individual reprints
-     * @param permittedLetters the lost letters that the caller may print now
-     */
-    public record PollLetterLog(
-            List<LetterPart> parts,
-            int maxPrints,
-            List<Printed> reprints,
-            int maxReprints,
-            List<Integer> permittedLetters) {}
-
-    /** A part (1-based), its first and last letter numbers, and whether the caller may print it now. */
-    public record LetterPart(int part, int first, int last, List<Printed> prints, boolean isPermitted) {}
-
-    /** Records that an officer received the codes for a part or a single letter. */
-    public record Printed(int first, Staff officer, Instant at) {}
-
-    /** Prepares an order that lets the caller print each of the given parts once. The poll must be open. */
-    public record AskToPrintParts(String poll, int firstPart, int lastPart) implements Operation.Write<Draft> {}
-
-    /** Prepares an order that lets the caller reprint one lost letter once. The poll must be open. */
-    public record AskToReprintLetter(String poll, int number) implements Operation.Write<Draft> {}
-
-    /** The letters of a part, with their codes, after {@link AskToPrintParts} is approved. */
-    public record PrintPollLetters(String poll, int part) implements Operation.Write<List<PollLetter>> {}
-
-    /** A lost letter, with the same code as before, after {@link AskToReprintLetter} is approved. */
-    public record ReprintPollLetter(String poll, int number) implements Operation.Write<PollLetter> {}
-
-    /** The voter-specific content of a poll letter. */
-    public record PollLetter(ListedVoter voter, String code) {
-        /** Omits the name and code, which must not be logged. */
-        @Override
-        public String toString() {
-            return "letter " + voter.number();
-        }
-    }
 }

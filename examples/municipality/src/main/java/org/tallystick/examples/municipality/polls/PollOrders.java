@@ -96,9 +96,14 @@ final class PollOrders {
         Version<PollDraft> draft = changeableDraft(poll);
         Version<VoterRoll> roll = store.roll(poll).orElseThrow(() -> Operation.rejection("NoVoters"));
         PollOutline outline = draft.value().outline();
+        require(roll.value().isChecked(), "RollNotChecked");
+        require(roll.value().firstDay().equals(Town.day(outline.opens())), "RollOfOtherDay");
+        require(roll.value().voters() <= PollRecords.MAX_VOTERS, "TooManyVoters", "max", PollRecords.MAX_VOTERS);
         checkOutline(poll, outline, roll.value().voters());
+        kit.printService().requireConfigured();
         store.seeds().generate(poll);
-        CredentialList credentials = store.codes(poll, roll).registrar().list();
+        PollCodes codes = store.codes(poll, roll);
+        CredentialList credentials = codes.registrar().list(codes.spares());
         Step step = Step.of(
                 kit.dossiers().whileCurrent(draft),
                 new Propose(outline.terms(poll, kit.organisation(), trustees.get(), credentials)),
@@ -110,7 +115,7 @@ final class PollOrders {
         return request.prepare(proposing, steps);
     }
 
-    /** Earlier uploads contain the same names, so they must not outlive the erasure receipt of the final list. */
+    /** Earlier versions contain the same people, so they must not outlive the erasure receipt of the final list. */
     private List<Step> endingEarlierUploads(Version<VoterRoll> roll, Instant end) {
         DossierId dossier = new DossierId(kit.organisation(), roll.id());
         return IntStream.range(1, roll.number())
@@ -165,20 +170,26 @@ final class PollOrders {
         Optional<Version<VoterRoll>> fitting = order.adoptions(VoterRoll.class).stream()
                 .map(Orders.Adoption::after)
                 .filter(roll -> shown.equals(Optional.of(roll.commitment())))
-                .filter(roll -> roll.value().voters() == terms.credentials().size())
+                .filter(roll -> roll.value().isChecked()
+                        && roll.value().voters() == terms.credentials().voters())
                 .findFirst();
         if (fitting.isEmpty()) {
             return List.of(
-                    Note.warning("polls.noRoll", "codes", terms.credentials().size()));
+                    Note.warning("polls.noRoll", "codes", terms.credentials().voters()));
         }
         VoterRoll roll = fitting.get().value();
-        List<Note> notes = new ArrayList<>(
-                List.of(Note.of("polls.voters", "voters", roll.voters(), "addresses", roll.addresses())));
+        List<Note> notes = new ArrayList<>(List.of(Note.of(
+                "polls.voters",
+                "voters",
+                roll.voters(),
+                "addresses",
+                roll.addresses(),
+                "minAge",
+                roll.minAge(),
+                "leftOut",
+                roll.leftOut())));
         if (roll.mostAtOneAddress() > MANY_AT_ONE_ADDRESS) {
             notes.add(Note.warning("polls.crowdedAddress", "voters", roll.mostAtOneAddress()));
-        }
-        if (roll.namesakes() > 0) {
-            notes.add(Note.warning("polls.namesakes", "voters", roll.namesakes()));
         }
         order.calls(KeepUntil.class).stream()
                 .filter(term -> term.commitment().equals(fitting.get().commitment()))

@@ -1,275 +1,209 @@
 package org.tallystick.examples.municipality.polls;
 
-import static org.tallystick.application.Operation.require;
-
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.tallystick.application.Dossiers;
+import java.util.stream.Stream;
+import org.tallystick.api.Ledger;
+import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
-import org.tallystick.application.Dossiers.Kind;
-import org.tallystick.application.Dossiers.Page;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
-import org.tallystick.application.Orders.Adoption;
-import org.tallystick.application.Orders.Content;
-import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.Orders.Note;
-import org.tallystick.application.Orders.OrderKind;
-import org.tallystick.application.Request;
-import org.tallystick.application.WriteRequest;
+import org.tallystick.application.Notification;
+import org.tallystick.application.Notification.Text;
+import org.tallystick.application.Operation;
+import org.tallystick.application.PostalLetter;
+import org.tallystick.application.PrintService;
+import org.tallystick.ballot.contract.PollRecords.CancelCredential;
+import org.tallystick.ballot.contract.PollRecords.CancellationOf;
 import org.tallystick.ballot.contract.PollRecords.DeadlineOf;
+import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.HeadOf;
 import org.tallystick.ballot.contract.PollRecords.Phase;
+import org.tallystick.ballot.contract.PollRecords.Terms;
+import org.tallystick.ballot.contract.PollRecords.Voter;
 import org.tallystick.ballot.contract.PollRecords.VoterOf;
-import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
-import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
-import org.tallystick.examples.municipality.polls.PollOperations.LetterPart;
-import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
-import org.tallystick.examples.municipality.polls.PollOperations.PollLetterLog;
-import org.tallystick.examples.municipality.polls.PollOperations.PrintPollLetters;
-import org.tallystick.examples.municipality.polls.PollOperations.Printed;
-import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLetter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.examples.municipality.polls.RollFile.RollEntry;
+import org.tallystick.examples.municipality.register.PersonField;
+import org.tallystick.examples.municipality.register.PopulationRegister;
+import org.tallystick.examples.municipality.register.RegisteredAddress;
+import org.tallystick.examples.municipality.register.RegisteredPerson;
+import org.tallystick.examples.municipality.register.RegisteredPerson.RecordStatus;
 import org.tallystick.model.Hash;
+import org.tallystick.proof.EpochTransition;
 
 /**
- * Releases an open poll's codes to the officer who prints them. Each code is a vote, so each release needs a colleague's
- * {@link PrintPermit}, is recorded first, and is limited. Letters are printed whether or not their code is used, so printing
- * does not reveal who has voted.
+ * The background task that sends an open poll's letters through the print service, and executes approved cancellations. Each
+ * letter goes to the address that the population register has at that moment. Every step can be repeated after a crash.
+ *
+ * <p>Invariant: nothing that an officer can observe depends on whether a voter has voted. Each cancellation cancels one unused
+ * credential and sends one letter of the same size.
  */
-final class PollPost {
-    static final int LETTERS_PER_PART = 500;
-    static final int MAX_PRINTS_OF_PART = 3;
-    static final int MAX_REPRINTS_OF_LETTER = 2;
+record PollPost(PollStore store, PopulationRegister register) {
+    /** After a long outage, a code stays valid if less than this is left for its replacement to arrive. */
+    static final Duration MIN_DELIVERY_TIME = Duration.ofDays(2);
 
-    /** The time allowed from the request to the last print. */
-    static final Duration PERMIT_LIFETIME = Duration.ofDays(7);
+    private static final Notification REPLACED = Notification.of(
+            "resident",
+            new Text(
+                    "A new voting letter is on its way",
+                    "We were told that your voting letter is lost, stolen or misdelivered. A new letter comes by post;"
+                            + " use only that one. If you did not report this, contact the municipality."),
+            new Text(
+                    "Er is een nieuwe stembrief onderweg",
+                    "Bij ons is gemeld dat uw stembrief kwijt, gestolen of verkeerd bezorgd is. U krijgt een nieuwe brief per"
+                            + " post; gebruik alleen die. Hebt u dit niet gemeld? Neem dan contact op met de gemeente."));
 
-    /** One letter in fifty can be reprinted, within these bounds. The upper bound is a dossier's maximum history length. */
-    private static final int LETTERS_PER_REPRINT = 50;
-
-    private static final int MIN_REPRINTS = 20;
-
-    /** Records that an officer received a range of letters. Each poll has one such dossier for parts and one for reprints. */
-    public record CodeHandout(String poll, int first, int last, Hash officer) {
-        static final Kind<CodeHandout> KIND = Kind.of(CodeHandout.class).listed();
+    /** Returns the lines of the envelope; empty if the register has no current name and address. */
+    static Optional<List<String>> recipientOf(RegisteredPerson person) {
+        Optional<RegisteredAddress> current = person.address().filter(any -> person.status() == RecordStatus.CURRENT);
+        return person.addressee()
+                .flatMap(name -> current.map(address -> List.of(
+                        name, address.street() + " " + address.number(), address.postcode() + " " + address.place())));
     }
 
-    /** A poll's handouts of one type (lost letters or parts), newest first. */
-    private record Handouts(String poll, boolean isLost, List<Version<CodeHandout>> versions) {
-        Hash id() {
-            return idOf(poll, isLost);
+    /** Sends one batch or executes one cancellation for each open poll. */
+    void send(Clerk clerk) {
+        Clerk.forEach(
+                store.seeds().polls(),
+                poll -> store.head(poll)
+                        .filter(head -> head.phase() == Phase.OPEN)
+                        .ifPresent(head -> advance(head, clerk)));
+    }
+
+    private void advance(Head head, Clerk clerk) {
+        Terms terms = store.terms(head.poll());
+        Hash id = PollStore.mailingId(head.poll());
+        Optional<Version<PollMailing>> stored = store.kit().dossiers().find(id, PollMailing.class);
+        PollMailing before = stored.map(Version::value).orElseGet(() -> PollMailing.none(head.poll()));
+        PollMailing after;
+        if (before.voters() < terms.credentials().voters()) {
+            after = sendBatch(terms, before, clerk);
+        } else if (before.cancellations() < head.interventions().approved()) {
+            cancel(terms, head, before.cancellations() + 1, clerk);
+            after = new PollMailing(head.poll(), before.voters(), before.letters(), before.cancellations() + 1);
+        } else {
+            return;
         }
+        clerk.file(stored.map(version -> version.revise(after)).orElseGet(() -> Edit.create(id, after)));
+    }
 
-        static Hash idOf(String poll, boolean isLost) {
-            return PollStore.idOf(poll, isLost ? "reprints" : "parts");
+    private PollMailing sendBatch(Terms terms, PollMailing before, Clerk clerk) {
+        PollCodes codes = listedCodes(terms);
+        List<RollEntry> all = codes.roll().voters();
+        List<RollEntry> batch =
+                all.subList(before.voters(), Math.min(all.size(), before.voters() + PrintService.MAX_LETTERS));
+        Map<String, RegisteredPerson> persons = register.persons(
+                batch.stream().map(RollEntry::bsn).toList(),
+                PersonField.MUNICIPALITY,
+                PersonField.ADDRESSEE,
+                PersonField.ADDRESS);
+        VotingLetter values = valuesOf(terms, /* isReplacement= */ false);
+        List<PostalLetter> letters = new ArrayList<>();
+        for (RollEntry voter : batch) {
+            Optional.ofNullable(persons.get(voter.bsn()))
+                    .filter(RegisteredPerson::isResident)
+                    .flatMap(PollPost::recipientOf)
+                    .ifPresent(recipient -> letters.add(letter(values, recipient, codes.codeOf(voter))));
         }
+        store.kit().printService().send(clerk, "poll " + terms.poll() + " from " + before.voters(), letters);
+        return new PollMailing(terms.poll(), before.voters() + batch.size(), before.letters() + letters.size(), 0);
+    }
 
-        /** Returns each handout's first letter number, oldest handout first. */
-        IntStream firstLetters() {
-            return IntStream.rangeClosed(1, versions.size())
-                    .map(age -> versions.get(versions.size() - age).value().first());
+    /**
+     * Cancels the voter's code if it is unused, and she has died or can get a replacement. Otherwise cancels this cancellation's
+     * spare code, and her own stays as it is. The ground in the order decides nothing, so no officer can exclude a living voter.
+     */
+    private void cancel(Terms terms, Head head, int number, Clerk clerk) {
+        Kit kit = store.kit();
+        String poll = terms.poll();
+        PollCodes codes = listedCodes(terms);
+        Optional<RollEntry> voter = codes.roll().voter(pseudonymIn(poll, number));
+        Optional<RegisteredPerson> person =
+                voter.flatMap(found -> register.person(found.bsn(), PersonField.ADDRESSEE, PersonField.ADDRESS));
+        Optional<List<String>> recipient = person.flatMap(PollPost::recipientOf);
+        if (number > head.interventions().cancelled()) {
+            kit.printService().requireConfigured();
+            boolean hasDied = person.map(RegisteredPerson::status).equals(Optional.of(RecordStatus.DECEASED));
+            boolean isInTime = kit.now().plus(MIN_DELIVERY_TIME).isBefore(kit.query(new DeadlineOf(poll, kit.now())));
+            String target = voter.filter(any -> hasDied || (recipient.isPresent() && isInTime))
+                    .map(found -> currentCode(poll, codes, found, number))
+                    .filter(code -> rowOf(poll, codes, code).vote().isEmpty())
+                    .orElseGet(() -> codes.spare(number));
+            clerk.call(new CancelCredential(poll, number, codes.credentialOf(target)));
         }
-
-        long timesFrom(int first) {
-            return firstLetters().filter(letter -> letter == first).count();
+        if (recipient.isPresent()) {
+            String event = "poll " + poll + " cancellation " + number;
+            String code = currentCode(poll, codes, voter.orElseThrow(), number);
+            kit.printService()
+                    .send(
+                            clerk,
+                            event,
+                            List.of(letter(valuesOf(terms, /* isReplacement= */ true), recipient.get(), code)));
+            kit.notifications()
+                    .send(clerk, kit.residents().pseudonymOf(voter.orElseThrow().bsn()), event, REPLACED);
         }
-
-        boolean isPermitted(int first, List<PrintPermit> permits) {
-            return permits.stream()
-                    .filter(permit -> permit.isLost() == isLost && permit.covers(first))
-                    .anyMatch(permit ->
-                            firstLetters().skip(permit.earlierPrints()).noneMatch(letter -> letter == first));
-        }
     }
 
-    final OrderKind printing = OrderKind.of("print-poll-letters", Town.POLL_OFFICER)
-            .openFor(PERMIT_LIFETIME)
-            .notes(this::notesOn);
-
-    private final Organisation organisation;
-    private final PollStore store;
-
-    PollPost(Organisation organisation, PollStore store) {
-        this.organisation = organisation;
-        this.store = store;
+    /** Returns the first that is not cancelled of her original code and the spares of her cancellations up to a number. */
+    private String currentCode(String poll, PollCodes codes, RollEntry voter, int upTo) {
+        Hash pseudonym = codes.roll().pseudonymOf(voter);
+        Stream<String> spares = IntStream.rangeClosed(1, upTo)
+                .filter(number -> pseudonymIn(poll, number).equals(pseudonym))
+                .mapToObj(codes::spare);
+        return Stream.concat(Stream.of(codes.codeOf(voter)), spares)
+                .filter(code -> rowOf(poll, codes, code).cancelled().isEmpty())
+                .findFirst()
+                .orElseThrow();
     }
 
-    PollLetterLog log(String poll, Request request) {
-        store.proposedHead(poll);
-        int letters = store.terms(poll).credentials().size();
-        List<PrintPermit> permits = permitsOf(poll, request);
-        Handouts ofParts = handouts(poll, false);
-        List<Printed> prints = shown(ofParts);
-        List<LetterPart> parts = new ArrayList<>();
-        for (int part = 1; part <= partOf(letters); part++) {
-            int first = firstOf(part);
-            parts.add(new LetterPart(
-                    part,
-                    first,
-                    lastOf(part, letters),
-                    prints.stream().filter(print -> print.first() == first).toList(),
-                    ofParts.isPermitted(first, permits)));
-        }
-        Handouts ofLost = handouts(poll, true);
-        List<Integer> permittedLetters = permits.stream()
-                .map(PrintPermit::first)
-                .distinct()
-                .filter(number -> ofLost.isPermitted(number, permits))
-                .toList();
-        return new PollLetterLog(parts, MAX_PRINTS_OF_PART, shown(ofLost), maxReprints(letters), permittedLetters);
+    private Hash pseudonymIn(String poll, int cancellation) {
+        return store.kit()
+                .query(new CancellationOf(poll, cancellation))
+                .orElseThrow()
+                .voter();
     }
 
-    private List<Printed> shown(Handouts handouts) {
-        return handouts.versions().stream()
-                .map(handout -> new Printed(
-                        handout.value().first(),
-                        organisation.staff(handout.value().officer()),
-                        handout.at()))
-                .toList();
+    /** A poll that was proposed again on another server, or without the seed volume, has had two seeds. */
+    private PollCodes listedCodes(Terms terms) {
+        PollCodes codes = store.codes(terms.poll());
+        rowOf(terms.poll(), codes, codes.spare(1));
+        return codes;
     }
 
-    Draft askToPrint(AskToPrintParts operation, WriteRequest request) {
-        int letters = lettersOfOpenPoll(operation.poll());
-        require(operation.firstPart() <= operation.lastPart(), "NotFound");
-        Handouts before = handouts(operation.poll(), false);
-        IntStream.rangeClosed(operation.firstPart(), operation.lastPart())
-                .forEach(part -> checkPart(part, letters, before));
-        return ask(firstOf(operation.firstPart()), lastOf(operation.lastPart(), letters), before, request);
+    private Voter rowOf(String poll, PollCodes codes, String code) {
+        return store.kit()
+                .query(new VoterOf(poll, codes.credentialOf(code)))
+                .orElseThrow(() -> Operation.rejection("NoPollCodes"));
     }
 
-    Draft askToReprint(AskToReprintLetter operation, WriteRequest request) {
-        int letters = lettersOfOpenPoll(operation.poll());
-        Handouts before = handouts(operation.poll(), true);
-        checkLostLetter(operation.number(), letters, before);
-        return ask(operation.number(), operation.number(), before, request);
-    }
-
-    private Draft ask(int first, int last, Handouts before, WriteRequest request) {
-        int earlierPrints = before.versions().size();
-        Version<PrintPermit> permit = request.draft(Edit.create(
-                new PrintPermit(before.poll(), before.isLost(), first, last, officerOf(request), earlierPrints)));
-        return request.prepare(printing, organisation.dossiers().adoption(permit));
-    }
-
-    private List<Note> notesOn(Content order) {
-        List<Note> notes = new ArrayList<>();
-        for (Adoption<PrintPermit> adoption : order.adoptions(PrintPermit.class)) {
-            PrintPermit permit = adoption.after().value();
-            notes.add(Note.of(
-                    permit.isLost() ? "polls.printsLostLetter" : "polls.printsParts",
-                    "name",
-                    store.terms(permit.poll()).name(),
-                    "first",
-                    permit.first(),
-                    "last",
-                    permit.last()));
-            IntStream earlier =
-                    handouts(permit.poll(), permit.isLost()).firstLetters().limit(permit.earlierPrints());
-            if (earlier.anyMatch(permit::covers)) {
-                notes.add(Note.warning(permit.isLost() ? "polls.replacedBefore" : "polls.printedBefore"));
+    private VotingLetter valuesOf(Terms terms, boolean isReplacement) {
+        Ledger ledger = store.kit().ledger();
+        List<Hash> recoveries = new ArrayList<>();
+        for (EpochTransition step :
+                ledger.prove(new HeadOf(terms.poll())).join().resultOrThrow().steps()) {
+            if (RecoveryCertificate.isRecoveryBlock(step.last())) {
+                recoveries.add(recoveryIn(step).statement().id(ledger.chainId()));
             }
         }
-        return notes;
+        return new VotingLetter(
+                terms.poll(), terms.name(), terms.opens(), terms.closes(), ledger.chainId(), recoveries, isReplacement);
     }
 
-    synchronized List<PollLetter> print(PrintPollLetters operation, WriteRequest request) {
-        int letters = lettersOfOpenPoll(operation.poll());
-        Handouts before = handouts(operation.poll(), false);
-        checkPart(operation.part(), letters, before);
-        return handOut(firstOf(operation.part()), lastOf(operation.part(), letters), before, request);
-    }
-
-    synchronized PollLetter reprint(ReprintPollLetter operation, WriteRequest request) {
-        int letters = lettersOfOpenPoll(operation.poll());
-        Handouts before = handouts(operation.poll(), true);
-        checkLostLetter(operation.number(), letters, before);
-        return handOut(operation.number(), operation.number(), before, request).get(0);
-    }
-
-    private static void checkPart(int part, int letters, Handouts before) {
-        require(part >= 1 && part <= partOf(letters), "NotFound");
-        require(before.timesFrom(firstOf(part)) < MAX_PRINTS_OF_PART, "PartPrintedTooOften", "max", MAX_PRINTS_OF_PART);
-    }
-
-    private static void checkLostLetter(int number, int letters, Handouts before) {
-        require(number >= 1 && number <= letters, "NotFound");
-        require(
-                before.timesFrom(number) < MAX_REPRINTS_OF_LETTER,
-                "LetterPrintedTooOften",
-                "max",
-                MAX_REPRINTS_OF_LETTER);
-        require(before.versions().size() < maxReprints(letters), "NoReprintsLeft", "max", maxReprints(letters));
-    }
-
-    /** The handout follows the last one counted, so the ledger rejects it if another server has filed one concurrently. */
-    private List<PollLetter> handOut(int first, int last, Handouts before, WriteRequest request) {
-        require(before.isPermitted(first, permitsOf(before.poll(), request)), "PrintNotApproved");
-        PollCodes codes = store.codes(before.poll());
-        // A poll that was proposed again on another server, or without the seed volume, has had two seeds.
-        require(
-                store.kit()
-                        .query(new VoterOf(before.poll(), codes.credential(first)))
-                        .isPresent(),
-                "NoPollCodes");
-        CodeHandout handout = new CodeHandout(before.poll(), first, last, officerOf(request));
-        request.file(
-                before.versions().isEmpty()
-                        ? Edit.create(before.id(), handout)
-                        : before.versions().get(0).revise(handout));
-        return IntStream.rangeClosed(first, last).mapToObj(codes::letter).toList();
-    }
-
-    /** Returns the caller's unexpired permits, whether used or not. */
-    private List<PrintPermit> permitsOf(String poll, Request request) {
-        Instant oldest = store.kit().now().minus(PERMIT_LIFETIME);
-        List<PrintPermit> permits = new ArrayList<>();
-        for (Optional<Long> after = Optional.of(0L); after.isPresent(); ) {
-            Page<PrintPermit> page =
-                    organisation.dossiers().lookup(PrintPermit.BY_POLL, poll, after.get(), Dossiers.MAX_PAGE);
-            page.versions().stream()
-                    .filter(permit -> permit.at().isAfter(oldest))
-                    .map(Version::value)
-                    .filter(permit -> permit.officer().equals(officerOf(request)))
-                    .forEach(permits::add);
-            after = page.next();
+    private static RecoveryCertificate recoveryIn(EpochTransition step) {
+        try {
+            return RecoveryCertificate.decode(step.certificate());
+        } catch (MalformedException e) {
+            throw new IllegalStateException("the node's own proof has a malformed recovery", e);
         }
-        return permits;
     }
 
-    private int lettersOfOpenPoll(String poll) {
-        Kit kit = store.kit();
-        boolean isOpen = store.proposedHead(poll).phase() == Phase.OPEN;
-        require(isOpen && kit.now().isBefore(kit.query(new DeadlineOf(poll, kit.now()))), "PollNotOpen");
-        return store.terms(poll).credentials().size();
-    }
-
-    private Handouts handouts(String poll, boolean isLost) {
-        return new Handouts(
-                poll, isLost, organisation.dossiers().history(Handouts.idOf(poll, isLost), CodeHandout.class));
-    }
-
-    private static Hash officerOf(Request request) {
-        return request.staff().orElseThrow().person();
-    }
-
-    static int maxReprints(int letters) {
-        return Math.min(Dossiers.MAX_PAGE, Math.max(MIN_REPRINTS, letters / LETTERS_PER_REPRINT));
-    }
-
-    private static int partOf(int letter) {
-        return (letter - 1) / LETTERS_PER_PART + 1;
-    }
-
-    private static int firstOf(int part) {
-        return (part - 1) * LETTERS_PER_PART + 1;
-    }
-
-    private static int lastOf(int part, int letters) {
-        return Math.min(letters, part * LETTERS_PER_PART);
+    private static PostalLetter letter(VotingLetter values, List<String> recipient, String code) {
+        return PostalLetter.of(VotingLetter.TEMPLATE, recipient, values).withCode(code);
     }
 }

@@ -54,6 +54,10 @@ record PollStore(Kit kit, CodeSeeds seeds) {
         return idOf(poll, "voters");
     }
 
+    static Hash mailingId(String poll) {
+        return idOf(poll, "mailing");
+    }
+
     static Hash destructionId(String poll) {
         return idOf(poll, "codes destroyed");
     }

@@ -38,6 +38,10 @@ record PollWatch(PollStore store) {
                 trusteesOf(terms, head),
                 store.seeds().find(poll).isPresent(),
                 kit.dossiers()
+                        .find(PollStore.mailingId(poll), PollMailing.class)
+                        .map(Version::value)
+                        .orElseGet(() -> PollMailing.none(poll)),
+                kit.dossiers()
                         .find(PollStore.destructionId(poll), CodesDestroyed.class)
                         .map(Version::at),
                 names.map(Registration::until),

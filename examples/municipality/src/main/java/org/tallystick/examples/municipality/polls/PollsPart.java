@@ -3,28 +3,25 @@ package org.tallystick.examples.municipality.polls;
 import java.time.Duration;
 import java.util.List;
 import org.tallystick.application.Definition;
-import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
 import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.ballot.contract.Poll;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
-import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
+import org.tallystick.examples.municipality.polls.PollOperations.AnnulPoll;
+import org.tallystick.examples.municipality.polls.PollOperations.CancelVotingCode;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.CountResidents;
 import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
 import org.tallystick.examples.municipality.polls.PollOperations.InspectResidents;
+import org.tallystick.examples.municipality.polls.PollOperations.ListLeftOut;
 import org.tallystick.examples.municipality.polls.PollOperations.ListPolls;
-import org.tallystick.examples.municipality.polls.PollOperations.PrintPollLetters;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.ProveVotersErased;
-import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.ShowPoll;
-import org.tallystick.examples.municipality.polls.PollOperations.ShowPollLetters;
 import org.tallystick.examples.municipality.polls.PollOperations.ShowVoterRoll;
 import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
 import org.tallystick.model.Amount;
@@ -33,8 +30,8 @@ import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
 /**
- * Installs poll administration and the registrar. One officer drafts; proposing, printing and withdrawing need four-eyes
- * approval. See {@code docs/polls.md}.
+ * Installs poll administration and the registrar. One officer drafts; proposing, withdrawing, annulling and cancelling a
+ * code need four-eyes approval. See {@code docs/polls.md}.
  */
 public final class PollsPart {
     static final Option SEEDS =
@@ -60,13 +57,15 @@ public final class PollsPart {
         String named = values.text(TRUSTEES.key()).strip();
         PollOrders orders =
                 new PollOrders(store, () -> named.isEmpty() ? validatorsOf(kit) : List.of(named.split("[,\\s]+", -1)));
-        installDrafts(new PollDrafts(store, orders), application);
+        installDrafts(new PollDrafts(store, orders, new RollChecks(store, organisation.register())), application);
         installOrders(orders, new PollWatch(store), application);
-        installLetters(new PollPost(organisation, store), application);
+        installInterventions(new PollInterventions(store, organisation.register()), application);
         PollRegistrarTasks tasks = new PollRegistrarTasks(store);
         application.keep(PollStore.CodesDestroyed.KIND);
         application.every(TASK_INTERVAL, tasks::listCredentials);
         application.every(TASK_INTERVAL, tasks::destroySeeds);
+        application.keep(PollMailing.KIND);
+        application.every(TASK_INTERVAL, new PollPost(store, organisation.register())::send);
     }
 
     private static List<String> validatorsOf(Kit kit) {
@@ -91,12 +90,14 @@ public final class PollsPart {
                 CountResidents.class,
                 Town.POLL_OFFICERS.sequential(),
                 (wish, request) -> ResidentList.read(wish.list()).count());
-        application.write(ChooseVoters.class, Town.POLL_OFFICERS.sequential(), drafts::chooseVoters);
+        application.act(ChooseVoters.class, Town.POLL_OFFICERS.sequential(), drafts::chooseVoters);
         application.read(
                 ShowVoterRoll.class,
                 Town.POLL_OFFICERS,
-                (query, request) -> drafts.store().roll(query.poll()).map(Version::value));
+                (query, request) -> drafts.checks().follow(query.poll()));
+        application.read(ListLeftOut.class, Town.POLL_OFFICERS, (query, request) -> drafts.leftOut(query.poll()));
         application.read(FindVoters.class, Town.POLL_OFFICERS, (query, request) -> drafts.find(query));
+        application.every(TASK_INTERVAL, drafts.checks()::advance);
     }
 
     private static void installOrders(PollOrders orders, PollWatch watch, Definition application) {
@@ -109,16 +110,11 @@ public final class PollsPart {
                 ProveVotersErased.class, Town.POLL_OFFICERS, (query, request) -> watch.proveErasure(query.poll()));
     }
 
-    private static void installLetters(PollPost post, Definition application) {
-        application.keep(PollPost.CodeHandout.KIND);
-        application.keep(PrintPermit.KIND);
-        application.order(post.printing);
-        application.read(
-                ShowPollLetters.class, Town.POLL_OFFICERS, (query, request) -> post.log(query.poll(), request));
-        application.write(AskToPrintParts.class, Town.POLL_OFFICERS, post::askToPrint);
-        application.write(AskToReprintLetter.class, Town.POLL_OFFICERS, post::askToReprint);
-        application.write(PrintPollLetters.class, Town.POLL_OFFICERS, post::print);
-        application.write(ReprintPollLetter.class, Town.POLL_OFFICERS, post::reprint);
+    private static void installInterventions(PollInterventions interventions, Definition application) {
+        application.order(interventions.cancelling);
+        application.order(interventions.annulling);
+        application.write(CancelVotingCode.class, Town.POLL_OFFICERS, interventions::cancel);
+        application.write(AnnulPoll.class, Town.POLL_OFFICERS, interventions::annul);
     }
 
     /** Adds the permissions for polls, in addition to those for the service and sign-in. */

@@ -1,54 +1,102 @@
 package org.tallystick.examples.municipality.polls;
 
-import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.polls.PollOperations.LeftOut;
+import org.tallystick.examples.municipality.polls.PollOperations.LineFlaw;
 import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The file format of a {@link VoterRoll}: a salt line, then one line per voter with tab-separated name and address.
+ * The file of a {@link VoterRoll}: a salt line, then one line for each uploaded row, with tab-separated values.
  *
  * @param salt a random value. The codes are derived from it and the poll's {@linkplain CodeSeeds seed}; neither reveals
  *     anything alone
+ * @param leftOut the flaws by row number
  */
-record RollFile(Hash salt, List<ListedVoter> voters) {
+record RollFile(Hash salt, List<RollEntry> voters, SortedMap<Integer, LineFlaw> leftOut) {
     static final int MAX_RESULTS = 20;
 
     private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
     private static final Pattern WORD_SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}]+");
 
-    static RollFile parse(Bytes file) {
-        List<String> lines =
-                new String(file.toArray(), StandardCharsets.UTF_8).lines().toList();
-        List<ListedVoter> voters = new ArrayList<>();
-        for (int number = 1; number < lines.size(); number++) {
-            String[] cells = lines.get(number).split("\t", 2);
-            voters.add(new ListedVoter(number, cells[0], cells[1]));
+    /** A voter by her row number. Name and address are empty until the register has supplied them. */
+    record RollEntry(int number, String bsn, String name, String address) {
+        /** Omits the personal data, which must not be logged. */
+        @Override
+        public String toString() {
+            return "voter " + number;
         }
-        return new RollFile(Hash.fromHex(lines.get(0)), voters);
+    }
+
+    static RollFile parse(Bytes file) {
+        List<String> lines = file.toUtf8().lines().toList();
+        RollFile roll = new RollFile(Hash.fromHex(lines.get(0)), new ArrayList<>(), new TreeMap<>());
+        for (String line : lines.subList(1, lines.size())) {
+            String[] cells = line.split("\t", -1);
+            int number = Integer.parseInt(cells[0]);
+            if (cells.length == 2) {
+                roll.leftOut().put(number, LineFlaw.valueOf(cells[1]));
+            } else {
+                roll.voters().add(new RollEntry(number, cells[1], cells[2], cells[3]));
+            }
+        }
+        return roll;
     }
 
     Bytes toBytes() {
-        StringBuilder text = new StringBuilder(salt.toHex()).append('\n');
-        voters.forEach(voter ->
-                text.append(voter.name()).append('\t').append(voter.address()).append('\n'));
+        StringJoiner text = new StringJoiner("\n").add(salt.toHex());
+        voters.forEach(
+                voter -> text.add(voter.number() + "\t" + voter.bsn() + "\t" + voter.name() + "\t" + voter.address()));
+        leftOut.forEach((number, flaw) -> text.add(number + "\t" + flaw));
         return Bytes.utf8(text.toString());
     }
 
-    /** Returns the first voters whose name and address match each search word by prefix. */
+    Optional<RollEntry> voter(int number) {
+        return voters.stream().filter(voter -> voter.number() == number).findFirst();
+    }
+
+    /** Returns a voter's pseudonym for the ledger. It is unrelated to her credential, and meaningless once the roll is erased. */
+    Hash pseudonymOf(RollEntry voter) {
+        return Sha256.hash(Bytes.utf8("voter " + voter.number() + " of " + salt.toHex()));
+    }
+
+    Optional<RollEntry> voter(Hash pseudonym) {
+        return voters.stream()
+                .filter(voter -> pseudonymOf(voter).equals(pseudonym))
+                .findFirst();
+    }
+
+    List<LeftOut> leftOutByFlaw() {
+        Map<LineFlaw, List<Integer>> lines = new EnumMap<>(LineFlaw.class);
+        leftOut.forEach((number, flaw) ->
+                lines.computeIfAbsent(flaw, first -> new ArrayList<>()).add(number));
+        return lines.entrySet().stream()
+                .map(flaw -> new LeftOut(flaw.getKey(), flaw.getValue()))
+                .toList();
+    }
+
+    /** Returns the first voters whose name and address match each search word by prefix, or the voter with a BSN. */
     List<ListedVoter> find(String text) {
         List<String> wanted =
                 Stream.of(wordsOf(text).split(" ", -1)).map(word -> " " + word).toList();
         return voters.stream()
-                .filter(voter ->
-                        wanted.stream().allMatch((" " + wordsOf(voter.name() + " " + voter.address()))::contains))
+                .filter(voter -> voter.bsn().equals(text.strip())
+                        || wanted.stream().allMatch((" " + wordsOf(voter.name() + " " + voter.address()))::contains))
                 .limit(MAX_RESULTS)
+                .map(voter -> new ListedVoter(voter.number(), voter.name(), voter.address()))
                 .toList();
     }
 

@@ -2,29 +2,26 @@ package org.tallystick.examples.municipality.polls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
+import org.tallystick.examples.municipality.polls.RollFile.RollEntry;
+import org.tallystick.model.Hash;
 
 class VoterRollTest {
-    private static final ListedVoter RENEE = new ListedVoter(1, "Renée de Wit", "Kerkstraat 1a");
-
     @Test
-    void votersAreCountedByAddress() {
-        List<ListedVoter> voters = List.of(
-                RENEE,
-                new ListedVoter(2, "Joost de Wit", "Kerkstraat 1a"),
-                new ListedVoter(3, "Renée de Wit", "Markt 2"));
+    void votersAreCountedByAddressUnlessItIsSecret() {
+        List<RollEntry> voters = Stream.of("Kerkstraat 1a", "Kerkstraat 1a", "Markt 2", "", "", "")
+                .map(address -> new RollEntry(1, "", "R. de Wit", address))
+                .toList();
+        RollFile file = new RollFile(Hash.ZERO, voters, new TreeMap<>());
+        LocalDate day = LocalDate.of(2027, 3, 1);
 
-        assertThat(VoterRoll.of("park", Set.of("Zuid", "Noord"), voters))
-                .isEqualTo(new VoterRoll("park", List.of("Noord", "Zuid"), 3, 2, 2, 0));
-    }
-
-    @Test
-    void noCaseAccentOrPunctuationHidesAVoterWhoIsListedTwice() {
-        List<ListedVoter> voters = List.of(RENEE, new ListedVoter(2, "RENEE  DE-WIT", "kerk straat 1-A"));
-
-        assertThat(VoterRoll.of("park", Set.of(""), voters)).isEqualTo(new VoterRoll("park", List.of(), 2, 1, 2, 1));
+        assertThat(VoterRoll.unchecked("park", Set.of("Zuid", "", "Noord"), 16, day, file)
+                        .checked(file))
+                .isEqualTo(new VoterRoll("park", List.of("Noord", "Zuid"), 16, day, true, 6, 0, 2, 2));
     }
 }

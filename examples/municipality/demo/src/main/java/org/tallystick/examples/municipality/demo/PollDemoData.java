@@ -13,19 +13,18 @@ import java.util.stream.IntStream;
 import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.Phase;
-import org.tallystick.ballot.contract.PollRecords.Voter;
 import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.support.AtomicFiles;
 
 /**
- * Seeds a new town with a tallied poll, and an open poll with unused letters. Safe to rerun after a crash. The demo residents'
- * letters are stored in files in the town's directory; the application itself erases the codes at the close.
+ * Seeds a new town with a tallied poll, and an open poll with unused letters. Safe to rerun after a crash. The letters
+ * are in the demo's letterbox; a file in the town's directory holds each poll's id.
  */
 public final class PollDemoData {
-    private static final String EARLIER_LETTERS = "letters-of-the-earlier-poll";
-    private static final String PRESENT_LETTERS = "letters-of-the-open-poll";
+    private static final String EARLIER_POLL_FILE = "earlier-poll";
+    private static final String PRESENT_POLL_FILE = "open-poll";
 
     /** The earlier poll ends within the weeks that {@link BenefitsDemoData} lets pass, and soon enough before the present to be counted. */
     private static final Duration EARLIER_POLL = Duration.ofDays(20);
@@ -68,11 +67,11 @@ public final class PollDemoData {
         if (town.now().plus(EARLIER_POLL).plus(Duration.ofDays(7)).isAfter(Instant.now())) {
             return;
         }
-        Optional<OpenPoll> kept = letters(EARLIER_LETTERS);
+        Optional<OpenPoll> kept = letters(EARLIER_POLL_FILE);
         String description = "De wijk beslist mee over het plein, en over € 60.000 voor het park.";
         OpenPoll poll = kept.isPresent()
                 ? kept.get()
-                : open(EARLIER_LETTERS, "Het Brinkplein en het Oosterpark", description, EARLIER_POLL, SQUARE, PLANS);
+                : open(EARLIER_POLL_FILE, "Het Brinkplein en het Oosterpark", description, EARLIER_POLL, SQUARE, PLANS);
         ConcurrentUsers.runAll(VOTERS, voter -> {
             String code = poll.codes().get(voter);
             if (isUnused(poll, code)) {
@@ -93,10 +92,16 @@ public final class PollDemoData {
 
     /** Opens a poll if none is open, and returns a URL for each role. */
     public List<RoleLink> seed() throws IOException {
-        Optional<OpenPoll> kept = letters(PRESENT_LETTERS).filter(this::isOpen);
+        addResidents();
+        Optional<OpenPoll> kept = letters(PRESENT_POLL_FILE).filter(this::isOpen);
         OpenPoll poll = kept.isPresent()
                 ? kept.get()
-                : open(PRESENT_LETTERS, "De bibliotheek", "Er is geld voor één dagdeel extra.", PRESENT_POLL, LIBRARY);
+                : open(
+                        PRESENT_POLL_FILE,
+                        "De bibliotheek",
+                        "Er is geld voor één dagdeel extra.",
+                        PRESENT_POLL,
+                        LIBRARY);
         List<RoleLink> entrances = new ArrayList<>();
         poll.codes().stream()
                 .filter(code -> isUnused(poll, code))
@@ -104,7 +109,7 @@ public final class PollDemoData {
                 .map(code -> new RoleLink(
                         "Voter", desk.address(poll.id(), code), "An unused letter. Vote, then open it again."))
                 .forEach(entrances::add);
-        letters(EARLIER_LETTERS)
+        letters(EARLIER_POLL_FILE)
                 .map(earlier -> desk.address(earlier.id(), earlier.codes().get(0)))
                 .map(address -> new RoleLink(
                         "Voted", address, "A letter of the earlier poll: see that its ballot was counted."))
@@ -113,8 +118,15 @@ public final class PollDemoData {
         entrances.add(
                 new RoleLink("Results", pages + "results", "Open the earlier poll, and check its result yourself."));
         entrances.add(
-                new RoleLink("Officer", pages + "polls", "See the turnout, print a lost letter, or draft a poll."));
+                new RoleLink("Officer", pages + "polls", "See the turnout, replace a lost letter, or draft a poll."));
         return entrances;
+    }
+
+    /** The register is not persistent. It gets the people of the officers' example list, which includes a baby. */
+    private void addResidents() {
+        PollDesk.residents(town.population(), RESIDENTS);
+        town.population()
+                .add(PollDesk.bsnOf(RESIDENTS + 1), "Noor Bakker", town.today().minusMonths(3));
     }
 
     private boolean isOpen(OpenPoll poll) {
@@ -124,19 +136,21 @@ public final class PollDemoData {
 
     private boolean isUnused(OpenPoll poll, String code) {
         try {
-            return desk.voter().find(poll.id(), code).flatMap(Voter::vote).isEmpty();
+            return desk.voter()
+                    .find(poll.id(), code)
+                    .filter(row -> row.vote().isEmpty() && row.cancelled().isEmpty())
+                    .isPresent();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Opens a poll and writes its id and codes to a file, one per line. */
+    /** Opens a poll and writes its id to a file. */
     private OpenPoll open(String file, String name, String description, Duration length, QuestionSpec... asked)
             throws IOException {
         OpenPoll poll =
                 desk.open(desk.outline(name, description, length, PollRecords.DEFAULT_MIN_TURNOUT, asked), RESIDENTS);
-        AtomicFiles.replaceText(
-                town.directory().resolve(file), poll.id() + "\n" + String.join("\n", poll.codes()) + "\n");
+        AtomicFiles.replaceText(town.directory().resolve(file), poll.id());
         return poll;
     }
 
@@ -145,7 +159,7 @@ public final class PollDemoData {
         if (!Files.exists(path)) {
             return Optional.empty();
         }
-        List<String> lines = Files.readAllLines(path);
-        return Optional.of(new OpenPoll(lines.get(0), lines.subList(1, lines.size())));
+        String poll = Files.readString(path);
+        return Optional.of(new OpenPoll(poll, desk.codes(poll)));
     }
 }

@@ -8,12 +8,18 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.PostalLetter;
 import org.tallystick.ballot.RelayVoter;
+import org.tallystick.ballot.contract.PollRecords.CancellationGround;
 import org.tallystick.ballot.contract.PollRecords.DeadlineOf;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
@@ -28,24 +34,32 @@ import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Blob;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
+import org.tallystick.examples.municipality.polls.PollOperations.CancelVotingCode;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
-import org.tallystick.examples.municipality.polls.PollOperations.LetterPart;
-import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
-import org.tallystick.examples.municipality.polls.PollOperations.PrintPollLetters;
+import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
+import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
+import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.ResidentFile;
 import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
-import org.tallystick.examples.municipality.polls.PollOperations.ShowPollLetters;
+import org.tallystick.examples.municipality.polls.PollOperations.ShowVoterRoll;
 import org.tallystick.examples.municipality.polls.PollOutline;
+import org.tallystick.examples.municipality.polls.VotingLetter;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.officefiles.lists.CellValues;
 import org.tallystick.proof.LightClient;
 
 /** Drives polls through the town's operations, acting as its officers and the trustees' governors. All methods block. */
 public final class PollDesk {
     /** The only district used by {@link #residents}. */
     public static final String DISTRICT = "Oosterpark";
+
+    /** The minimum age of the polls that this class proposes. */
+    public static final int MIN_AGE = 16;
+
+    private static final int FIRST_BSN = 900_000_000;
+    private static final LocalDate BORN = LocalDate.of(1980, 5, 17);
 
     private static final List<String> SURNAMES =
             List.of("Bakker", "de Jong", "Yilmaz", "van Dijk", "El Amrani", "Smits", "Pinas");
@@ -88,6 +102,18 @@ public final class PollDesk {
     /** A poll whose election is finalised, with its codes in letter order. */
     public record OpenPoll(String id, List<String> codes) {}
 
+    /** A letter as the print service receives it: the name, the address on one line, and the code. */
+    public record PollLetter(String name, String address, String code) {
+        /** Reads a letter with the template {@link VotingLetter#TEMPLATE}. */
+        public static PollLetter of(PostalLetter letter) {
+            List<String> lines = letter.recipient();
+            return new PollLetter(
+                    lines.get(0),
+                    String.join(", ", lines.subList(1, lines.size())),
+                    letter.codes().get(0));
+        }
+    }
+
     /** The topology must enable the polls subject for the town. */
     public PollDesk(DemoTown town) {
         this.town = town;
@@ -121,12 +147,20 @@ public final class PollDesk {
         return (char) ('A' + number % 23) + ". " + SURNAMES.get(number / HOUSEHOLD % SURNAMES.size());
     }
 
-    /** Returns a list of synthetic residents of {@link #DISTRICT}, compressed as the web UI compresses large lists. */
-    public static ResidentFile residents(int count) {
-        StringBuilder csv = new StringBuilder("Naam;Adres;Wijk\n");
+    /** Returns the BSN of one of the {@link #residents}, by 1-based number. */
+    public static String bsnOf(int number) {
+        return Stream.iterate(FIRST_BSN + 100 * number, next -> next + 1)
+                .flatMap(digits -> CellValues.bsn(digits.toString()).stream())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Adds synthetic residents of {@link #DISTRICT} to a register, and returns their list, compressed as the web UI does. */
+    public static ResidentFile residents(FakePopulation population, int count) {
+        StringBuilder csv = new StringBuilder("BSN;Wijk\n");
         for (int number = 1; number <= count; number++) {
-            csv.append("%s;Lindelaan %s, 9999 LL Kerfstede;%s\n"
-                    .formatted(nameOf(number), number / HOUSEHOLD + 1, DISTRICT));
+            population.add(bsnOf(number), nameOf(number), BORN).livesAt("Lindelaan", number / HOUSEHOLD + 1, "9999 LL");
+            csv.append(bsnOf(number) + ";" + DISTRICT + "\n");
         }
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(packed)) {
@@ -137,18 +171,27 @@ public final class PollDesk {
         return new ResidentFile(Blob.of(Bytes.wrap(packed.toByteArray())), Optional.empty(), Optional.empty());
     }
 
-    /** {@link #propose}, {@link #consent}, {@link #await} and {@link #print}. All four nodes must be running. */
+    /** {@link #propose}, {@link #consent}, {@link #await} and {@link #codes}. All four nodes must be running. */
     public OpenPoll open(PollOutline outline, int voters) {
         String poll = propose(outline, voters);
         consent(poll);
         await(poll, Phase.OPEN);
-        return new OpenPoll(poll, print(poll));
+        return new OpenPoll(poll, codes(poll));
     }
 
     /** One officer drafts a poll for {@link #residents}, and a second approves it. Returns its id. */
     public String propose(PollOutline outline, int voters) {
-        String poll = town.pollOfficer(0).call(new SavePollDraft(Optional.empty(), outline));
-        town.pollOfficer(0).call(new ChooseVoters(poll, residents(voters), List.of(DISTRICT)));
+        return propose(outline, residents(town.population(), voters));
+    }
+
+    /** Proposes a poll for the rows of {@link #DISTRICT} in a list, once the register has checked them. */
+    public String propose(PollOutline outline, ResidentFile list) {
+        ApplicationClient officer = town.pollOfficer(0);
+        String poll = officer.call(new SavePollDraft(Optional.empty(), outline));
+        officer.call(new ChooseVoters(poll, list, List.of(DISTRICT), MIN_AGE));
+        DemoWait.await(
+                "the check of the voters",
+                () -> officer.call(new ShowVoterRoll(poll)).orElseThrow().roll().isChecked());
         town.carryOut(Town.POLL_OFFICER, new ProposePoll(poll));
         return poll;
     }
@@ -187,19 +230,41 @@ public final class PollDesk {
         return head;
     }
 
-    /** An officer prints all letters with a colleague's approval, which can be done three times. Returns their codes. */
-    public List<String> print(String poll) {
+    /** Returns the codes of an open poll's {@link #letters}. */
+    public List<String> codes(String poll) {
         return letters(poll).stream().map(PollLetter::code).toList();
     }
 
-    /** Prints all letters and returns them with names and addresses. */
+    /** Waits until the print service has the first letters of an open poll, and returns them. */
     public List<PollLetter> letters(String poll) {
-        List<LetterPart> parts =
-                town.pollOfficer(0).call(new ShowPollLetters(poll)).parts();
-        town.carryOut(Town.POLL_OFFICER, new AskToPrintParts(poll, 1, parts.size()));
-        return parts.stream()
-                .flatMap(part -> town.pollOfficer(0).call(new PrintPollLetters(poll, part.part())).stream())
+        DemoWait.await(
+                "the mailing",
+                () -> follow(poll).mailing().voters()
+                        == follow(poll).terms().credentials().voters());
+        return delivered(poll, follow(poll).mailing().letters(), /* isReplacement= */ false);
+    }
+
+    /** Two officers cancel the code of a living voter, given by BSN. Returns the letter that the print service then gets. */
+    public PollLetter replace(String poll, String bsn) {
+        int before = delivered(poll, 0, /* isReplacement= */ true).size();
+        int voter = town.pollOfficer(0).call(new FindVoters(poll, bsn)).get(0).number();
+        town.carryOut(Town.POLL_OFFICER, new CancelVotingCode(poll, voter, CancellationGround.LOST));
+        PollLetter letter =
+                delivered(poll, before + 1, /* isReplacement= */ true).get(before);
+        town.catchUp();
+        return letter;
+    }
+
+    private List<PollLetter> delivered(String poll, int count, boolean isReplacement) {
+        Predicate<PostalLetter> isWanted = letter -> letter.json().contains(poll)
+                && letter.values(VotingLetter.class).isReplacement() == isReplacement;
+        return town.printService().await(DemoTown.TOWN, VotingLetter.TEMPLATE, count, isWanted).stream()
+                .map(PollLetter::of)
                 .toList();
+    }
+
+    private PollProgress follow(String poll) {
+        return town.pollOfficer(0).call(new FollowPoll(poll));
     }
 
     /** Returns the URL in a letter's QR code. */

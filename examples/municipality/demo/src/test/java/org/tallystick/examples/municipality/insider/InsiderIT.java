@@ -13,5 +13,8 @@ class InsiderIT {
     class Certificates extends CertificateCases {}
 
     @Nested
+    class Polls extends PollCases {}
+
+    @Nested
     class SpotChecks extends SpotCheckCases {}
 }

@@ -16,14 +16,20 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Staff.StaffName;
 import org.tallystick.application.bootstrap.Mandate;
+import org.tallystick.ballot.Registrar;
+import org.tallystick.ballot.RelayVoter;
 import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.PollRecords;
+import org.tallystick.ballot.contract.PollRecords.Cast;
 import org.tallystick.ballot.contract.PollRecords.Close;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
 import org.tallystick.ballot.contract.PollRecords.Option;
+import org.tallystick.ballot.contract.PollRecords.OverviewOf;
 import org.tallystick.ballot.contract.PollRecords.QuestionTerms;
 import org.tallystick.ballot.contract.PollRecords.TermsOf;
+import org.tallystick.ballot.contract.PollRecords.Voter;
+import org.tallystick.ballot.contract.PollRecords.VoterOf;
 import org.tallystick.ballot.contract.TrusteeRecords.Certify;
 import org.tallystick.ballot.contract.TrusteeRecords.Commit;
 import org.tallystick.ballot.contract.TrusteeRecords.Confirm;
@@ -40,7 +46,9 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.demo.FakePopulation;
 import org.tallystick.examples.municipality.demo.PollDesk;
+import org.tallystick.examples.municipality.demo.PollDesk.PollLetter;
 import org.tallystick.examples.municipality.harness.HarnessKit;
 import org.tallystick.examples.municipality.harness.HarnessService;
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
@@ -49,7 +57,9 @@ import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.ResidentFile;
+import org.tallystick.examples.municipality.polls.PollOperations.RollView;
 import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
+import org.tallystick.examples.municipality.polls.PollOperations.ShowVoterRoll;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -65,6 +75,7 @@ final class HarnessPolls {
 
     final TownHarnessLedger ledger = new TownHarnessLedger();
     final HarnessKit kit = new HarnessKit(ledger);
+    final FakePopulation population = new FakePopulation(kit::now);
     final AccountId officer = ledger.harness().account("first officer");
     final AccountId colleague = ledger.harness().account("second officer");
     final HarnessService service;
@@ -97,7 +108,9 @@ final class HarnessPolls {
                         PollsPart.TRUSTEES.key(),
                         String.join(", ", TRUSTEES)));
         service.keep(Kind.of(StaffName.class).listed());
-        PollsPart.install(new Organisation(kit, "Kerfstede", URI.create("https://kerfstede.example/app/")), service);
+        PollsPart.install(
+                new Organisation(kit, "Kerfstede", URI.create("https://kerfstede.example/app/"), population.register()),
+                service);
     }
 
     static PollOutline outline(String name, int minTurnout, String... answers) {
@@ -135,8 +148,47 @@ final class HarnessPolls {
 
     String draftFor(int voters) {
         String poll = draft(Math.min(voters, PollRecords.DEFAULT_MIN_TURNOUT));
-        officer(new ChooseVoters(poll, PollDesk.residents(voters), List.of(PollDesk.DISTRICT)));
+        choose(poll, voters);
         return poll;
+    }
+
+    ChooseVoters choice(String poll, int voters) {
+        return new ChooseVoters(
+                poll, PollDesk.residents(population, voters), List.of(PollDesk.DISTRICT), PollDesk.MIN_AGE);
+    }
+
+    /** Uploads a list, and lets the register check it. */
+    void choose(String poll, int voters) {
+        officer(choice(poll, voters));
+        checkRoll(poll);
+    }
+
+    VoterRoll checkRoll(String poll) {
+        while (!roll(poll).roll().isChecked()) {
+            service.runTasks();
+        }
+        return roll(poll).roll();
+    }
+
+    RollView roll(String poll) {
+        return officer(new ShowVoterRoll(poll)).orElseThrow();
+    }
+
+    /** Runs the tasks once, and returns all letters so far. */
+    List<PollLetter> letters() {
+        service.runTasks();
+        return service.letters().stream().map(PollLetter::of).toList();
+    }
+
+    void vote(String poll, String code) {
+        Bytes ballot = RelayVoter.seal(ledger.query(new OverviewOf(poll)), code, List.of(List.of(0)));
+        ledger.send(kit.service(), new Cast(poll, ballot));
+    }
+
+    Voter rowOf(String poll, String code) {
+        return ledger.query(new VoterOf(
+                        poll, Registrar.of(poll, List.of(code)).credentials().get(0)))
+                .orElseThrow();
     }
 
     String proposed(int voters) {

@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.polls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -10,20 +11,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
+import org.tallystick.ballot.contract.PollRecords.CancellationGround;
 import org.tallystick.examples.municipality.HarnessTown;
-import org.tallystick.examples.municipality.demo.PollDesk;
-import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
-import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
+import org.tallystick.examples.municipality.demo.FakePerson;
+import org.tallystick.examples.municipality.polls.PollOperations.AnnulPoll;
+import org.tallystick.examples.municipality.polls.PollOperations.CancelVotingCode;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
+import org.tallystick.examples.municipality.polls.PollOperations.ListLeftOut;
 import org.tallystick.examples.municipality.polls.PollOperations.ListPolls;
 import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
 import org.tallystick.examples.municipality.polls.PollOperations.PollView;
-import org.tallystick.examples.municipality.polls.PollOperations.PrintPollLetters;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
-import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.ShowPoll;
 import org.tallystick.examples.municipality.polls.PollOperations.ShowVoterRoll;
@@ -74,10 +75,9 @@ class PollDraftsTest {
                 new ListPolls(Optional.empty()),
                 new FindVoters(poll, "Lindelaan"),
                 new ProposePoll(poll),
-                new AskToPrintParts(poll, 1, 1),
-                new AskToReprintLetter(poll, 1),
-                new PrintPollLetters(poll, 1),
-                new ReprintPollLetter(poll, 1))) {
+                new ListLeftOut(poll),
+                new CancelVotingCode(poll, 2, CancellationGround.LOST),
+                new AnnulPoll(poll, "Why not"))) {
             HarnessTown.assertRejected("NotAllowed", () -> desk.service.call(unknownCaller, operation));
         }
     }
@@ -85,11 +85,13 @@ class PollDraftsTest {
     @Test
     void otherVotersTakeThePlaceOfTheFirst() {
         String poll = desk.draftFor(3);
-        desk.officer(new ChooseVoters(poll, HarnessPolls.csv("Naam;Adres\nZ. Öztürk;Kade 1"), List.of("")));
-        assertThat(desk.officer(new ShowVoterRoll(poll))).contains(new VoterRoll(poll, List.of(), 1, 1, 1, 0));
+        FakePerson other =
+                desk.population.add("Zeynep Öztürk", LocalDate.of(1990, 1, 1)).livesAt("Kade", 1, "9999 AB");
+        desk.officer(new ChooseVoters(poll, HarnessPolls.csv("BSN\n" + other.bsn()), List.of(""), 16));
+        assertThat(desk.checkRoll(poll).voters()).isOne();
         assertThat(desk.officer(new FindVoters(poll, "Lindelaan"))).isEmpty();
         assertThat(desk.officer(new FindVoters(poll, "ozturk")))
-                .containsExactly(new ListedVoter(1, "Z. Öztürk", "Kade 1"));
+                .containsExactly(new ListedVoter(2, "Z. Öztürk", "Kade 1, 9999 AB Kerfstede"));
     }
 
     @Test
@@ -97,7 +99,7 @@ class PollDraftsTest {
         String poll = desk.draftFor(3);
         List<Operation<?>> changes = List.of(
                 new SavePollDraft(Optional.of(poll), HarnessPolls.outline("Other", 1, "Yes")),
-                new ChooseVoters(poll, PollDesk.residents(5), List.of(PollDesk.DISTRICT)),
+                desk.choice(poll, 5),
                 new DropPollDraft(poll),
                 new ProposePoll(poll));
         Draft order = desk.officer(new ProposePoll(poll));

@@ -6,8 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,13 +17,12 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
 import org.tallystick.examples.municipality.demo.PollDesk;
-import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
-import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
+import org.tallystick.examples.municipality.polls.RollFile.RollEntry;
 import org.tallystick.model.Hash;
 
 class PollOrdersTest {
@@ -51,7 +49,8 @@ class PollOrdersTest {
 
         PollProgress progress = desk.follow(poll);
         assertThat(progress.terms().trustees()).isEqualTo(HarnessPolls.TRUSTEES);
-        assertThat(progress.terms().credentials().size()).isEqualTo(20);
+        assertThat(progress.terms().credentials().voters()).isEqualTo(20);
+        assertThat(progress.terms().credentials().spares()).isEqualTo(10);
         assertThat(progress.namesKeptUntil()).contains(HarnessPolls.CLOSES.plus(HarnessPolls.CANCELLATION_PERIOD));
     }
 
@@ -71,19 +70,23 @@ class PollOrdersTest {
     void aPollNeedsEnoughVoters() {
         String poll = desk.draft(20);
         desk.rejects("NoVoters", new ProposePoll(poll));
-        desk.officer(new ChooseVoters(poll, PollDesk.residents(19), List.of(PollDesk.DISTRICT)));
+        desk.choose(poll, 19);
         desk.rejects("PollTURNOUT", new ProposePoll(poll));
     }
 
     @Test
-    void theApproverIsWarnedOfInventedVotersAndALowMinimum() {
+    void theApproverIsWarnedOfACrowdedAddressAndALowMinimum() {
         String poll = desk.draft(2);
-        String lines = IntStream.rangeClosed(0, PollOrders.MANY_AT_ONE_ADDRESS)
-                .mapToObj(line -> "A. Smit;Kade 1;" + line + "\n")
-                .collect(Collectors.joining());
-        desk.officer(new ChooseVoters(poll, HarnessPolls.csv("Naam;Adres;Nummer\n" + lines), List.of("")));
+        int voters = PollOrders.MANY_AT_ONE_ADDRESS + 1;
+        desk.officer(desk.choice(poll, voters));
+        IntStream.rangeClosed(1, voters)
+                .forEach(number -> desk.population
+                        .find(PollDesk.bsnOf(number))
+                        .orElseThrow()
+                        .livesAt("Kade", 1, "9999 AB"));
+        desk.checkRoll(poll);
         assertThat(warnings(desk.officer(new ProposePoll(poll))))
-                .containsExactly("polls.lowTurnout", "polls.crowdedAddress", "polls.namesakes");
+                .containsExactly("polls.lowTurnout", "polls.crowdedAddress");
     }
 
     @Test
@@ -102,13 +105,13 @@ class PollOrdersTest {
         Draft order = desk.officer(new ProposePoll(poll));
 
         // Finish an upload that started before the first was filed, and therefore found nothing to discard.
-        List<ListedVoter> decoy = List.of(new ListedVoter(1, "A. Real", "Kade 1"));
+        RollFile decoy = new RollFile(Hash.ZERO, List.of(new RollEntry(1, "", "A. Real", "Kade 1")), new TreeMap<>());
         desk.service
                 .clerk()
-                .draft(Edit.create(PollStore.rollId(poll), VoterRoll.of(poll, Set.of(), decoy))
-                        .withFile(new RollFile(Hash.ZERO, decoy).toBytes()));
+                .draft(Edit.create(PollStore.rollId(poll), desk.roll(poll).roll())
+                        .withFile(decoy.toBytes()));
 
-        assertThat(desk.officer(new FindVoters(poll, "Real"))).isEqualTo(decoy);
+        assertThat(desk.officer(new FindVoters(poll, "Real"))).hasSize(1);
         assertThat(warnings(order)).containsExactly("polls.noRoll");
     }
 

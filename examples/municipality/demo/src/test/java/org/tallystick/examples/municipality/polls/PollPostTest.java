@@ -1,38 +1,30 @@
 package org.tallystick.examples.municipality.polls;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.application.Operation;
-import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.Orders.Note;
-import org.tallystick.ballot.Registrar;
+import org.tallystick.application.Notifications.Contact;
+import org.tallystick.ballot.contract.PollRecords.CancellationGround;
+import org.tallystick.ballot.contract.PollRecords.Interventions;
 import org.tallystick.examples.municipality.HarnessTown;
+import org.tallystick.examples.municipality.demo.FakePerson;
 import org.tallystick.examples.municipality.demo.PollDesk;
-import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
-import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
-import org.tallystick.examples.municipality.polls.PollOperations.LetterPart;
-import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
-import org.tallystick.examples.municipality.polls.PollOperations.PollLetterLog;
-import org.tallystick.examples.municipality.polls.PollOperations.PrintPollLetters;
-import org.tallystick.examples.municipality.polls.PollOperations.Printed;
-import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLetter;
-import org.tallystick.examples.municipality.polls.PollOperations.ShowPollLetters;
+import org.tallystick.examples.municipality.demo.PollDesk.PollLetter;
+import org.tallystick.examples.municipality.polls.PollOperations.CancelVotingCode;
+import org.tallystick.model.Hash;
 
 @Tag("slow")
 class PollPostTest {
     @TempDir
-    Path folder;
+    private Path folder;
 
     private HarnessPolls desk;
 
@@ -41,137 +33,104 @@ class PollPostTest {
         desk = new HarnessPolls(folder);
     }
 
-    private void permit(Operation<Draft> wish) {
-        desk.approve(desk.officer(wish));
+    private FakePerson person(int number) {
+        return desk.population.find(PollDesk.bsnOf(number)).orElseThrow();
+    }
+
+    /** The list has a header, so the first resident is in row 2. */
+    private void approveCancellation(String poll, int resident, CancellationGround ground) {
+        desk.approve(desk.officer(new CancelVotingCode(poll, resident + 1, ground)));
+    }
+
+    private String replace(String poll, int resident) {
+        int before = desk.letters().size();
+        approveCancellation(poll, resident, CancellationGround.LOST);
+        return desk.letters().get(before).code();
     }
 
     @Test
-    void noOfficerGetsACodeAlone() {
+    void lettersLeaveOnceWhenThePollIsOpenForThePresentAddresses() {
         String poll = desk.open(3);
-        Draft waiting = desk.officer(new AskToPrintParts(poll, 1, 1));
-        desk.service.reject(desk.colleague, desk.officer(new AskToReprintLetter(poll, 1)));
-        desk.rejects("PrintNotApproved", new PrintPollLetters(poll, 1));
-        desk.rejects("PrintNotApproved", new ReprintPollLetter(poll, 1));
-        assertThat(desk.service.notes(waiting))
-                .containsExactly(Note.of("polls.printsParts", "name", "Lindelaan", "first", 1, "last", 3));
+        assertThat(desk.service.letters()).isEmpty();
+        person(1).livesAt("Kade", 9, "9999 AB").secret();
+        person(2).dies();
+        desk.population.setAvailable(false);
+        HarnessTown.assertRejected("RegisterUnavailable", desk.service::runTasks);
+        desk.population.setAvailable(true);
+
+        desk.service.runTasks();
+
+        assertThat(desk.letters())
+                .map(PollLetter::address)
+                .containsExactly("Kade 9, 9999 AB Kerfstede", "Lindelaan 2, 9999 LL Kerfstede");
+        assertThat(desk.follow(poll).mailing()).isEqualTo(new PollMailing(poll, 3, 2, 0));
     }
 
     @Test
-    void aPermitIsForOneOfficerItsOwnLettersAndOnePrint() {
+    void eachReplacementHasANewCodeAndCancelsThePreviousOne() {
         String poll = desk.open(3);
-        String other = desk.open(3);
-        permit(new AskToReprintLetter(poll, 1));
-        assertThat(desk.officer(new ShowPollLetters(poll)).permittedLetters()).containsExactly(1);
-        desk.rejects("PrintNotApproved", new PrintPollLetters(poll, 1));
-        desk.rejects("PrintNotApproved", new ReprintPollLetter(poll, 2));
-        desk.rejects("PrintNotApproved", new ReprintPollLetter(other, 1));
-        HarnessTown.assertRejected(
-                "PrintNotApproved", () -> desk.service.call(desk.colleague, new ReprintPollLetter(poll, 1)));
+        Hash recipient = desk.kit.residents().pseudonymOf(PollDesk.bsnOf(1));
+        desk.kit.notifications().setContact(desk.service.clerk(), recipient, new Contact("b@example.org", "en"));
+        String first = desk.letters().get(0).code();
 
-        desk.officer(new ReprintPollLetter(poll, 1));
-        desk.rejects("PrintNotApproved", new ReprintPollLetter(poll, 1));
-        assertThat(desk.officer(new ShowPollLetters(poll)).permittedLetters()).isEmpty();
+        List<String> codes = List.of(first, replace(poll, 1), replace(poll, 1));
+
+        assertThat(codes)
+                .map(code -> desk.rowOf(poll, code).cancelled().isPresent())
+                .containsExactly(true, true, false);
+        assertThat(desk.kit.notifications().unsent(recipient)).hasSize(2);
+        desk.ledger.harness().advanceTo(HarnessPolls.OPENS);
+        desk.vote(poll, codes.get(2));
     }
 
     @Test
-    void aPermitEndsWithAnotherOfficersPrintOrAfterItsTerm() {
+    void aVoterWhoHasVotedKeepsHerBallotAndGetsNoSecondVote() {
         String poll = desk.open(3);
-        permit(new AskToPrintParts(poll, 1, 1));
-        desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToPrintParts(poll, 1, 1)));
-        desk.service.call(desk.colleague, new PrintPollLetters(poll, 1));
-        desk.rejects("PrintNotApproved", new PrintPollLetters(poll, 1));
+        String code = desk.letters().get(0).code();
+        desk.ledger.harness().advanceTo(HarnessPolls.OPENS);
+        desk.vote(poll, code);
 
-        Draft again = desk.officer(new AskToPrintParts(poll, 1, 1));
-        assertThat(desk.service.notes(again)).contains(Note.warning("polls.printedBefore"));
-        desk.approve(again);
-        assertThat(desk.officer(new ShowPollLetters(poll)).parts()).allMatch(LetterPart::isPermitted);
-        desk.ledger.harness().advance(PollPost.PERMIT_LIFETIME.plusSeconds(1));
-        desk.rejects("PrintNotApproved", new PrintPollLetters(poll, 1));
+        assertThat(replace(poll, 1)).isEqualTo(code);
+
+        assertThat(desk.head(poll).turnout()).isOne();
+        assertThat(desk.head(poll).interventions()).isEqualTo(new Interventions(1, 1, Optional.empty()));
     }
 
     @Test
-    void thePartsHaveEachListedCodeOnceAndALostLetterTheSame() {
-        String poll = desk.open(PollPost.LETTERS_PER_PART + 1);
-        permit(new AskToPrintParts(poll, 1, 2));
-        desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToReprintLetter(poll, 501)));
-        List<PollLetter> letters = new ArrayList<>(desk.officer(new PrintPollLetters(poll, 1)));
-        letters.addAll(desk.officer(new PrintPollLetters(poll, 2)));
-        desk.rejects("NotFound", new PrintPollLetters(poll, 3));
-        desk.rejects("NotFound", new AskToPrintParts(poll, 2, Integer.MAX_VALUE));
-        desk.rejects("NotFound", new AskToPrintParts(poll, 2, 1));
-
-        assertThat(Registrar.of(poll, letters.stream().map(PollLetter::code).toList())
-                        .list())
-                .isEqualTo(desk.follow(poll).terms().credentials());
-        assertThat(letters.get(500).voter().name()).isEqualTo(PollDesk.nameOf(501));
-        assertThat(desk.service.call(desk.colleague, new ReprintPollLetter(poll, 501)))
-                .isEqualTo(letters.get(500));
-        assertThat(letters.get(0)).hasToString("letter 1");
-
-        PollLetterLog log = desk.officer(new ShowPollLetters(poll));
-        assertThat(log.parts())
-                .extracting(
-                        LetterPart::first,
-                        LetterPart::last,
-                        part -> part.prints().size())
-                .containsExactly(tuple(1, 500, 1), tuple(501, 501, 1));
-        assertThat(log.reprints())
-                .extracting(Printed::first, print -> print.officer().person())
-                .containsExactly(tuple(501, desk.colleague.hash()));
-    }
-
-    @Test
-    void printingIsBoundedForAllOfficersTogether() {
-        String poll = desk.open(11);
-        for (int time = 0; time < PollPost.MAX_PRINTS_OF_PART; time++) {
-            desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToPrintParts(poll, 1, 1)));
-            desk.service.call(desk.colleague, new PrintPollLetters(poll, 1));
-        }
-        desk.rejects("PartPrintedTooOften", new AskToPrintParts(poll, 1, 1));
-        desk.rejects("PartPrintedTooOften", new PrintPollLetters(poll, 1));
-        permit(new AskToReprintLetter(poll, 11));
-        for (int reprint = 0; reprint < 20; reprint++) {
-            int number = 1 + reprint / 2;
-            desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToReprintLetter(poll, number)));
-            desk.service.call(desk.colleague, new ReprintPollLetter(poll, number));
-        }
-        desk.rejects("LetterPrintedTooOften", new AskToReprintLetter(poll, 1));
-        desk.rejects("LetterPrintedTooOften", new ReprintPollLetter(poll, 1));
-        desk.rejects("NoReprintsLeft", new ReprintPollLetter(poll, 11));
-        desk.rejects("NotFound", new ReprintPollLetter(poll, 0));
-        desk.rejects("NotFound", new ReprintPollLetter(poll, 12));
-        assertThat(IntStream.of(20_000, 100_000).map(PollPost::maxReprints)).containsExactly(400, 1_000);
-    }
-
-    @Test
-    void noCodeIsShownBeforeTheElectionIsFixedOrAfterItsEnd() {
-        desk.rejects("NotFound", new PrintPollLetters(desk.draftFor(3), 1));
-        desk.rejects("PollNotOpen", new PrintPollLetters(desk.proposed(3), 1));
+    void onlyTheRegisterDecidesThatACodeIsNotReplaced() {
         String poll = desk.open(3);
-        desk.ledger.harness().advanceTo(HarnessPolls.CLOSES);
-        desk.rejects("PollNotOpen", new ReprintPollLetter(poll, 1));
+        List<PollLetter> letters = desk.letters();
+        desk.rejects("VoterNotDeceased", new CancelVotingCode(poll, 2, CancellationGround.DIED));
+        person(1).dies();
+        desk.rejects("VoterUnreachable", new CancelVotingCode(poll, 2, CancellationGround.LOST));
+
+        approveCancellation(poll, 1, CancellationGround.DIED);
+
+        assertThat(desk.letters()).isEqualTo(letters);
+        assertThat(desk.rowOf(poll, letters.get(0).code()).cancelled()).isPresent();
+    }
+
+    @Test
+    void aCodeStaysValidIfItsReplacementWouldComeTooLate() {
+        String poll = desk.open(3);
+        String code = desk.letters().get(0).code();
+        approveCancellation(poll, 1, CancellationGround.STOLEN);
+        desk.ledger.harness().advanceTo(HarnessPolls.CLOSES.minus(PollPost.MIN_DELIVERY_TIME));
+
+        desk.service.runTasks();
+
+        desk.vote(poll, code);
+        desk.rejects("TooLateToReplace", new CancelVotingCode(poll, 3, CancellationGround.LOST));
     }
 
     /** As when a poll was proposed again while the volume with its first seed was not mounted. */
     @Test
-    void aServerWithAnotherSeedOfThePollPrintsNoLetter() throws IOException {
+    void aServerWithAnotherSeedOfThePollSendsNoLetter() throws IOException {
         String poll = desk.open(3);
-        permit(new AskToPrintParts(poll, 1, 1));
         Files.delete(folder.resolve(poll + ".seed"));
         desk.seeds.generate(poll);
 
-        desk.rejects("NoPollCodes", new PrintPollLetters(poll, 1));
-        assertThat(desk.officer(new ShowPollLetters(poll)).parts().get(0).prints())
-                .isEmpty();
-    }
-
-    @Test
-    void aServerWithoutTheSeedSaysSoAndCountsNoPrint() {
-        String poll = desk.open(3);
-        permit(new AskToPrintParts(poll, 1, 1));
-        desk.seeds.destroy(poll, () -> {});
-        desk.rejects("NoPollCodes", new PrintPollLetters(poll, 1));
-        assertThat(desk.officer(new ShowPollLetters(poll)).parts().get(0).prints())
-                .isEmpty();
+        HarnessTown.assertRejected("NoPollCodes", desk.service::runTasks);
+        assertThat(desk.service.letters()).isEmpty();
     }
 }

@@ -9,18 +9,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.examples.municipality.SharedTown;
-import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
-import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
 import org.tallystick.examples.municipality.polls.PollOperations.ProveVotersErased;
-import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLetter;
 
 /** Tests the registrar on real nodes, whose custodians really erase. */
 class PollRegistrarIT {
@@ -34,13 +31,11 @@ class PollRegistrarIT {
     @Test
     void theCodesVoteAndThenTheTownForgetsThemAndTheNames() {
         QuestionSpec question = QuestionSpec.oneOf("Close the street to cars?", "Yes", "No");
-        OpenPoll poll = desk.open(desk.outline("Lindelaan", "", Duration.ofMinutes(30), 1, question), 3);
+        OpenPoll poll = desk.open(desk.outline("Lindelaan", "", Duration.ofDays(4), 1, question), 3);
         Path seed = town.home(DemoTown.TOWN).resolve("poll-seeds").resolve(poll.id() + ".seed");
         assertThat(seed).exists();
-        town.carryOut(Town.POLL_OFFICER, new AskToReprintLetter(poll.id(), 2));
-        String reprinted =
-                town.pollOfficer(0).call(new ReprintPollLetter(poll.id(), 2)).code();
-        desk.vote(poll.id(), reprinted, List.of(List.of(1)));
+        String replacement = desk.replace(poll.id(), PollDesk.bsnOf(2)).code();
+        desk.vote(poll.id(), replacement, List.of(List.of(1)));
 
         Head counted = desk.finish(poll.id());
         assertThat(counted.result().orElseThrow().questions().get(0).votes()).containsExactly(0, 1);

@@ -35,7 +35,8 @@ class PollRegistrarTasksTest {
                         .calls()
                         .get(0));
         desk.service.runTasks();
-        assertThat(desk.head(poll).listed()).isEqualTo(PollRecords.BATCH_SIZE + 1);
+        assertThat(desk.head(poll).listed())
+                .isEqualTo(desk.follow(poll).terms().credentials().size());
     }
 
     @Test

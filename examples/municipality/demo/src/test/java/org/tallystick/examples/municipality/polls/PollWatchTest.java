@@ -3,15 +3,12 @@ package org.tallystick.examples.municipality.polls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Kit;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
-import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.harness.HarnessKit;
-import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.ProveVotersErased;
@@ -38,7 +35,7 @@ class PollWatchTest {
     @Test
     void theReceiptCoversEarlierUploadsOfTheNames() {
         String poll = desk.draftFor(3);
-        desk.officer(new ChooseVoters(poll, PollDesk.residents(4), List.of(PollDesk.DISTRICT)));
+        desk.choose(poll, 4);
         desk.approve(desk.officer(new ProposePoll(poll)));
 
         desk.ledger.harness().advanceTo(desk.follow(poll).namesKeptUntil().orElseThrow());
@@ -48,7 +45,8 @@ class PollWatchTest {
         assertThat(kit.dossiers().version(PollStore.rollId(poll), 1, VoterRoll.class))
                 .isEmpty();
         assertThat(desk.follow(poll).namesErased().orElseThrow().order().commitments())
-                .hasSize(2);
+                .as("two uploads, each before and after its check")
+                .hasSize(4);
     }
 
     @Test

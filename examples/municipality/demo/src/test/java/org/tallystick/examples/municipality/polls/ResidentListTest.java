@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,29 +15,25 @@ import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.tallystick.application.Dossiers;
 import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.contract.Blob;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.polls.PollOperations.District;
-import org.tallystick.examples.municipality.polls.PollOperations.LeftOut;
 import org.tallystick.examples.municipality.polls.PollOperations.LineFlaw;
-import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
-import org.tallystick.examples.municipality.polls.PollOperations.ResidentCount;
 import org.tallystick.examples.municipality.polls.PollOperations.ResidentFile;
+import org.tallystick.examples.municipality.polls.RollFile.RollEntry;
 import org.tallystick.model.Bytes;
 
 @Tag("slow")
 class ResidentListTest {
     private static final String LIST = """
-            Voorletters;Achternaam;Straat;Huisnummer;Postcode;Woonplaats;Wijk;Geboren
-            A.;Smit;Kade;1;9999 AB;Kerfstede;Oost;1950
-            A.;Smit;Kade;1;9999 AB;Kerfstede;Oost;1980
-            A.;Smit;Kade;1;9999 AB;Kerfstede;Oost;1980
-            ;;Kade;2;9999 AB;Kerfstede;Oost;1980
-            B.;%s;Kade;3;9999 AB;Kerfstede;Oost;1980
-            C.;Bos;Dijk;4;9999 AC;Kerfstede;West;1990
-            """.formatted("x".repeat(200));
+            Naam;BSN;Adres;Wijk
+            J. Smit;999990019;Kade 1;Oost
+            Jan Smit;9999.90.019;Dijk 2;Oost
+            B. Bos;999990018;Kade 3;Oost
+            C. Bos;999990020;Dijk 4;West
+            """;
 
     private static ResidentList packed(byte[] content, int cut) throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
@@ -49,49 +45,48 @@ class ResidentListTest {
     }
 
     @Test
-    void countsEachDistrictAndNamesTheLinesThatItLeavesOut() throws IOException {
-        ResidentCount count = ResidentList.read(HarnessPolls.csv(LIST)).count();
-        assertThat(count.districts()).containsExactly(new District("Oost", 2), new District("West", 1));
-        assertThat(count.leftOut())
-                .containsExactly(
-                        new LeftOut(LineFlaw.INCOMPLETE, 1, List.of(5)),
-                        new LeftOut(LineFlaw.TOO_LONG, 1, List.of(6)),
-                        new LeftOut(LineFlaw.REPEATED, 1, List.of(4)));
+    void countsEachDistrict() throws IOException {
+        assertThat(ResidentList.read(HarnessPolls.csv(LIST)).count().districts())
+                .containsExactly(new District("Oost", 3), new District("West", 1));
     }
 
     @Test
-    void keepsOnlyNameAndAddressOfTheChosenDistricts() throws IOException {
+    void keepsEachBsnOfTheChosenDistrictsOnceAndNothingElse() throws IOException {
         ResidentList list = ResidentList.read(HarnessPolls.csv(LIST));
-        assertThat(list.votersOf(Set.of("West")))
-                .containsExactly(new ListedVoter(1, "C. Bos", "Dijk 4, 9999 AC Kerfstede"));
-        HarnessTown.assertRejected("NoVoters", () -> list.votersOf(Set.of()));
-        HarnessTown.assertRejected("NoVoters", () -> list.votersOf(Set.of("West", "Noord")));
-    }
-
-    /** If each line were compared with all others, this would take minutes, while the uploads of all staff wait. */
-    @Test
-    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void linesWithOneHashCodeTakeNoLongerThanOthers() throws IOException {
-        int count = 1 << 15;
-        String lines = IntStream.range(count, 2 * count)
-                .mapToObj(
-                        line -> Integer.toBinaryString(line).replace("0", "an").replace("1", "c0") + ";Kade;O\n")
-                .collect(Collectors.joining());
-
-        List<ListedVoter> voters =
-                ResidentList.read(HarnessPolls.csv("Naam;Adres;Wijk\n" + lines)).votersOf(Set.of("O"));
-
-        assertThat(VoterRoll.of("park", Set.of("O"), voters).voters()).isEqualTo(count);
+        RollFile east = list.candidatesOf(Set.of("Oost"));
+        assertThat(east.voters()).containsExactly(new RollEntry(2, "999990019", "", ""));
+        assertThat(east.leftOut()).isEqualTo(Map.of(3, LineFlaw.REPEATED, 4, LineFlaw.NO_BSN));
+        HarnessTown.assertRejected("NoVoters", () -> list.candidatesOf(Set.of()));
+        HarnessTown.assertRejected("NoVoters", () -> list.candidatesOf(Set.of("West", "Noord")));
     }
 
     @Test
-    void aPollHasNoMoreVotersThanTheContractTakes() throws IOException {
-        String lines = IntStream.range(0, PollRecords.MAX_CREDENTIALS)
-                .mapToObj(line -> "A;" + line + ";O\n")
+    void aListOfTheLargestPollFitsADossier() throws IOException {
+        String lines = IntStream.iterate(100_000_000, next -> next + 1)
+                .filter(ResidentListTest::hasCheckDigit)
+                .limit(ResidentList.MAX_CANDIDATES)
+                .mapToObj(bsn -> bsn + ";O\n")
                 .collect(Collectors.joining());
-        ResidentList list = packed(("Naam;Adres;Wijk\nB;1;W\n" + lines).getBytes(StandardCharsets.UTF_8), 0);
-        assertThat(list.votersOf(Set.of("O"))).hasSize(PollRecords.MAX_CREDENTIALS);
-        HarnessTown.assertRejected("TooManyVoters", () -> list.votersOf(Set.of("O", "W")));
+        ResidentList list = packed(("BSN;Wijk\n999990020;W\n" + lines).getBytes(StandardCharsets.UTF_8), 0);
+        RollFile roll = list.candidatesOf(Set.of("O"));
+        roll.voters()
+                .replaceAll(voter -> new RollEntry(
+                        voter.number(),
+                        voter.bsn(),
+                        "A.B.C. van der Hoeven-Jansen",
+                        "Burgemeester Kerflaan 112A, 9999 AB Kerfstede"));
+
+        assertThat(roll.voters()).hasSizeGreaterThan(PollRecords.MAX_VOTERS);
+        assertThat(roll.toBytes().size()).isLessThan(Dossiers.MAX_FILE_BYTES);
+        HarnessTown.assertRejected("TooManyVoters", () -> list.candidatesOf(Set.of("O", "W")));
+    }
+
+    private static boolean hasCheckDigit(int number) {
+        int sum = -(number % 10);
+        for (int rest = number / 10, weight = 2; rest > 0; rest /= 10, weight++) {
+            sum += weight * (rest % 10);
+        }
+        return sum % 11 == 0;
     }
 
     @Test

@@ -18,6 +18,7 @@ export default {
   'phase.VOID': 'Too few votes',
   'phase.WITHDRAWN': 'Withdrawn',
   'phase.FAILED': 'Failed',
+  'phase.ANNULLED': 'Annulled',
   'promises.tab': 'Promises',
 
   'editor.title': 'Draft a poll',
@@ -55,8 +56,9 @@ export default {
   'voters.title': 'Who may vote',
   'voters.first': '1. Choose a list of residents',
   'voters.explained':
-    'Take one line for each resident who may vote, with name, address and district. Only the names and addresses of ' +
-    'the districts that you tick are kept. Save a list of more than 50,000 lines as CSV.',
+    'Take an extract of the population register with a BSN and a district on each line. Only the BSNs of the ' +
+    'districts that you tick are kept. Name, address and age come from the register. Save a list of more than ' +
+    '50,000 lines as CSV.',
   'voters.file': 'List (CSV or xlsx)',
   'voters.example': 'Download an example.',
   'voters.tryExample': 'Try the example',
@@ -67,19 +69,25 @@ export default {
   'voters.district': '{name}: {count:number} residents',
   'voters.district.one': '{name}: {count:number} resident',
   'voters.noDistrict': 'Without a district',
+  'voters.minAge': 'Minimum age on the first day of voting',
+  'voters.allLeftOut': 'Download all lines that get no letter',
   'voters.leftOut': '{count:number} lines get no letter: {lines}.',
   'voters.leftOut.one': 'Line {lines} gets no letter.',
   'voters.choose': 'Let them vote',
-  'voters.chosen': '{count:number} residents may vote.',
-  'voters.chosen.one': '{count:number} resident may vote.',
-  'column.name': 'Name',
-  'column.address': 'Address',
+  'voters.chosen': 'The list is saved.',
+  'column.bsn': 'BSN',
   'column.district': 'District',
-  'leftOut.INCOMPLETE': 'Name or address is missing.',
-  'leftOut.TOO_LONG': 'Name or address is too long.',
-  'leftOut.REPEATED': 'The same line stands earlier in the list.',
+  'leftOut.REPEATED': 'The same BSN stands earlier in the list.',
+  'leftOut.NO_BSN': 'The BSN is missing or invalid.',
+  'leftOut.UNKNOWN': 'Not in the population register.',
+  'leftOut.DECEASED': 'Deceased.',
+  'leftOut.NOT_RESIDENT': 'Not registered in this municipality.',
+  'leftOut.TOO_YOUNG': 'Too young.',
+  'leftOut.AGE_UNKNOWN': 'The date of birth is too incomplete to establish the age.',
+  'leftOut.NO_ADDRESS': 'The register has no name or postal address.',
   'leftOut.HIDDEN': 'The workbook hides lines.',
-  'search.label': 'Name or address',
+  'search.label': 'Name, address or BSN',
+  'search.secret': 'The address is secret',
   'search.run': 'Search',
   'search.none': 'No voter on the list fits these words.',
   'search.more': 'There may be more. Add a word or a house number.',
@@ -91,7 +99,10 @@ export default {
   'poll.noVoters': 'No voters are chosen yet.',
   'poll.chooseVoters': 'Choose the voters',
   'poll.otherVoters': 'Choose other voters',
-  'poll.voters': 'Voters: {voters:number}. Addresses: {addresses:number}.',
+  'poll.voters': 'Voters aged {minAge} or more: {voters:number}. Addresses: {addresses:number}.',
+  'poll.checking':
+    'The population register is checking the list: {checked:number} of {all:number}. You can come back later.',
+  'poll.stalled': 'The population register does not answer. The check continues by itself when it does.',
   'poll.lookUp': 'Look up a voter',
   'poll.thenFixed':
     'A colleague approves the poll, and then each key holder consents. From the approval on, questions, dates and ' +
@@ -104,20 +115,27 @@ export default {
   'poll.dropHelp': 'The draft leaves the list. Its names are erased 60 days after their upload.',
   'poll.drop': 'Delete',
   'poll.dropped': 'The draft is deleted.',
-  'proposal.proposes': 'Hold the poll “{name}”. After your approval nothing of it can be changed.',
+  'proposal.proposes':
+    'Hold the poll “{name}”. After your approval nothing of it can be changed, and the letters are sent as soon as ' +
+    'the key holders are ready.',
+  'proposal.spares': 'Spare codes',
   'proposal.trustees': 'any {threshold} of {names}',
   'proposal.look': 'Look up voters, or try a sample ballot',
 
   'state.PROPOSED': 'The poll is approved. Each key holder must now consent to it.',
   'state.CEREMONY': 'All have consented. Their servers now make the key together; you need not do anything.',
   'state.KEYED': 'The key is made. The key holders check the list of codes; you need not do anything.',
-  'state.OPEN': 'Residents can vote until {deadline:moment}. Nothing about this poll can be changed.',
+  'state.OPEN': 'Residents can vote until {deadline:moment}.',
+  'state.ANNULLED': 'The poll is annulled. The votes stay locked, and there is no result.',
   'state.CLOSED': 'Voting is over. The result appears when {threshold} key holders have opened the totals.',
   'state.COUNTED': 'The result is public, and everybody can check it.',
   'state.VOID': 'There were fewer than {least:number} votes. They stay locked, and there is no result.',
   'state.WITHDRAWN': 'The poll was withdrawn before voting began.',
   'state.FAILED': 'The key holders did not make a key, or did not open the totals, in time. There is no result.',
-  'progress.notYet': 'The poll is ready, and you can print the letters. Voting begins on {opens:moment}.',
+  'progress.notYet': 'The poll is ready. Voting begins on {opens:moment}.',
+  'progress.letters': 'Letters sent to the print service: {letters:number} of {voters:number}.',
+  'progress.skipped': 'No letter, because the voter has died or left since the list was checked: {skipped:number}.',
+  'progress.annulment': 'Annulled on {at:moment}: “{reason}”',
   'progress.votes': 'Votes',
   'progress.voters': 'May vote',
   'progress.turnout': 'Turnout',
@@ -151,28 +169,32 @@ export default {
     'This is possible until voting begins, and a colleague must approve it by then. All letters stop working.',
   'withdraw.sure': 'I want to withdraw this poll for good',
   'withdraw.run': 'Withdraw',
+  'annul.title': 'Annul this poll',
+  'annul.help':
+    'If a colleague approves before voting ends, no vote is ever opened. Once the count has begun, the result stays ' +
+    'public, marked as annulled.',
+  'annul.reason': 'Reason (public for good; no personal data)',
+  'annul.sure': 'I want to annul this poll for good',
+  'annul.run': 'Annul',
 
-  'letters.title': 'Letters',
-  'letters.language': 'Language of the letters',
-  'letters.all': 'Letters for all voters',
-  'letters.lead':
-    'Parts printed: {done} of {parts}. Each letter is a vote, so a colleague must approve each print, and should be ' +
-    'present. Come back here once it is approved. A part can be printed {max} times.',
-  'letters.part': 'Letters {first:number} to {last:number}',
-  'letters.ask': 'Ask to print the letters',
-  'letters.print': 'Print part {part}',
-  'letters.askAgain': 'Ask to print part {part} again',
-  'letters.printedBy': 'Printed by {who}',
-  'letters.printNow': 'Print these letters now, and do not save them as a file. Shred misprints: their codes work.',
-  'lost.title': 'A lost letter',
-  'lost.lead':
-    'A colleague must approve a new letter. It has the same code, so the old one keeps working, and the first vote ' +
-    'counts. Post it to the address on the list, or check the voter’s identity document.',
-  'lost.ask': 'Ask to print letter {number} again',
-  'lost.print': 'Print letter {number} again',
-  'lost.count': 'Printed again: {used} of at most {max:number}',
-  'lost.line': 'Letter {number}: {who}',
+  'letters.title': 'Cancel or replace a letter',
+  'cancel.lead':
+    'After a colleague’s approval the old code stops working, and a new letter goes to the address in the ' +
+    'population register. A vote that was already cast stays, and you do not see whether there is one. This is ' +
+    'possible until 72 hours before voting ends.',
+  'cancel.count': 'Codes cancelled: {used:number} of at most {max:number}. This number is public.',
+  'cancel.open': 'Cancel the code of {name}',
+  'cancel.ground': 'What has happened?',
+  'cancel.run': 'Ask for approval',
+  'ground.LOST': 'The letter is lost, or has not arrived',
+  'ground.STOLEN': 'The letter is stolen',
+  'ground.MISDELIVERED': 'The letter went to another address',
+  'ground.DIED': 'The voter has died',
   'sheet.subject': 'Your vote: {name}',
+  'sheet.replacement':
+    'We were told that your first letter is lost, stolen or misdelivered. Use only the code below. If your first ' +
+    'code had already been used, this is that same code, and that vote stands. Did you not report this? Then tell ' +
+    'us.',
   'sheet.greeting': 'Dear {name},',
   'sheet.intro':
     '{town} would like to know what you think. With this letter you can vote once, on a phone or a computer. You ' +
@@ -185,8 +207,8 @@ export default {
   'advice.once': 'Your first vote is final. Vote where no other person is watching.',
   'advice.check': 'Scan the code after the poll to see whether your vote was counted. Then tear up this letter.',
   'advice.limits':
-    'Your device locks your vote, and only the totals are opened. We know your code until voting ends, and then ' +
-    'destroy our list. The page says what we can and cannot promise.',
+    'Your device locks your vote, and only the totals are opened. Our server knows your code until voting ends, and ' +
+    'then destroys it. The page says what we can and cannot promise.',
 
   'reason.NoCost': '“{line}” has no cost. Write it as: Playground; 25000',
   'reason.TooManyAnswers': 'A poll has at most {max} answers, in all its questions together.',
@@ -202,42 +224,54 @@ export default {
   'reason.PollTOO_LARGE': 'The poll is too large. Take fewer questions or answers.',
   'reason.PollWaits': 'This poll waits for approval. To change it, reject that order first.',
   'reason.PollIsFixed': 'This poll is fixed, and can no longer be changed.',
-  'reason.PollNotOpen': 'Letters can be printed once the key holders are ready, and until voting ends.',
+  'reason.PollNotOpen': 'A code can be cancelled only while the poll is open.',
+  'reason.PollIsOver': 'This poll has ended without a result, or is annulled already.',
+  'reason.NoPublicReason': 'Write the reason that the public will read.',
+  'reason.TooLateToReplace':
+    'Voting ends within {hours} hours, so a new letter would come too late. If many letters are unsafe, annul the ' +
+    'poll.',
+  'reason.NoSpareCodes':
+    '{max:number} codes of this poll have been cancelled. That is the limit. If more are unsafe, annul the poll.',
+  'reason.VoterNotDeceased': 'The population register does not show this death. Try again once it is registered.',
+  'reason.VoterUnreachable':
+    'The population register has no current address for this voter, so no new letter can be sent. If the voter has ' +
+    'died, choose that reason.',
+  'reason.WrongMinAge': 'Choose a minimum age from {min} to {max}.',
+  'reason.RollNotChecked': 'The population register is still checking the list. Wait until it is ready.',
+  'reason.RollOfOtherDay': 'The ages were checked for another first day of voting. Choose the voters again.',
   'reason.NoPollCodes':
-    'This server does not have the codes of this poll, so it cannot register or print them. Letters that were sent ' +
-    'keep working. If none were sent, withdraw the poll and copy it to a new draft.',
-  'reason.NoVoters': 'No voters are chosen. Choose a list, and tick at least one district.',
+    'This server does not have the codes of this poll, so it cannot register, send or cancel them. Letters that ' +
+    'were sent keep working. If none were sent, withdraw or annul the poll, and copy it to a new draft.',
+  'reason.NoVoters': 'No voters are chosen. Choose a list with BSNs, and tick at least one district.',
   'reason.TooManyVoters': 'A poll has at most {max:number} voters.',
   'reason.TooManyDistricts': 'The list has more than {max} districts. Is the right column chosen?',
-  'reason.PrintNotApproved':
-    'A colleague must approve this print first. An approval is for one officer and one print, within a week of the ' +
-    'request.',
-  'reason.PartPrintedTooOften': 'This part has been printed {max} times. That is the limit.',
-  'reason.LetterPrintedTooOften': 'This letter has been replaced {max} times. That is the limit.',
-  'reason.NoReprintsLeft': '{max:number} letters of this poll have been replaced. That is the limit.',
   'note.polls.voters':
-    'Voters: {voters:number}. Addresses: {addresses:number}. Only you can check that this fits the residents: each ' +
-    'code is a vote.',
+    'The population register confirms {voters:number} residents aged {minAge} or more. Addresses: ' +
+    '{addresses:number}. Lines left out: {leftOut:number}. Only you can check that the list has everybody in these ' +
+    'districts, and nobody else.',
+  'note.polls.replacesCode':
+    'This cancels the code of {voter} in “{name}”, and sends a new letter to the registered address. Check that the ' +
+    'voter has asked for it.',
+  'note.polls.cancelsCode':
+    'This cancels the code of {voter} in “{name}”. The population register shows that the voter has died.',
+  'note.polls.annuls':
+    'This annuls the poll “{name}” for good, and publishes the reason. If the count has begun, the result stays ' +
+    'public.',
   'note.polls.namesUntil':
     'The codes are destroyed when voting ends. Names and addresses are erased on {until:moment}.',
   'note.polls.lowTurnout':
     'The minimum number of votes is {min}, less than the usual {usual}. The result could show what a person chose.',
   'note.polls.crowdedAddress': 'One address has {voters:number} voters. Check that they exist.',
-  'note.polls.namesakes':
-    'Voters with the name and address of another voter: {voters:number}. Each gets a letter of their own.',
   'note.polls.noRoll': 'This order has no list of voters that fits its {codes:number} codes. Do not approve it.',
   'note.polls.withdraws': 'This ends the poll “{name}” for good. Its letters stop working.',
-  'note.polls.printsParts':
-    'Your colleague may print letters {first:number} to {last:number} of “{name}” once, and will see their codes. ' +
-    'Each code is a vote: be present, and see that no copy is made.',
-  'note.polls.printsLostLetter':
-    'Your colleague may print letter {first} of “{name}” again, and will see its code. A code is a vote: check that ' +
-    'this voter has asked for it.',
   'note.polls.replacedBefore': 'This letter has been replaced before. Ask why it is needed again.',
-  'note.polls.printedBefore': 'Some or all of these letters have been printed before. Ask why they are needed again.',
   'orderKind.propose-poll': 'Hold a poll',
-  'orderKind.print-poll-letters': 'Print letters of a poll',
   'orderKind.withdraw-poll': 'Withdraw a poll',
+  'orderKind.annul-poll': 'Annul a poll',
+  'orderKind.cancel-voting-code': 'Cancel a voting code',
+  'operation.AnnulPoll': 'Prepared the annulment of a poll',
+  'operation.CancelVotingCode': 'Prepared the cancellation of a voting code',
+  'operation.ListLeftOut': 'Saw which lines get no voting letter',
   'operation.SavePollDraft': 'Saved the draft of a poll',
   'operation.DropPollDraft': 'Deleted the draft of a poll',
   'operation.CountResidents': 'Counted a list of residents',
@@ -246,27 +280,20 @@ export default {
   'operation.FindVoters': 'Searched a list of voters',
   'operation.ProposePoll': 'Prepared a poll',
   'operation.WithdrawPoll': 'Prepared the withdrawal of a poll',
-  'operation.AskToPrintParts': 'Asked to print letters of a poll',
-  'operation.AskToReprintLetter': 'Asked to print a lost letter of a poll again',
-  'operation.PrintPollLetters': 'Printed letters of a poll',
-  'operation.ReprintPollLetter': 'Printed a lost letter of a poll again',
   'dossier.PollDraft': 'Draft of a poll',
   'dossier.VoterRoll': 'List of voters',
-  'dossier.PrintPermit': 'Permission to print',
-  'dossier.CodeHandout': 'Printed letters of a poll',
+  'dossier.PollMailing': 'Letters of a poll',
   'dossier.CodesDestroyed': 'Destruction of a poll’s codes',
   'field.poll': 'Poll',
   'field.VoterRoll.districts': 'District',
   'field.VoterRoll.voters': 'Voters',
+  'field.VoterRoll.minAge': 'Minimum age',
+  'field.VoterRoll.firstDay': 'First day of voting',
+  'field.VoterRoll.isChecked': 'Checked by the population register',
+  'field.VoterRoll.leftOut': 'Lines left out',
+  'field.PollMailing.voters': 'Voters processed',
+  'field.PollMailing.letters': 'Letters sent',
+  'field.PollMailing.cancellations': 'Cancellations processed',
   'field.VoterRoll.addresses': 'Addresses',
   'field.VoterRoll.mostAtOneAddress': 'Most voters at one address',
-  'field.VoterRoll.namesakes': 'With the name and address of another',
-  'field.CodeHandout.first': 'First letter',
-  'field.CodeHandout.last': 'Last letter',
-  'field.CodeHandout.officer': 'Officer',
-  'field.PrintPermit.isLost': 'A lost letter',
-  'field.PrintPermit.first': 'First letter',
-  'field.PrintPermit.last': 'Last letter',
-  'field.PrintPermit.officer': 'Officer',
-  'field.PrintPermit.earlierPrints': 'Earlier prints of this sort',
 };

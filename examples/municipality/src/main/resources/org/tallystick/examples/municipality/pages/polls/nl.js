@@ -18,6 +18,7 @@ export default {
   'phase.VOID': 'Te weinig stemmen',
   'phase.WITHDRAWN': 'Ingetrokken',
   'phase.FAILED': 'Mislukt',
+  'phase.ANNULLED': 'Nietig verklaard',
   'promises.tab': 'Beloften',
 
   'editor.title': 'Peiling opstellen',
@@ -55,8 +56,9 @@ export default {
   'voters.title': 'Wie mag stemmen',
   'voters.first': '1. Kies een lijst van inwoners',
   'voters.explained':
-    'Neem één regel per inwoner die mag stemmen, met naam, adres en wijk. Alleen de namen en adressen van de wijken ' +
-    'die u aanvinkt worden bewaard. Sla een lijst van meer dan 50.000 regels op als CSV.',
+    'Neem een uittreksel uit de basisregistratie met op elke regel een BSN en een wijk. Alleen de BSN’s van de ' +
+    'wijken die u aanvinkt worden bewaard. Naam, adres en leeftijd komen uit de basisregistratie. Sla een lijst van ' +
+    'meer dan 50.000 regels op als CSV.',
   'voters.file': 'Lijst (CSV of xlsx)',
   'voters.example': 'Download een voorbeeld.',
   'voters.tryExample': 'Probeer het voorbeeld',
@@ -67,19 +69,25 @@ export default {
   'voters.district': '{name}: {count:number} inwoners',
   'voters.district.one': '{name}: {count:number} inwoner',
   'voters.noDistrict': 'Zonder wijk',
+  'voters.minAge': 'Minimumleeftijd op de eerste stemdag',
+  'voters.allLeftOut': 'Download alle regels die geen brief krijgen',
   'voters.leftOut': '{count:number} regels krijgen geen brief: {lines}.',
   'voters.leftOut.one': 'Regel {lines} krijgt geen brief.',
   'voters.choose': 'Laat hen stemmen',
-  'voters.chosen': '{count:number} inwoners mogen stemmen.',
-  'voters.chosen.one': '{count:number} inwoner mag stemmen.',
-  'column.name': 'Naam',
-  'column.address': 'Adres',
+  'voters.chosen': 'De lijst is opgeslagen.',
+  'column.bsn': 'BSN',
   'column.district': 'Wijk',
-  'leftOut.INCOMPLETE': 'Naam of adres ontbreekt.',
-  'leftOut.TOO_LONG': 'Naam of adres is te lang.',
-  'leftOut.REPEATED': 'Dezelfde regel staat al eerder in de lijst.',
+  'leftOut.REPEATED': 'Hetzelfde BSN staat al eerder in de lijst.',
+  'leftOut.NO_BSN': 'Het BSN ontbreekt of is ongeldig.',
+  'leftOut.UNKNOWN': 'Niet bekend in de basisregistratie.',
+  'leftOut.DECEASED': 'Overleden.',
+  'leftOut.NOT_RESIDENT': 'Niet ingeschreven in deze gemeente.',
+  'leftOut.TOO_YOUNG': 'Te jong.',
+  'leftOut.AGE_UNKNOWN': 'De geboortedatum is te onvolledig om de leeftijd vast te stellen.',
+  'leftOut.NO_ADDRESS': 'De basisregistratie heeft geen naam of postadres.',
   'leftOut.HIDDEN': 'De werkmap verbergt regels.',
-  'search.label': 'Naam of adres',
+  'search.label': 'Naam, adres of BSN',
+  'search.secret': 'Het adres is geheim',
   'search.run': 'Zoeken',
   'search.none': 'Geen stemmer op de lijst past bij deze woorden.',
   'search.more': 'Er kunnen er meer zijn. Voeg een woord of huisnummer toe.',
@@ -91,7 +99,10 @@ export default {
   'poll.noVoters': 'Er zijn nog geen stemmers gekozen.',
   'poll.chooseVoters': 'Kies de stemmers',
   'poll.otherVoters': 'Kies andere stemmers',
-  'poll.voters': 'Stemmers: {voters:number}. Adressen: {addresses:number}.',
+  'poll.voters': 'Stemmers van {minAge} jaar of ouder: {voters:number}. Adressen: {addresses:number}.',
+  'poll.checking':
+    'De basisregistratie controleert de lijst: {checked:number} van {all:number}. U kunt later terugkomen.',
+  'poll.stalled': 'De basisregistratie antwoordt niet. De controle gaat daarna vanzelf verder.',
   'poll.lookUp': 'Zoek een stemmer op',
   'poll.thenFixed':
     'Een collega keurt de peiling goed, en daarna stemt elke sleutelhouder in. Vanaf de goedkeuring zijn vragen, ' +
@@ -104,14 +115,18 @@ export default {
   'poll.dropHelp': 'Het concept verdwijnt uit de lijst. De namen worden 60 dagen na het uploaden gewist.',
   'poll.drop': 'Verwijderen',
   'poll.dropped': 'Het concept is verwijderd.',
-  'proposal.proposes': 'Houd de peiling ‘{name}’. Na uw goedkeuring is er niets meer aan te wijzigen.',
+  'proposal.proposes':
+    'Houd de peiling ‘{name}’. Na uw goedkeuring is er niets meer aan te wijzigen. De brieven worden verstuurd ' +
+    'zodra de sleutelhouders klaar zijn.',
+  'proposal.spares': 'Reservecodes',
   'proposal.trustees': '{threshold} van {names}',
   'proposal.look': 'Zoek stemmers op, of probeer een proefstembiljet',
 
   'state.PROPOSED': 'De peiling is goedgekeurd. Elke sleutelhouder moet er nu mee instemmen.',
   'state.CEREMONY': 'Alle sleutelhouders stemmen in. Hun servers maken nu samen de sleutel; u hoeft niets te doen.',
   'state.KEYED': 'De sleutel is gemaakt. De sleutelhouders controleren de lijst van codes; u hoeft niets te doen.',
-  'state.OPEN': 'Inwoners kunnen stemmen tot {deadline:moment}. Aan deze peiling is niets meer te wijzigen.',
+  'state.OPEN': 'Inwoners kunnen stemmen tot {deadline:moment}.',
+  'state.ANNULLED': 'De peiling is nietig verklaard. De stemmen blijven op slot, en er is geen uitslag.',
   'state.CLOSED':
     'Het stemmen is voorbij. De uitslag verschijnt als {threshold} sleutelhouders de totalen hebben geopend.',
   'state.COUNTED': 'De uitslag is openbaar, en iedereen kan die controleren.',
@@ -119,7 +134,11 @@ export default {
   'state.WITHDRAWN': 'De peiling is ingetrokken voordat het stemmen begon.',
   'state.FAILED':
     'De sleutelhouders hebben niet op tijd een sleutel gemaakt of de totalen geopend. Er is geen uitslag.',
-  'progress.notYet': 'De peiling staat klaar, en u kunt de brieven afdrukken. Stemmen kan vanaf {opens:moment}.',
+  'progress.notYet': 'De peiling staat klaar. Stemmen kan vanaf {opens:moment}.',
+  'progress.letters': 'Brieven naar de printdienst gestuurd: {letters:number} van {voters:number}.',
+  'progress.skipped':
+    'Geen brief, omdat de stemmer na de controle van de lijst is overleden of vertrokken: {skipped:number}.',
+  'progress.annulment': 'Nietig verklaard op {at:moment}: ‘{reason}’',
   'progress.votes': 'Stemmen',
   'progress.voters': 'Stemgerechtigden',
   'progress.turnout': 'Opkomst',
@@ -156,29 +175,32 @@ export default {
     'ongeldig.',
   'withdraw.sure': 'Ik wil deze peiling definitief intrekken',
   'withdraw.run': 'Intrekken',
+  'annul.title': 'Deze peiling nietig verklaren',
+  'annul.help':
+    'Keurt een collega dit goed voordat het stemmen eindigt, dan wordt geen enkele stem geopend. Is het tellen ' +
+    'begonnen, dan blijft de uitslag openbaar, met de vermelding dat de peiling nietig is.',
+  'annul.reason': 'Reden (voorgoed openbaar; geen persoonsgegevens)',
+  'annul.sure': 'Ik wil deze peiling definitief nietig verklaren',
+  'annul.run': 'Nietig verklaren',
 
-  'letters.title': 'Brieven',
-  'letters.language': 'Taal van de brieven',
-  'letters.all': 'Brieven voor alle stemmers',
-  'letters.lead':
-    'Delen afgedrukt: {done} van {parts}. Elke brief is een stem. Een collega moet het afdrukken daarom goedkeuren, ' +
-    'en hoort erbij te zijn. Kom hier terug na de goedkeuring. Een deel kan {max} keer worden afgedrukt.',
-  'letters.part': 'Brief {first:number} tot en met {last:number}',
-  'letters.ask': 'Vraag om de brieven af te drukken',
-  'letters.print': 'Druk deel {part} af',
-  'letters.askAgain': 'Vraag om deel {part} opnieuw af te drukken',
-  'letters.printedBy': 'Afgedrukt door {who}',
-  'letters.printNow':
-    'Druk deze brieven nu af, en sla ze niet op als bestand. Versnipper misdrukken: hun codes werken.',
-  'lost.title': 'Een brief is kwijt',
-  'lost.lead':
-    'Een collega moet een nieuwe brief goedkeuren. Die heeft dezelfde code. De oude blijft dus werken, en de eerste ' +
-    'stem telt. Stuur de brief naar het adres op de lijst, of controleer het identiteitsbewijs van de stemmer.',
-  'lost.ask': 'Vraag om brief {number} opnieuw af te drukken',
-  'lost.print': 'Druk brief {number} opnieuw af',
-  'lost.count': 'Opnieuw afgedrukt: {used} van hoogstens {max:number}',
-  'lost.line': 'Brief {number}: {who}',
+  'letters.title': 'Een brief blokkeren of vervangen',
+  'cancel.lead':
+    'Na goedkeuring door een collega werkt de oude code niet meer, en gaat er een nieuwe brief naar het adres in de ' +
+    'basisregistratie. Een stem die al is uitgebracht blijft staan, en u ziet niet of die er is. Dit kan tot 72 uur ' +
+    'voordat het stemmen eindigt.',
+  'cancel.count': 'Geblokkeerde codes: {used:number} van hoogstens {max:number}. Dit aantal is openbaar.',
+  'cancel.open': 'Blokkeer de code van {name}',
+  'cancel.ground': 'Wat is er gebeurd?',
+  'cancel.run': 'Vraag goedkeuring',
+  'ground.LOST': 'De brief is kwijt, of niet aangekomen',
+  'ground.STOLEN': 'De brief is gestolen',
+  'ground.MISDELIVERED': 'De brief is op een ander adres bezorgd',
+  'ground.DIED': 'De stemmer is overleden',
   'sheet.subject': 'Uw stem: {name}',
+  'sheet.replacement':
+    'Bij ons is gemeld dat uw eerste brief kwijt, gestolen of verkeerd bezorgd is. Gebruik alleen de code ' +
+    'hieronder. Was uw eerste code al gebruikt, dan is dit dezelfde code, en blijft die stem staan. Hebt u dit niet ' +
+    'gemeld? Laat het ons dan weten.',
   'sheet.greeting': 'Beste {name},',
   'sheet.intro':
     '{town} wil graag weten wat u vindt. Met deze brief kunt u één keer stemmen, op een telefoon of computer. U ' +
@@ -192,8 +214,8 @@ export default {
   'advice.once': 'Uw eerste stem is definitief. Stem op een plek waar niemand meekijkt.',
   'advice.check': 'Scan de code na de peiling om te zien of uw stem is geteld. Verscheur daarna deze brief.',
   'advice.limits':
-    'Uw apparaat zet uw stem op slot, en alleen de totalen worden geopend. Wij kennen uw code tot het stemmen ' +
-    'eindigt, en vernietigen dan onze lijst. Op de pagina staat wat we wel en niet kunnen beloven.',
+    'Uw apparaat zet uw stem op slot, en alleen de totalen worden geopend. Onze server kent uw code tot het stemmen ' +
+    'eindigt, en vernietigt die dan. Op de pagina staat wat we wel en niet kunnen beloven.',
 
   'reason.NoCost': 'Bij ‘{line}’ staan geen kosten. Schrijf het zo: Speeltuin; 25000',
   'reason.TooManyAnswers': 'Een peiling heeft hoogstens {max} antwoorden, in alle vragen samen.',
@@ -210,47 +232,60 @@ export default {
   'reason.PollTOO_LARGE': 'De peiling is te groot. Neem minder vragen of antwoorden.',
   'reason.PollWaits': 'Deze peiling wacht op goedkeuring. Wijs die opdracht eerst af om de peiling te wijzigen.',
   'reason.PollIsFixed': 'Deze peiling ligt vast, en is niet meer te wijzigen.',
-  'reason.PollNotOpen': 'Brieven afdrukken kan zodra de sleutelhouders klaar zijn, en tot het stemmen eindigt.',
+  'reason.PollNotOpen': 'Een code blokkeren kan alleen zolang de peiling open is.',
+  'reason.PollIsOver': 'Deze peiling is zonder uitslag geëindigd, of is al nietig verklaard.',
+  'reason.NoPublicReason': 'Schrijf de reden die iedereen te lezen krijgt.',
+  'reason.TooLateToReplace':
+    'Het stemmen eindigt binnen {hours} uur, dus een nieuwe brief komt te laat. Zijn veel brieven onveilig, ' +
+    'verklaar de peiling dan nietig.',
+  'reason.NoSpareCodes':
+    'Van deze peiling zijn al {max:number} codes geblokkeerd. Meer kan niet. Zijn er meer onveilig, verklaar de ' +
+    'peiling dan nietig.',
+  'reason.VoterNotDeceased':
+    'Dit overlijden staat niet in de basisregistratie. Probeer het opnieuw als het is geregistreerd.',
+  'reason.VoterUnreachable':
+    'De basisregistratie heeft geen actueel adres van deze stemmer, dus er kan geen nieuwe brief komen. Is de ' +
+    'stemmer overleden, kies dan die reden.',
+  'reason.WrongMinAge': 'Kies een minimumleeftijd van {min} tot en met {max}.',
+  'reason.RollNotChecked': 'De basisregistratie controleert de lijst nog. Wacht tot dat klaar is.',
+  'reason.RollOfOtherDay': 'De leeftijden zijn gecontroleerd voor een andere eerste stemdag. Kies de stemmers opnieuw.',
   'reason.NoPollCodes':
-    'Deze server heeft de codes van deze peiling niet, en kan ze dus niet aanmelden of afdrukken. Verstuurde ' +
-    'brieven blijven werken. Is er nog niets verstuurd, trek de peiling dan in en kopieer die naar een nieuw ' +
-    'concept.',
-  'reason.NoVoters': 'Er zijn geen stemmers gekozen. Kies een lijst, en vink minstens één wijk aan.',
+    'Deze server heeft de codes van deze peiling niet, en kan ze dus niet aanmelden, versturen of blokkeren. ' +
+    'Verstuurde brieven blijven werken. Is er nog niets verstuurd, trek de peiling dan in of verklaar die nietig, ' +
+    'en kopieer die naar een nieuw concept.',
+  'reason.NoVoters': 'Er zijn geen stemmers gekozen. Kies een lijst met BSN’s, en vink minstens één wijk aan.',
   'reason.TooManyVoters': 'Een peiling heeft hoogstens {max:number} stemmers.',
   'reason.TooManyDistricts': 'De lijst heeft meer dan {max} wijken. Is de juiste kolom gekozen?',
-  'reason.PrintNotApproved':
-    'Een collega moet dit afdrukken eerst goedkeuren. Een goedkeuring geldt voor één medewerker en één afdruk, ' +
-    'binnen een week na de aanvraag.',
-  'reason.PartPrintedTooOften': 'Dit deel is al {max} keer afgedrukt. Vaker kan niet.',
-  'reason.LetterPrintedTooOften': 'Deze brief is al {max} keer vervangen. Vaker kan niet.',
-  'reason.NoReprintsLeft': 'Van deze peiling zijn al {max:number} brieven vervangen. Meer kan niet.',
   'note.polls.voters':
-    'Stemmers: {voters:number}. Adressen: {addresses:number}. Alleen u kunt nagaan of dit bij de inwoners past: ' +
-    'elke code is een stem.',
+    'De basisregistratie bevestigt {voters:number} inwoners van {minAge} jaar of ouder. Adressen: ' +
+    '{addresses:number}. Afgevallen regels: {leftOut:number}. Alleen u kunt nagaan of de lijst iedereen uit deze ' +
+    'wijken bevat, en niemand anders.',
+  'note.polls.replacesCode':
+    'Dit blokkeert de code van {voter} in ‘{name}’, en stuurt een nieuwe brief naar het geregistreerde adres. Ga na ' +
+    'of de stemmer erom heeft gevraagd.',
+  'note.polls.cancelsCode':
+    'Dit blokkeert de code van {voter} in ‘{name}’. Volgens de basisregistratie is de stemmer overleden.',
+  'note.polls.annuls':
+    'Dit verklaart de peiling ‘{name}’ definitief nietig, en maakt de reden openbaar. Is het tellen begonnen, dan ' +
+    'blijft de uitslag openbaar.',
   'note.polls.namesUntil':
     'De codes worden vernietigd zodra het stemmen eindigt. Namen en adressen worden gewist op {until:moment}.',
   'note.polls.lowTurnout':
     'Het minimum aantal stemmen is {min}, minder dan de gebruikelijke {usual}. De uitslag kan verraden wat iemand ' +
     'koos.',
   'note.polls.crowdedAddress': 'Op één adres staan {voters:number} stemmers. Controleer of zij bestaan.',
-  'note.polls.namesakes':
-    'Stemmers met dezelfde naam en hetzelfde adres als een ander: {voters:number}. Ieder krijgt een eigen brief.',
   'note.polls.noRoll':
     'Bij deze opdracht hoort geen lijst van stemmers die past bij de {codes:number} codes. Keur de opdracht niet ' +
     'goed.',
   'note.polls.withdraws': 'Dit beëindigt de peiling ‘{name}’ definitief. De brieven worden ongeldig.',
-  'note.polls.printsParts':
-    'Uw collega mag brief {first:number} tot en met {last:number} van ‘{name}’ één keer afdrukken, en ziet dan de ' +
-    'codes. Elke code is een stem: blijf erbij, en let op dat er geen kopie wordt gemaakt.',
-  'note.polls.printsLostLetter':
-    'Uw collega mag brief {first} van ‘{name}’ opnieuw afdrukken, en ziet dan de code. Een code is een stem: ga na ' +
-    'of deze stemmer erom heeft gevraagd.',
   'note.polls.replacedBefore': 'Deze brief is al eerder vervangen. Vraag waarom hij opnieuw nodig is.',
-  'note.polls.printedBefore':
-    'Deze brieven zijn al eerder afgedrukt, allemaal of voor een deel. Vraag waarom ze opnieuw nodig zijn.',
   'orderKind.propose-poll': 'Peiling houden',
-  'orderKind.print-poll-letters': 'Brieven van een peiling afdrukken',
   'orderKind.withdraw-poll': 'Peiling intrekken',
+  'orderKind.annul-poll': 'Peiling nietig verklaren',
+  'orderKind.cancel-voting-code': 'Stemcode blokkeren',
+  'operation.AnnulPoll': 'Nietigverklaring van een peiling voorbereid',
+  'operation.CancelVotingCode': 'Blokkering van een stemcode voorbereid',
+  'operation.ListLeftOut': 'Bekeken welke regels geen stembrief krijgen',
   'operation.SavePollDraft': 'Concept van een peiling opgeslagen',
   'operation.DropPollDraft': 'Concept van een peiling verwijderd',
   'operation.CountResidents': 'Lijst van inwoners geteld',
@@ -259,27 +294,20 @@ export default {
   'operation.FindVoters': 'In een lijst van stemmers gezocht',
   'operation.ProposePoll': 'Peiling voorbereid',
   'operation.WithdrawPoll': 'Intrekking van een peiling voorbereid',
-  'operation.AskToPrintParts': 'Gevraagd brieven van een peiling af te drukken',
-  'operation.AskToReprintLetter': 'Gevraagd een verloren brief van een peiling opnieuw af te drukken',
-  'operation.PrintPollLetters': 'Brieven van een peiling afgedrukt',
-  'operation.ReprintPollLetter': 'Verloren brief van een peiling opnieuw afgedrukt',
   'dossier.PollDraft': 'Concept van een peiling',
   'dossier.VoterRoll': 'Lijst van stemmers',
-  'dossier.PrintPermit': 'Toestemming om af te drukken',
-  'dossier.CodeHandout': 'Afgedrukte brieven van een peiling',
+  'dossier.PollMailing': 'Brieven van een peiling',
   'dossier.CodesDestroyed': 'Vernietiging van de codes van een peiling',
   'field.poll': 'Peiling',
   'field.VoterRoll.districts': 'Wijk',
   'field.VoterRoll.voters': 'Stemmers',
+  'field.VoterRoll.minAge': 'Minimumleeftijd',
+  'field.VoterRoll.firstDay': 'Eerste stemdag',
+  'field.VoterRoll.isChecked': 'Gecontroleerd door de basisregistratie',
+  'field.VoterRoll.leftOut': 'Afgevallen regels',
+  'field.PollMailing.voters': 'Verwerkte stemmers',
+  'field.PollMailing.letters': 'Verstuurde brieven',
+  'field.PollMailing.cancellations': 'Verwerkte blokkeringen',
   'field.VoterRoll.addresses': 'Adressen',
   'field.VoterRoll.mostAtOneAddress': 'Meeste stemmers op één adres',
-  'field.VoterRoll.namesakes': 'Met naam en adres van een ander',
-  'field.CodeHandout.first': 'Eerste brief',
-  'field.CodeHandout.last': 'Laatste brief',
-  'field.CodeHandout.officer': 'Medewerker',
-  'field.PrintPermit.isLost': 'Een verloren brief',
-  'field.PrintPermit.first': 'Eerste brief',
-  'field.PrintPermit.last': 'Laatste brief',
-  'field.PrintPermit.officer': 'Medewerker',
-  'field.PrintPermit.earlierPrints': 'Eerdere afdrukken van deze soort',
 };

@@ -22,7 +22,7 @@ import { t } from './texts.js';
 const MAX_FOUND = 20;
 
 /** @type {Partial<Record<Phase, string>>} */
-const TONES = { OPEN: 'good', COUNTED: 'good', VOID: 'bad', WITHDRAWN: 'bad', FAILED: 'bad' };
+const TONES = { OPEN: 'good', COUNTED: 'good', VOID: 'bad', WITHDRAWN: 'bad', FAILED: 'bad', ANNULLED: 'bad' };
 
 /**
  * @param {Pick<PollView, 'order' | 'head'>} view
@@ -32,7 +32,8 @@ export function phaseBadge({ order, head }) {
   if (!head) {
     return badge('warn', order ? t('phase.waits') : t('phase.draft'));
   }
-  return badge(TONES[head.phase] ?? 'warn', t(`phase.${head.phase}`));
+  const phase = head.interventions.annulment ? 'ANNULLED' : head.phase;
+  return badge(TONES[phase] ?? 'warn', t(`phase.${phase}`));
 }
 
 /**
@@ -85,7 +86,11 @@ export function voterSearch(poll, actionFor = () => null) {
   async function run({ search }) {
     /** @type {Voter[]} */
     const voters = await read('FindVoters', { poll, text: search });
-    const items = voters.map((voter) => [el('b', voter.name), el('small', voter.address), actionFor(voter)]);
+    const items = voters.map((voter) => [
+      el('b', voter.name),
+      el('small', voter.address || t('search.secret')),
+      actionFor(voter),
+    ]);
     return [lines(items, t('search.none')), voters.length === MAX_FOUND && el('p.soft', t('search.more'))];
   }
   return form(inputField(t('search.label'), 'search', { type: 'search', maxlength: 60 }), {

@@ -1,15 +1,18 @@
 // The poll screen: the steps from draft to approval, or otherwise the poll's progress.
 /** @import { Child } from '../../parts.js' */
-/** @import { PollView, Roll } from './types.js' */
+/** @import { LeftOut, PollView, Roll, RollView } from './types.js' */
 import {
+  buttons,
   card,
   confirmation,
   disclosure,
+  download,
   el,
   form,
   formatList,
   link,
   linkButton,
+  live,
   note,
   pathInRole,
   read,
@@ -23,6 +26,8 @@ import { promises, promisesTitle } from '../vote/promises.js';
 import { outlineText, phaseBadge, voterSearch } from './parts.js';
 import { drawProgress } from './progress.js';
 import { t } from './texts.js';
+
+const SHOWN_LINES = 10;
 
 /** @param {PollView} view */
 function questionsCard(view) {
@@ -39,10 +44,43 @@ function questionsCard(view) {
 }
 
 /**
- * @param {PollView} view
- * @param {Roll | null} roll
+ * Shows the progress of the register's check, and redraws the screen at its end.
+ * @param {string} poll
  */
-function votersCard({ poll: id, order }, roll) {
+function checkProgress(poll) {
+  return live(async () => {
+    /** @type {RollView} */
+    const { roll, checked, isStalled } = await read('ShowVoterRoll', { poll });
+    if (roll.isChecked) {
+      setTimeout(() => redraw());
+      return null;
+    }
+    return [el('p', t('poll.checking', { checked, all: roll.voters })), isStalled && note('warn', t('poll.stalled'))];
+  });
+}
+
+/** @param {string} poll */
+async function leftOutLines(poll) {
+  /** @type {LeftOut[]} */
+  const leftOut = await read('ListLeftOut', { poll });
+  const remarks = leftOut.map(({ flaw, lines }) => {
+    const shown = lines.slice(0, SHOWN_LINES).join(', ') + (lines.length > SHOWN_LINES ? ', …' : '');
+    return note('warn', t(`leftOut.${flaw}`), ' ', t('voters.leftOut', { count: lines.length, lines: shown }));
+  });
+  function run() {
+    const rows = leftOut.flatMap(({ flaw, lines }) => lines.map((line) => `${line};${t(`leftOut.${flaw}`)}\r\n`));
+    download(`${poll}-left-out.csv`, rows.join(''));
+    return null;
+  }
+  const isShortened = leftOut.some(({ lines }) => lines.length > SHOWN_LINES);
+  return [remarks, isShortened && buttons({ label: t('voters.allLeftOut'), run })];
+}
+
+/**
+ * @param {PollView} view
+ * @param {Roll | undefined} roll
+ */
+async function votersCard({ poll: id, order }, roll) {
   const path = pathInRole('voters', { id });
   if (!roll) {
     return card(
@@ -51,16 +89,21 @@ function votersCard({ poll: id, order }, roll) {
       row(linkButton(path, t('poll.chooseVoters'), { primary: true })),
     );
   }
-  const { voters, addresses, districts } = roll;
+  const others = !order && row(linkButton(path, t('poll.otherVoters')));
+  if (!roll.isChecked) {
+    return card(t('voters.title'), await checkProgress(id), others);
+  }
+  const { voters, addresses, districts, minAge } = roll;
   return card(
     t('voters.title'),
     el(
       'p',
-      el('b', t('poll.voters', { voters, addresses })),
+      el('b', t('poll.voters', { voters, addresses, minAge })),
       districts.length > 0 && el('small', formatList(districts)),
     ),
+    await leftOutLines(id),
     disclosure(t('poll.lookUp'), voterSearch(id)),
-    !order && row(linkButton(path, t('poll.otherVoters'))),
+    others,
   );
 }
 
@@ -97,12 +140,13 @@ export async function drawPoll({ id }) {
   if (view.head) {
     return drawProgress(id);
   }
-  const roll = await read('ShowVoterRoll', { poll: id });
+  /** @type {Roll | undefined} */
+  const roll = (await read('ShowVoterRoll', { poll: id }))?.roll;
   const { order } = view;
   return [
     order && note('warn', el('b', t('poll.waits')), ' ', link(pathInRole('order', { id: order }), t('poll.toOrder'))),
     questionsCard(view),
-    votersCard(view, roll),
-    !order && [roll && approvalCard(id), dropping(id)],
+    await votersCard(view, roll),
+    !order && [roll?.isChecked && approvalCard(id), dropping(id)],
   ];
 }

@@ -13,6 +13,7 @@ import {
   form,
   formatNumber,
   fromBase64,
+  inputField,
   keyFigures,
   lines,
   linkButton,
@@ -25,12 +26,17 @@ import {
   saveAndRedraw,
   spread,
 } from '../kit/kit.js';
+import { votersOf } from '../results/standing.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { outlineText, phaseBadge } from './parts.js';
 import { t } from './texts.js';
 
 const PREPARING = ['PROPOSED', 'CEREMONY', 'KEYED'];
-const WITH_TURNOUT = ['OPEN', 'CLOSED', 'COUNTED', 'VOID'];
+const WITH_TURNOUT = ['OPEN', 'CLOSED', 'COUNTED', 'VOID', 'ANNULLED'];
+const CAN_BE_ANNULLED = ['OPEN', 'CLOSED', 'COUNTED'];
+
+/** Short enough for the contract's 500 bytes in any European language. */
+const MAX_REASON = 240;
 const KEY_STEPS = ['CERTIFICATE', 'PROMISE', 'POLYNOMIAL', 'VERIFICATION_KEY'];
 
 /** @param {Progress} progress */
@@ -40,7 +46,7 @@ function awaitsFirstDay({ terms, head, now }) {
 
 /** @param {Progress} progress */
 function turnoutFigures({ terms, head }) {
-  const { size } = terms.credentials;
+  const size = votersOf(terms);
   return keyFigures(
     [t('progress.votes'), formatNumber(head.turnout)],
     [t('progress.voters'), formatNumber(size)],
@@ -49,19 +55,32 @@ function turnoutFigures({ terms, head }) {
 }
 
 /** @param {Progress} progress */
+function mailingLines({ terms, head, mailing: { voters, letters } }) {
+  const { cancelled } = head.interventions;
+  return [
+    el('p', t('progress.letters', { letters, voters: votersOf(terms) })),
+    voters > letters && el('p', t('progress.skipped', { skipped: voters - letters })),
+    cancelled > 0 && el('p', t('cancel.count', { used: cancelled, max: terms.credentials.spares })),
+  ];
+}
+
+/** @param {Progress} progress */
 function stateCard(progress) {
   const { terms, head, deadline, hasCodes } = progress;
   const id = terms.poll;
+  const { annulment } = head.interventions;
   const needsCodes = PREPARING.includes(head.phase) || head.phase === 'OPEN';
   const values = { deadline, threshold: terms.threshold, least: terms.minTurnout };
   return card(
     null,
     spread(el('h2', terms.name), awaitsFirstDay(progress) ? badge('good', t('phase.ready')) : phaseBadge({ head })),
     el('p', awaitsFirstDay(progress) ? t('progress.notYet', { opens: terms.opens }) : t(`state.${head.phase}`, values)),
+    annulment && note('bad', t('progress.annulment', annulment)),
+    head.phase === 'OPEN' && mailingLines(progress),
     needsCodes && !hasCodes && note('bad', t('reason.NoPollCodes')),
     WITH_TURNOUT.includes(head.phase) && [turnoutFigures(progress), el('p.soft', t('progress.noNames'))],
     row(
-      head.phase === 'OPEN' && linkButton(pathInRole('letters', { id }), t('letters.title'), { primary: true }),
+      head.phase === 'OPEN' && linkButton(pathInRole('letters', { id }), t('letters.title')),
       WITH_TURNOUT.includes(head.phase) &&
         linkButton(pathTo('results/poll', { id }), t('progress.publicPage'), { primary: head.phase === 'COUNTED' }),
     ),
@@ -123,6 +142,18 @@ function withdrawal(poll) {
   return disclosure(t('withdraw.title'), el('div.danger', form(fields, { label: t('withdraw.run'), run })));
 }
 
+/** @param {string} poll */
+function annulmentForm(poll) {
+  /** @param {Record<string, string>} values */
+  const run = ({ reason }) => saveAndRedraw('AnnulPoll', { poll, reason });
+  const fields = [
+    el('p', t('annul.help')),
+    inputField(t('annul.reason'), 'reason', { maxlength: MAX_REASON }),
+    confirmation(t('annul.sure')),
+  ];
+  return disclosure(t('annul.title'), el('div.danger', form(fields, { label: t('annul.run'), run })));
+}
+
 /**
  * @param {string} poll
  * @returns {Promise<Child>}
@@ -135,6 +166,7 @@ export async function drawProgress(poll) {
     return [stateCard(progress), trusteesCard(progress), listCard(progress)];
   });
   const canWithdraw = PREPARING.includes(first.head.phase) || awaitsFirstDay(first);
+  const canAnnul = CAN_BE_ANNULLED.includes(first.head.phase) && !first.head.interventions.annulment;
   return [
     following,
     card(
@@ -145,7 +177,7 @@ export async function drawProgress(poll) {
         linkButton(pathInRole('draft', { copy: poll }), t('progress.copy')),
       ),
       disclosure(promisesTitle(), promises(first.terms)),
-      canWithdraw && withdrawal(poll),
+      canWithdraw ? withdrawal(poll) : canAnnul && annulmentForm(poll),
     ),
   ];
 }

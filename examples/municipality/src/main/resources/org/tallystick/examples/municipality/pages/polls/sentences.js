@@ -1,9 +1,10 @@
 // Shows an approver the full content of a proposal, decoded from the call data.
 /** @import { Terms } from './types.js' */
-import { defineFieldFormats, disclosure, el, formatList, formatNumber, link, pathTo, short } from '../kit/kit.js';
+import { disclosure, el, formatList, formatNumber, link, pathTo } from '../kit/kit.js';
 import { defineCallSentences, omitTotalsOf } from '../kit/oversight.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { town } from '../common/town.js';
+import { votersOf } from '../results/standing.js';
 import { outlineText } from './parts.js';
 import { t } from './texts.js';
 
@@ -22,7 +23,7 @@ function withNumbers(decoded) {
     options: decoded.options.map((option) => ({ ...option, question: Number(option.question) })),
     minTurnout: Number(decoded.minTurnout),
     threshold: Number(decoded.threshold),
-    credentials: { size: Number(decoded.credentials.size) },
+    credentials: { size: Number(decoded.credentials.size), spares: Number(decoded.credentials.spares) },
   };
 }
 
@@ -33,7 +34,12 @@ function describeProposal(call) {
   return el(
     'div',
     el('p', el('b', t('proposal.proposes', { name: terms.name }))),
-    outlineText(terms, [t('progress.voters'), formatNumber(terms.credentials.size)], [t('trustees.title'), trustees]),
+    outlineText(
+      terms,
+      [t('progress.voters'), formatNumber(votersOf(terms))],
+      [t('proposal.spares'), formatNumber(terms.credentials.spares)],
+      [t('trustees.title'), trustees],
+    ),
     town.subjects.includes('POLLS') && el('p', link(pathTo('polls/poll', { id: terms.poll }), t('proposal.look'))),
     disclosure(promisesTitle(), promises(terms)),
   );
@@ -41,4 +47,3 @@ function describeProposal(call) {
 
 defineCallSentences({ 'poll.Propose': describeProposal });
 omitTotalsOf('poll.Propose');
-defineFieldFormats({ 'PrintPermit.officer': short, 'CodeHandout.officer': short });

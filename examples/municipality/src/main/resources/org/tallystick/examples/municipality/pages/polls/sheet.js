@@ -1,28 +1,25 @@
-// A resident's voting letter.
-/** @import { Language } from '../kit/language.js' */
-/** @import { Letter, Terms } from './types.js' */
+// A resident's voting letter, as the print service prints it.
+/** @import { PostalLetter } from '../kit/paper.js' */
 import { sturdyPicture } from '../common/qr-picture.js';
 import { town } from '../common/town.js';
-import { el, formatsIn, letter, session } from '../kit/kit.js';
+import { defineLetterTemplate, el, formatsIn, letter } from '../kit/kit.js';
 import { letterAddress } from '../vote/letter-address.js';
 import { t } from './texts.js';
 
 const ADVICE = /** @type {const} */ (['keep', 'once', 'check', 'limits']);
 
 /**
- * @param {Terms} terms
- * @param {Letter} addressed
- * @param {Language} language
+ * @param {Required<PostalLetter>} postal with the values of `VotingLetter.java`
  * @returns {HTMLElement}
  */
-export function pollSheet({ poll, name, opens, closes }, { voter, code }, language) {
+function pollSheet({ recipient, language, values, codes: [code] }) {
+  const { poll, name, opens, closes, chainId, recoveries, isReplacement } = values;
   const say = t.in(language);
   const { formatMoment } = formatsIn(language);
   const gateway = town.publicUrl.replace(/app\/$/, '');
-  const { chainId, trust } = session.client;
   const heading = {
     sender: [town.name, town.address],
-    recipient: [voter.name, ...voter.address.split(/, (?=[^,]*$)/)],
+    recipient,
     references: [
       [say('outline.opens'), formatMoment(opens)],
       [say('outline.closes'), formatMoment(closes)],
@@ -32,7 +29,7 @@ export function pollSheet({ poll, name, opens, closes }, { voter, code }, langua
   };
   const box = el(
     'div.code-box.poll-code',
-    sturdyPicture(letterAddress(gateway, { code, poll, chainId, recoveries: trust.acceptRecoveries })),
+    sturdyPicture(letterAddress(gateway, { code, poll, chainId, recoveries })),
     el(
       'div',
       el('p', el('b', say('sheet.scan'))),
@@ -42,8 +39,8 @@ export function pollSheet({ poll, name, opens, closes }, { voter, code }, langua
   );
   return letter(
     heading,
-    el('p', say('sheet.greeting', { name: voter.name })),
-    el('p', say('sheet.intro', { town: town.name })),
+    el('p', say('sheet.greeting', { name: recipient[0] })),
+    el('p', isReplacement ? say('sheet.replacement') : say('sheet.intro', { town: town.name })),
     box,
     el(
       'ul',
@@ -52,3 +49,5 @@ export function pollSheet({ poll, name, opens, closes }, { voter, code }, langua
     town.help && el('p', say('sheet.help', { help: town.help })),
   );
 }
+
+defineLetterTemplate('poll', pollSheet);

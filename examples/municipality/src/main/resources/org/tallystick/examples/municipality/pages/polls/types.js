@@ -15,9 +15,17 @@
  * @property {number} minTurnout
  */
 
-/** @typedef {Outline & {poll: string, trustees: string[], threshold: number, credentials: {size: number}}} Terms */
-/** @typedef {'PROPOSED' | 'CEREMONY' | 'KEYED' | 'OPEN' | 'CLOSED' | 'COUNTED' | 'VOID' | 'WITHDRAWN' | 'FAILED'} Phase */
-/** @typedef {{terms: string, phase: Phase, attempt: number, listed: number, turnout: number}} Head */
+/** @typedef {{size: number, spares: number}} Credentials */
+/** @typedef {Outline & {poll: string, trustees: string[], threshold: number, credentials: Credentials}} Terms */
+/**
+ * @typedef {'PROPOSED' | 'CEREMONY' | 'KEYED' | 'OPEN' | 'CLOSED' | 'COUNTED' | 'VOID' | 'WITHDRAWN' | 'FAILED'
+ *   | 'ANNULLED'} Phase
+ */
+/** @typedef {{approved: number, cancelled: number, annulment?: {reason: string, at: string}}} Interventions */
+/**
+ * @typedef {{terms: string, phase: Phase, attempt: number, listed: number, turnout: number,
+ *   interventions: Interventions}} Head
+ */
 /** @typedef {{poll: string, outline: Outline, order?: string, head?: Head}} PollView */
 /** @typedef {{organisation: string, hasConsented: boolean, steps: string[]}} Trustee */
 
@@ -29,13 +37,19 @@
  * @property {string} deadline
  * @property {Trustee[]} trustees
  * @property {boolean} hasCodes
+ * @property {{voters: number, letters: number}} mailing
  * @property {string} [codesDestroyed]
  * @property {string} [namesKeptUntil]
  * @property {Receipt} [namesErased]
  */
 
-/** @typedef {{districts: string[], voters: number, addresses: number}} Roll */
+/** @typedef {{districts: string[], minAge: number, isChecked: boolean, voters: number, addresses: number}} Roll */
+/** @typedef {{roll: Roll, checked: number, isStalled: boolean}} RollView */
+/**
+ * @typedef {'HIDDEN' | 'NO_BSN' | 'REPEATED' | 'UNKNOWN' | 'DECEASED' | 'NOT_RESIDENT' | 'TOO_YOUNG' | 'AGE_UNKNOWN'
+ *   | 'NO_ADDRESS'} LineFlaw
+ */
+/** @typedef {{flaw: LineFlaw, lines: number[]}} LeftOut */
 /** @typedef {{number: number, name: string, address: string}} Voter */
-/** @typedef {{voter: Voter, code: string}} Letter */
 
 export {};

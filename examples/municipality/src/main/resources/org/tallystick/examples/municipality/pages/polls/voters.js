@@ -1,7 +1,7 @@
 // Selects eligible voters: upload a list of residents, check its columns, and choose districts.
 /** @import { Child } from '../../parts.js' */
 /** @import { Layout } from '../lists/columns.js' */
-/** @import { PollView, Roll } from './types.js' */
+/** @import { PollView } from './types.js' */
 import {
   buttons,
   card,
@@ -10,7 +10,7 @@ import {
   ensure,
   fill,
   form,
-  note,
+  inputField,
   pathInRole,
   read,
   redraw,
@@ -21,27 +21,22 @@ import { listUpload, writeWithRetries } from '../lists/upload.js';
 import { backToPoll } from './parts.js';
 import { t } from './texts.js';
 
-/**
- * @typedef {object} ResidentCount
- * @property {{name: string, residents: number}[]} districts
- * @property {{flaw: 'INCOMPLETE' | 'TOO_LONG' | 'REPEATED' | 'HIDDEN', count: number, firstLines: number[]}[]} leftOut
- */
+/** @typedef {{districts: {name: string, residents: number}[]}} ResidentCount */
 
 const EXAMPLE_FILE = 'polls/example.csv';
 
 /** As in `ResidentList`. */
-const FIELDS = /** @type {const} */ (['name', 'address', 'district']);
+const FIELDS = /** @type {const} */ (['bsn', 'district']);
+
+/** The limits are those of `PollDrafts`. */
+const MIN_AGE = { type: 'number', min: 12, max: 100, value: 16 };
 
 /**
  * @param {string} poll
  * @param {object} list as `ResidentFile`
  * @param {ResidentCount} count
  */
-function districtsCard(poll, list, { districts, leftOut }) {
-  const remarks = leftOut.map(({ flaw, count, firstLines }) => {
-    const lines = firstLines.join(', ') + (count > firstLines.length ? ', …' : '');
-    return note('warn', t(`leftOut.${flaw}`), ' ', t('voters.leftOut', { count, lines }));
-  });
+function districtsCard(poll, list, { districts }) {
   const boxes = districts.map(({ name, residents }, place) => {
     const label = t('voters.district', { name: name || t('voters.noDistrict'), count: residents });
     return checkbox(label, `district${place}`, { checked: districts.length === 1 });
@@ -51,13 +46,15 @@ function districtsCard(poll, list, { districts, leftOut }) {
   async function run(values) {
     const ticked = districts.filter((_, place) => `district${place}` in values).map(({ name }) => name);
     ensure(ticked.length > 0, 'NoVoters');
-    /** @type {Roll} */
-    const roll = await writeWithRetries('ChooseVoters', { poll, list, districts: ticked });
-    await redraw(t('voters.chosen', { count: roll.voters }), pathInRole('poll', { id: poll }));
+    await writeWithRetries('ChooseVoters', { poll, list, districts: ticked, minAge: Number(values.minAge) });
+    await redraw(t('voters.chosen'), pathInRole('poll', { id: poll }));
     return null;
   }
   const choice = el('fieldset', el('legend', t('voters.districts')), boxes);
-  return card(t('voters.third'), remarks, form(choice, { label: t('voters.choose'), run }));
+  return card(
+    t('voters.third'),
+    form([choice, inputField(t('voters.minAge'), 'minAge', MIN_AGE)], { label: t('voters.choose'), run }),
+  );
 }
 
 /**
@@ -71,7 +68,7 @@ function columnsStep(poll, file, layout, sheetChoice) {
   const counted = el('div');
   const columns = columnsPart(
     layout,
-    FIELDS.map((key) => ({ key, label: t(`column.${key}`), isJoinable: key !== 'district' })),
+    FIELDS.map((key) => ({ key, label: t(`column.${key}`) })),
   );
   async function run() {
     fill(counted);

@@ -2,3 +2,4 @@
 import '../applications/letter.js';
 import '../letters/sheets.js';
 import '../common/device-notice.js';
+import '../polls/sheet.js';

@@ -139,12 +139,13 @@ public final class PollScenario {
         ids.forEach(id -> desk.await(id, Phase.OPEN));
         log.accept("the trustees have generated the keys, and the credentials are on the ledger");
         List<ScenarioPoll> polls = List.of(
-                print("three_options", ids.get(0), plan.ballots()), print("5_of_30", ids.get(1), plan.budgetBallots()));
-        log.accept(plan.codes() + " and " + plan.budgetCodes() + " letters are printed");
+                withLetters("three_options", ids.get(0), plan.ballots()),
+                withLetters("5_of_30", ids.get(1), plan.budgetBallots()));
+        log.accept(plan.codes() + " and " + plan.budgetCodes() + " letters have gone to the print service");
         return polls;
     }
 
-    private ScenarioPoll print(String name, String id, int voters) {
+    private ScenarioPoll withLetters(String name, String id, int voters) {
         return new ScenarioPoll(
                 name, id, town.query(new TermsOf(id)).protocolQuestions().get(0), desk.letters(id), voters);
     }

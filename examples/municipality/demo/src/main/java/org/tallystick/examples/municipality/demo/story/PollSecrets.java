@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
+import org.tallystick.examples.municipality.demo.PollDesk.PollLetter;
 import org.tallystick.model.Bytes;
 
 /** Collects the poll seeds, codes and names that must not leak. Not thread-safe. */
@@ -28,9 +28,8 @@ final class PollSecrets {
     }
 
     private static Stream<String> textsOf(PollLetter letter) {
-        String street = letter.voter().address().split(",", 2)[0];
-        return Stream.of(
-                letter.code(), letter.code().replace("-", ""), letter.voter().name(), street);
+        String street = letter.address().split(",", 2)[0];
+        return Stream.of(letter.code(), letter.code().replace("-", ""), letter.name(), street);
     }
 
     /** Reads a node's current seeds, to search for them in both stored and hexadecimal form. */

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 import org.tallystick.ballot.contract.model.Question;
-import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
+import org.tallystick.examples.municipality.demo.PollDesk.PollLetter;
 
 /** An open poll with one question: its voters, their choices and an independent tally. Thread-safe. */
 final class ScenarioPoll {

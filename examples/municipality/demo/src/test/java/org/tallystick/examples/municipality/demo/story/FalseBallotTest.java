@@ -27,8 +27,7 @@ import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.relay.VoterCodes;
 import org.tallystick.contract.group.Group;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
-import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
+import org.tallystick.examples.municipality.demo.PollDesk.PollLetter;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -47,8 +46,7 @@ class FalseBallotTest {
             2);
 
     private static PollLetter letter(int number) {
-        return new PollLetter(
-                new ListedVoter(number, "", ""), Registrar.code(Sha256.hash(Bytes.utf8("code " + number))));
+        return new PollLetter("", "", Registrar.code(Sha256.hash(Bytes.utf8("code " + number))));
     }
 
     private static Overview rules() {

@@ -10,8 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
-import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
+import org.tallystick.examples.municipality.demo.PollDesk.PollLetter;
 import org.tallystick.model.Bytes;
 
 class PollSecretsTest {
@@ -20,8 +19,7 @@ class PollSecretsTest {
 
     private final PollSecrets secrets = new PollSecrets(
             List.of("Olga Visser"),
-            List.of(new PollLetter(
-                    new ListedVoter(1, "K. Yilmaz", "Lindelaan 7, 9999 LL Kerfstede"), "k3Fzq-8HwPxa-Ty5mN-Rv2WsG")));
+            List.of(new PollLetter("K. Yilmaz", "Lindelaan 7, 9999 LL Kerfstede", "k3Fzq-8HwPxa-Ty5mN-Rv2WsG")));
 
     @TempDir
     private Path home;

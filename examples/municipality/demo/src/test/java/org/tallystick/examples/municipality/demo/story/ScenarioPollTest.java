@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.ballot.contract.model.Question;
+import org.tallystick.examples.municipality.demo.PollDesk.PollLetter;
 import org.tallystick.examples.municipality.demo.story.Electorate.Elector;
-import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
-import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
 
 class ScenarioPollTest {
     private static final int VOTERS = 11;
@@ -18,7 +17,7 @@ class ScenarioPollTest {
             "id",
             new Question("Which?", List.of("a", "b", "c", "d"), 2, 3, false),
             IntStream.range(0, VOTERS + 2)
-                    .mapToObj(number -> new PollLetter(new ListedVoter(number + 1, "", ""), "code " + number))
+                    .mapToObj(number -> new PollLetter("", "", "code " + number))
                     .toList(),
             VOTERS);
 
