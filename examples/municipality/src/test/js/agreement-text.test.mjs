@@ -155,14 +155,14 @@ test('a few fields make whole terms', async () => {
   const { terms } = await read({});
   assert.deepEqual([terms.firstDay, terms.lastDay, terms.rates], ['2027-12-01', '2028-11-30', ['100']]);
   assert.equal(terms.clientMandates.budgetHolder, 5_000_000);
-  assert.deepEqual((await read({ ratePrice0: '€ 0,20' })).terms.rates, ['0.2']);
+  assert.deepEqual((await read({ ratePrice0: '0,20' })).terms.rates, ['0.2']);
 });
 
 test('each wrong field gets its own reason', async () => {
   const typed = {
     title: ' ',
-    ratePrice0: '85,125',
-    maximum: '50.000,00',
+    ratePrice0: '0',
+    maximum: '-1',
     lastDay: '2047-12-01',
     indexPercent: '26',
     noticeDays: '-1',
@@ -172,8 +172,8 @@ test('each wrong field gets its own reason', async () => {
   const faults = await read(typed).catch((error) => error.errors);
   assert.deepEqual(Object.fromEntries(faults.map(({ reason, values }) => [values.field, reason])), {
     title: 'WordsNeeded',
-    ratePrice0: 'FractionOfCent',
-    maximum: 'NotAnAmount',
+    ratePrice0: 'AmountOutside',
+    maximum: 'AmountOutside',
     lastDay: 'WrongDates',
     indexPercent: 'NotAPercentage',
     noticeDays: 'NumberOutside',

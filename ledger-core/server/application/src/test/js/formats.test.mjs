@@ -10,24 +10,10 @@ import {
   formatMoney,
   formatSecond,
   formatsIn,
-  parseCents,
   parseMoment,
   startOfDay,
 } from '#kit/formats.js';
 import { settings } from '#kit/state.js';
-
-test('money is read exactly, with a point or a comma', () => {
-  assert.deepEqual(
-    ['0', '12', '12,5', ' 1.15 ', '999999999999.99'].map(parseCents),
-    [0, 1200, 1250, 115, 99999999999999],
-  );
-});
-
-test('what could mean another amount is rejected', () => {
-  for (const typed of ['', '1.250', '1,250.00', '-1', '1e3', '0x10', '12,', '1 250']) {
-    assert.throws(() => parseCents(typed), { reason: 'BadAmount' }, typed);
-  }
-});
 
 test('a time that has no date is shown as the ledger has it, and stops no screen', () => {
   assert.equal(formatSecond('9223372036854775807'), '9223372036854775807 ms');

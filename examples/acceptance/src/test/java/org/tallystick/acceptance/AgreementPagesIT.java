@@ -63,12 +63,12 @@ class AgreementPagesIT extends TownBrowser {
         read(desk, "Start from:");
         desk.fill("[name=ratePrice0]", "85.125");
         desk.press("[name=ratePrice0]", "Enter");
-        look(desk, "No fractions of a cent", "agreement-form");
+        look(desk, "This number can be read in two ways", "agreement-form");
         desk.selectOption("[name=other]", supplier.id());
         desk.fill("[name=title]", "Advice on housing <b>2</b>");
         desk.fill("[name=rateName0]", "Policy adviser");
         desk.fill("[name=ratePrice0]", "85.50");
-        desk.fill("[name=maximum]", "50000");
+        desk.fill("[name=maximum]", "50,000");
         desk.press("[name=maximum]", "Enter");
         look(desk, "per hour: €85.50", "agreement-preview");
         press(desk, "Propose this text");

@@ -177,6 +177,7 @@ class TownAuditIT extends TownBrowser {
     void theOfficerSeesUseActivationsAndAForecast(String spoken) throws IOException {
         speak(spoken);
         Page page = officer(0);
+        go(page, "office/schemes");
         look(page, "Use by week|Gebruik per week", "figures-first");
         go(page, "office/figures?scheme=" + scheme.name());
         read(page, "Granted: 2. On a phone: 1.|Toegekend: 2. Op een telefoon: 1.");

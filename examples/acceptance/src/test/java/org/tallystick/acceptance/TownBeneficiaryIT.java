@@ -124,6 +124,10 @@ class TownBeneficiaryIT extends TownBrowser {
         look(office, "The program advises|Het programma adviseert", "inbox");
         request.locator("button.primary").click();
         read(office, "Waits for a second officer|Wacht op een tweede medewerker");
+        press(office, "Waits for a second officer.*|Wacht op een tweede medewerker.*");
+        office.waitForSelector(".order-items canvas");
+        look(office, "Sam Jansen", "claim-order");
+        assertThat(office.innerText("main")).doesNotContainPattern("[0-9a-f]{16}");
         assertThat(approveLatest().failed()).isZero();
     }
 

@@ -221,11 +221,17 @@ abstract class TownBrowser extends InBrowser {
         throw new AssertionError("the keyboard does not reach " + target);
     }
 
-    /** Presses links, buttons and summaries in turn; each label is a pattern for the whole text. Waits for a link's screen. */
+    /** Presses links, buttons and summaries in turn; each label is a pattern for the whole text. Waits for a link's screen.
+     * Opens the navigation's menu for a tab that is in it. */
     void press(Page page, String... labels) {
         for (String label : labels) {
-            Locator target = first(page.locator("a, button:not([aria-disabled]), summary")
-                    .filter(new Locator.FilterOptions().setHasText(Pattern.compile("^" + text(label) + "$"))));
+            Locator.FilterOptions labelled =
+                    new Locator.FilterOptions().setHasText(Pattern.compile("^" + text(label) + "$"));
+            if (page.locator("nav details:not([open]) a").filter(labelled).count() > 0) {
+                operate(page.locator("nav summary"), "Enter");
+            }
+            Locator target = first(
+                    page.locator("a, button:not([aria-disabled]), summary").filter(labelled));
             ElementHandle title = target.getAttribute("href") == null ? null : page.querySelector("h1");
             operate(target, "Enter");
             if (title != null) {

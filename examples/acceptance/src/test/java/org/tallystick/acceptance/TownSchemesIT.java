@@ -1,5 +1,7 @@
 package org.tallystick.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.util.List;
@@ -15,9 +17,16 @@ class TownSchemesIT extends TownBrowser {
     void anOfficerStartsRaisesStopsAndEndsASchemeWithAColleague(String spoken) throws IOException {
         speak(spoken);
         look(open(""), "Use my credit|Mijn tegoed gebruiken", "welcome");
+        look(visitor(language, width(), town.uri() + "/app/privacy.html"), "Privacy statement", "privacy");
         Page office = officer(0);
-        press(office, "New scheme|Nieuwe regeling");
+        press(office, "Schemes|Regelingen", "New scheme|Nieuwe regeling");
         type(office, "title", "Winterjas " + spoken);
+        type(office, "amount", text("75.500|75,500"));
+        press(office, "Ask for approval|Vraag goedkeuring");
+        look(office, "can be read in two ways|op twee manieren te lezen", "error-summary");
+        assertThat(office.locator(".error-summary:focus a").count()).isOne();
+        operate(office.locator(".error-summary a"), "Enter");
+        assertThat(office.locator("[name=amount][aria-invalid]:focus").count()).isOne();
         type(office, "amount", "75,50");
         tick(office, "CLOTHES");
         look(office, "€75.50 for clothes|€ 75,50 voor kleding", "scheme-new");
@@ -25,15 +34,17 @@ class TownSchemesIT extends TownBrowser {
         office.waitForSelector("[role=alert] .note.warn");
 
         Page colleague = officer(1);
-        go(colleague, "office/approvals");
-        press(colleague, "Start a scheme|Regeling starten");
+        operate(colleague.locator("nav summary"), "Enter");
+        look(colleague, "Your work|Uw werk", "work-list");
+        go(colleague, "office");
+        press(colleague, "To approve: Start a scheme|Goed te keuren: Regeling starten");
         look(colleague, "€75.50 for clothes|€ 75,50 voor kleding", "scheme-order");
         approveLatest();
-        go(office, "office");
+        go(office, "office/schemes");
         look(office, "Winterjas " + spoken, "schemes");
         operate(office.locator("a[href*='scheme?'][href*=winterjas-" + spoken + "]"), "Enter");
 
-        type(office, "budget", "60000");
+        type(office, "budget", text("60,000|€ 60.000"));
         press(office, "Ask for approval|Vraag goedkeuring");
         office.waitForSelector("[role=alert] .note.warn");
         approveLatest();

@@ -110,7 +110,11 @@ public final class Organisation {
      * {@code NotAllowed}.
      */
     public Party partyOf(Request request) {
-        AccountId caller = request.caller();
+        return partyOf(request.caller());
+    }
+
+    /** As {@link #partyOf(Request)}, for a key. */
+    public Party partyOf(AccountId caller) {
         if (kit.personOf(caller).isPresent()) {
             // The access rule may have accepted a supplier whose key has since been enrolled.
             Operation.require(supplierWith(caller).isEmpty() || STAFF.accepts(kit, caller), "NotAllowed");

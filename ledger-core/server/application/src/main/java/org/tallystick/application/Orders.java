@@ -195,6 +195,9 @@ public interface Orders {
     /** Returns the orders of all kinds that a second person has yet to approve. Needs no database. */
     List<Summary> awaitingApproval();
 
+    /** Whether the {@link OrderKind#approverCheck} of an order's kind accepts a person. */
+    boolean passesApproverCheck(Summary order, Hash person);
+
     /** Returns the signed, unfinished orders of a kind. Needs no database. */
     List<Content> open(OrderKind kind);
 }

@@ -76,6 +76,7 @@ public final class WorkQueue {
                 .filter(order ->
                         !order.preparer().orElseThrow().staff().person().equals(person.get()))
                 .filter(order -> kit.hasRole(key, order.office().approverRole()))
+                .filter(order -> kit.orders().passesApproverCheck(order, person.get()))
                 .map(WorkQueue::approvalOf)
                 .toList();
     }

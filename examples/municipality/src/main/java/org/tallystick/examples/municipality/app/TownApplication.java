@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality.app;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -9,6 +10,7 @@ import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.anchor.contract.Notary;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.Access;
+import org.tallystick.application.Branding;
 import org.tallystick.application.Definition;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
@@ -164,6 +166,7 @@ public final class TownApplication extends Application {
         return Stream.of(
                         List.of(TownSubject.OPTION, TrialPlace.OPTION, CertificatesPart.KEYS, NotaryPart.AUTHORITIES),
                         TownSettings.OPTIONS,
+                        Branding.OPTIONS,
                         TownMandate.OPTIONS,
                         List.of(TrialLetterbox.OPTION),
                         BooksPart.OPTIONS,
@@ -215,6 +218,7 @@ public final class TownApplication extends Application {
         TownReadRights.install(subjects, isOperator, application);
         ResidentSignIn.install(application);
         application.files(Pages.beside(Town.class.getResource("pages/app.js")));
+        application.files(Branding.files(setup.values(), Map.of(kit.responsible(), settings.name())));
         VotePart.serveProtocol(application);
         boolean isTrial = setup.values().text("sign-in.provider").equals("made-up");
         TrialLetterbox.install(application, isTrial);

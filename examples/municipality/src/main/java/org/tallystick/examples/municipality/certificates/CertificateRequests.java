@@ -13,6 +13,7 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
+import org.tallystick.application.PendingTask;
 import org.tallystick.application.Request;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.WriteRequest;
@@ -90,6 +91,13 @@ record CertificateRequests(
                 .limit(CertificateOperations.MAX_WAITING)
                 .map(CertificateRequests::viewOf)
                 .toList();
+    }
+
+    List<PendingTask> pendingTasks() {
+        return PendingTask.ofAll(
+                "CertificateRequests",
+                "desk/",
+                waiting().stream().map(Version::at).toList());
     }
 
     private static WaitingRequest viewOf(Version<CertificateRequest> version) {

@@ -119,6 +119,7 @@ public final class CertificatesPart {
         application.write(RenewCertificate.class, REQUESTERS, issuing::renew);
         application.read(ListCertificateRequests.class, Town.CERTIFICATE_OFFICERS, (query, request) -> requests.list());
         application.write(AnswerCertificateRequest.class, Town.CERTIFICATE_OFFICERS, requests::answer);
+        application.pendingTasks(Town.CERTIFICATE_OFFICERS, key -> requests.pendingTasks());
         application.act(TurnDownCertificateRequests.class, Town.CERTIFICATE_OFFICERS, requests::turnDown);
         application.write(IssueCertificates.class, Town.CERTIFICATE_OFFICERS, issuing::onPaper);
     }

@@ -13,6 +13,7 @@ public final class OverviewPart {
     public static void install(Organisation organisation, Definition application) {
         Overviews overviews = new Overviews(organisation, new Agreements(organisation));
         application.index("ledger_approvals_orders", "state", "office_scope");
+        application.pendingTasks(Organisation.APPROVERS, overviews::pendingTasks);
         application.read(
                 ShowOverview.class,
                 organisation.staffOrSuppliers(),

@@ -3,10 +3,13 @@ package org.tallystick.examples.municipality.overview;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.application.Orders.Content;
+import org.tallystick.application.PendingTask;
 import org.tallystick.application.Request;
 import org.tallystick.contract.Call;
 import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
@@ -26,6 +29,7 @@ import org.tallystick.examples.municipality.overview.OverviewOperations.Overview
 import org.tallystick.examples.municipality.overview.OverviewOperations.StartingStep;
 import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingChore;
 import org.tallystick.examples.municipality.statements.WaitingWork;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
@@ -34,17 +38,47 @@ import org.tallystick.model.Hash;
  */
 record Overviews(Organisation organisation, Agreements agreements) {
     Overview of(Request request, Optional<Integer> chosen) {
-        Viewer viewer = Viewer.of(organisation, request);
+        Viewer viewer = Viewer.of(organisation, request.caller());
         LocalDate today = organisation.today();
         Portfolio portfolio = Portfolio.read(organisation, agreements, viewer.party());
         List<Integer> years = portfolio.years(today);
         int year = chosen.filter(years::contains).orElse(today.getYear());
         BookProgress books = organisation.kit().query(new BooksOf(viewer.party()));
         List<Content> orders = viewer.isBudgetHolder() ? PendingOfficeTasks.openOrders(organisation) : List.of();
-        List<WaitingChore> waiting = Stream.of(
-                        new PendingWorkTasks(portfolio, today).of(new WaitingWork(organisation).of(request)),
+        return new Overview(
+                today,
+                year,
+                years,
+                organisation.kit().query(new YearBudgetOf(viewer.party(), year)),
+                portfolio.figures(today, year),
+                chores(request.caller(), viewer, portfolio, orders),
+                viewer.keepsBooks() ? (int) (books.last() - books.handled()) : 0,
+                nextStep(viewer, portfolio, orders));
+    }
+
+    /** One task for each kind, for the work queue, which has the approvals itself. The overview links to each item. */
+    List<PendingTask> pendingTasks(AccountId key) {
+        Viewer viewer = Viewer.of(organisation, key);
+        Portfolio portfolio = Portfolio.read(organisation, agreements, viewer.party());
+        List<Content> orders = viewer.isBudgetHolder() ? PendingOfficeTasks.openOrders(organisation) : List.of();
+        Map<ChoreKind, Integer> counts = new EnumMap<>(ChoreKind.class);
+        chores(key, viewer, portfolio, orders)
+                .forEach(chore -> counts.merge(chore.kind(), chore.count(), Integer::sum));
+        counts.remove(ChoreKind.APPROVE_ORDER);
+        return counts.entrySet().stream()
+                .flatMap(kind ->
+                        PendingTask.ofCount(kind.getKey().name(), "contracts/", kind.getValue(), Optional.empty())
+                                .stream())
+                .toList();
+    }
+
+    private List<WaitingChore> chores(AccountId key, Viewer viewer, Portfolio portfolio, List<Content> orders) {
+        return Stream.of(
+                        new PendingWorkTasks(portfolio, organisation.today()).of(new WaitingWork(organisation).of(key)),
                         new PendingOfficeTasks(organisation, agreements, viewer, portfolio).all(orders),
-                        viewer.keepsBooks() ? tasksOf(books) : List.<WaitingChore>of())
+                        viewer.keepsBooks()
+                                ? tasksOf(organisation.kit().query(new BooksOf(viewer.party())))
+                                : List.<WaitingChore>of())
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(WaitingChore::kind)
                         .thenComparing(task -> task.day().orElse(LocalDate.MAX))
@@ -52,15 +86,6 @@ record Overviews(Organisation organisation, Agreements agreements) {
                         .thenComparing(
                                 task -> task.period().map(YearMonth::toString).orElse("")))
                 .toList();
-        return new Overview(
-                today,
-                year,
-                years,
-                organisation.kit().query(new YearBudgetOf(viewer.party(), year)),
-                portfolio.figures(today, year),
-                waiting,
-                viewer.keepsBooks() ? (int) (books.last() - books.handled()) : 0,
-                nextStep(viewer, portfolio, orders));
     }
 
     private List<WaitingChore> tasksOf(BookProgress books) {

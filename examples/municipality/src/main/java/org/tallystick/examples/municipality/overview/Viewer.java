@@ -2,7 +2,6 @@ package org.tallystick.examples.municipality.overview;
 
 import java.util.Optional;
 import org.tallystick.application.Kit;
-import org.tallystick.application.Request;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.model.AccountId;
@@ -14,11 +13,14 @@ import org.tallystick.model.Hash;
  * @param person empty for an external supplier
  */
 record Viewer(Party party, Optional<Hash> person, boolean isBudgetHolder, boolean isManager) {
-    static Viewer of(Organisation organisation, Request request) {
+    static Viewer of(Organisation organisation, AccountId key) {
         Kit kit = organisation.kit();
-        AccountId key = request.caller();
+        if (key.equals(kit.service())) { // the work queue asks what waits for any budget holder
+            return new Viewer(
+                    organisation.party(), Optional.empty(), /* isBudgetHolder= */ true, /* isManager= */ false);
+        }
         return new Viewer(
-                organisation.partyOf(request),
+                organisation.partyOf(key),
                 kit.personOf(key),
                 kit.hasRole(key, Organisation.BUDGET_HOLDER),
                 kit.hasRole(key, Organisation.MANAGER));

@@ -65,6 +65,7 @@ public final class PayoutsPart {
         }
         application.index(OwedMoney.TABLE, "owed");
         application.index(OwedMoney.TABLE, "debt");
+        application.pendingTasks(Town.OFFICERS, key -> new PendingPayoutTasks(town, periods, settlements).all());
         application.read(ListOwed.class, Town.OFFICERS, (list, request) -> periods.owed());
         application.write(PreparePeriod.class, Town.OFFICERS, periods::prepare);
         application.write(DownloadPaymentFile.class, Town.OFFICERS, new PaymentFiles(town)::download);

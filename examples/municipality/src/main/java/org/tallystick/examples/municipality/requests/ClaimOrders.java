@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers;
@@ -18,6 +19,7 @@ import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Step;
+import org.tallystick.application.PendingTask;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contracts.entitlement.PaymentRecords.ApproveClaim;
 import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
@@ -124,6 +126,16 @@ final class ClaimOrders {
                 .toList();
     }
 
+    List<PendingTask> pendingTasks() {
+        Set<Bill> ordered = openOrders().keySet();
+        List<Instant> times = open().filter(
+                        claim -> !ordered.contains(claim.value().bill()))
+                .filter(claim -> isWaiting(claim.value().bill(), Map.of()))
+                .map(Version::at)
+                .toList();
+        return PendingTask.ofAll("CostClaims", "office/inbox", times);
+    }
+
     /** Removes requests from the inbox index that were withdrawn, or entered but never signed. */
     void closeSettled(Clerk clerk) {
         Map<Bill, Hash> orders = openOrders();
@@ -189,26 +201,29 @@ final class ClaimOrders {
         order.calls(EnterBill.class)
                 .forEach(call -> notes.add(
                         Note.warning("EnteredBill", "cents", call.amount().units())));
-        order.calls(ApproveClaim.class)
-                .forEach(call -> notes.add(
-                        Note.of("ApprovedClaim", "cents", call.amount().units())));
-        billsOf(order)
-                .flatMap(bill -> claims.find(bill).stream())
-                .map(Version::value)
-                .forEach(claim -> {
-                    String name = claims.nameOf(claim.bill().right());
-                    notes.add(Note.of(
-                            "ClaimFor",
-                            "name",
-                            name,
-                            "date",
-                            claim.terms().date(),
-                            "cents",
-                            claim.terms().cents()));
-                    if (!claim.advice().isInFavour()) {
-                        notes.add(Note.warning("AgainstAdvice", "name", name));
-                    }
-                });
+        billsOf(order).flatMap(bill -> claims.find(bill).stream()).forEach(version -> {
+            CostClaim claim = version.value();
+            String name = claims.nameOf(claim.bill().right());
+            notes.add(Note.of(
+                    "ClaimFor",
+                    "name",
+                    name,
+                    "expense",
+                    claim.terms().expense(),
+                    "date",
+                    claim.terms().date(),
+                    "cents",
+                    claim.terms().cents(),
+                    "reason",
+                    claim.ruling().map(Ruling::reason).orElse(""),
+                    "bill",
+                    claims.view(version, Optional.empty()).hasPhoto()
+                            ? version.id().toHex()
+                            : ""));
+            if (!claim.advice().isInFavour()) {
+                notes.add(Note.warning("AgainstAdvice", "name", name));
+            }
+        });
         return notes;
     }
 }

@@ -1,13 +1,16 @@
 package org.tallystick.examples.municipality.requests;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
+import org.tallystick.application.PendingTask;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.examples.municipality.Household;
@@ -72,6 +75,21 @@ record Questions(Town town) {
                 .flatMap(
                         isComplaint -> town.dossiers().lookup(Inquiry.BY_OPEN, isComplaint, 0, max).versions().stream())
                 .map(question -> view(question, true))
+                .toList();
+    }
+
+    List<PendingTask> pendingTasks() {
+        return Stream.of(true, false)
+                .flatMap(
+                        isComplaint -> PendingTask.ofAll(
+                                isComplaint ? "Complaints" : "Questions", "office/inbox", openSince(isComplaint))
+                                .stream())
+                .toList();
+    }
+
+    private List<Instant> openSince(boolean isComplaint) {
+        return town.dossiers().lookup(Inquiry.BY_OPEN, isComplaint, 0, Dossiers.MAX_PAGE).versions().stream()
+                .map(question -> question.value().at())
                 .toList();
     }
 

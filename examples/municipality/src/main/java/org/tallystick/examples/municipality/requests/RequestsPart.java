@@ -69,6 +69,8 @@ public final class RequestsPart {
         application.act(Complain.class, parents, complaints::complain);
         application.act(EnterComplaint.class, Town.OFFICERS, complaints::enter);
         application.write(CloseComplaint.class, Town.OFFICERS, closing::close);
+        application.pendingTasks(Town.OFFICERS, key -> orders.pendingTasks());
+        application.pendingTasks(Town.OFFICERS, key -> questions.pendingTasks());
         application.read(
                 ShowInbox.class,
                 Town.OFFICERS,

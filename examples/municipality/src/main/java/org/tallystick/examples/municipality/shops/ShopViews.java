@@ -1,13 +1,18 @@
 package org.tallystick.examples.municipality.shops;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Stage;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
+import org.tallystick.application.PendingTask;
 import org.tallystick.application.Request;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admission;
 import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
@@ -98,13 +103,32 @@ record ShopViews(Town town, ShopOrders orders) {
     }
 
     List<ListedShop> waiting() {
-        Stream<Version<Business>> joining = town.schemes().running().stream()
+        return listed(Stream.concat(ShopRegister.registrations(town).stream(), joining())
+                .toList());
+    }
+
+    List<PendingTask> pendingTasks() {
+        Set<Hash> ordered = orders.kinds().stream()
+                .flatMap(kind -> town.kit().orders().open(kind).stream())
+                .flatMap(order -> order.adoptions(Business.class).stream())
+                .map(adoption -> adoption.after().id())
+                .collect(Collectors.toSet());
+        List<Instant> registered = ShopRegister.registrations(town).stream()
+                .filter(shop -> !ordered.contains(shop.id()))
+                .map(Version::at)
+                .toList();
+        List<PendingTask> tasks = new ArrayList<>(PendingTask.ofAll("ShopRegistrations", "office/shops", registered));
+        tasks.addAll(PendingTask.ofCount(
+                "ShopsJoining", "office/shops", (int) joining().count(), Optional.empty()));
+        return tasks;
+    }
+
+    private Stream<Version<Business>> joining() {
+        return town.schemes().running().stream()
                 .flatMap(view -> shopsWhere("wish = 'JOIN' and not admitted", view.scheme())
                         .filter(shop ->
                                 view.offer().trades().contains(shop.value().trade())))
                 .distinct();
-        return listed(Stream.concat(ShopRegister.registrations(town).stream(), joining)
-                .toList());
     }
 
     List<SchemePlaces> places() {

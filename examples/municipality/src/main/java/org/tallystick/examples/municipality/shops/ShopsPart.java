@@ -46,6 +46,7 @@ public final class ShopsPart {
         application.read(MyShop.class, EVERY_KEY, (query, request) -> views.of(request.caller()));
         application.read(ListPlaces.class, town.beneficiaries().or(Access.ANYONE), (query, request) -> views.places());
         application.act(RegisterShop.class, EVERY_KEY, registrations::register);
+        application.pendingTasks(Town.OFFICERS, key -> views.pendingTasks());
         application.write(InviteShop.class, Town.OFFICERS, (wish, request) -> registrations.invite(request));
         application.act(TurnDownShops.class, Town.OFFICERS, registrations::turnDown);
         application.write(EraseRegistration.class, Town.OFFICERS, orders::erase);

@@ -55,7 +55,7 @@ record PeriodViews(Organisation organisation, WorkRows rows) {
                         .toList(),
                 sums.stream().filter(sum -> isAsked.test(sum.agreement())).toList(),
                 new WaitingWork(organisation, rows)
-                        .of(request).stream()
+                        .of(request.caller()).stream()
                                 .filter(task -> isAsked.test(task.agreement()))
                                 .toList());
     }
@@ -103,7 +103,7 @@ record PeriodViews(Organisation organisation, WorkRows rows) {
     }
 
     WorkPeriodView period(ShowWorkPeriod asked, Request request) {
-        WorkSigner signer = WorkSigner.of(organisation, request);
+        WorkSigner signer = WorkSigner.of(organisation, request.caller());
         Party party = signer.party();
         int version = versionOf(party, asked.agreement()).orElseThrow(() -> Operation.rejection("NoAgreement"));
         Agreed agreed = rows.agreements().get(asked.agreement(), version);

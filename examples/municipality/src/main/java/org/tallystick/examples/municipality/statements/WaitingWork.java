@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.application.Request;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
@@ -18,6 +17,7 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.statements.WorkRows.StatedWork;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkDuty;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkTask;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** Finds the work statements awaiting a person's action, without reading their lines. Thread-safe; methods block. */
@@ -45,8 +45,8 @@ public final class WaitingWork {
      * Lists the work statements that the caller can sign or must correct, by agreement and period. Omits those prepared by the
      * caller or exceeding the caller's mandate. Those due for tacit acceptance come first.
      */
-    public List<WorkTask> of(Request request) {
-        WorkSigner signer = WorkSigner.of(organisation, request);
+    public List<WorkTask> of(AccountId caller) {
+        WorkSigner signer = WorkSigner.of(organisation, caller);
         String party = signer.party().name();
         Map<Hash, AgreementTerms> terms = new HashMap<>();
         Map<Group, List<WorkRow>> groups = new LinkedHashMap<>();

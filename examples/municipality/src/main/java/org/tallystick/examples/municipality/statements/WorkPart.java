@@ -51,8 +51,9 @@ public final class WorkPart {
         application.read(
                 CountWork.class,
                 readers,
-                (count, request) ->
-                        waiting.of(request).stream().mapToInt(WorkTask::count).sum());
+                (count, request) -> waiting.of(request.caller()).stream()
+                        .mapToInt(WorkTask::count)
+                        .sum());
         application.read(ShowWorkPeriod.class, readers, views::period);
         application.read(
                 ShowWorkForm.class,

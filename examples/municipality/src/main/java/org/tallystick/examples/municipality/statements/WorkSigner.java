@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Kit;
-import org.tallystick.application.Request;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.SigningLimits;
@@ -22,11 +21,13 @@ import org.tallystick.model.Hash;
  * @param person the pseudonym; for an external supplier, the hash of its key
  */
 record WorkSigner(Party party, Hash person, boolean isBudgetHolder, boolean isManager) {
-    static WorkSigner of(Organisation organisation, Request request) {
+    static WorkSigner of(Organisation organisation, AccountId key) {
         Kit kit = organisation.kit();
-        AccountId key = request.caller();
+        if (key.equals(kit.service())) { // the work queue asks what waits for any budget holder
+            return new WorkSigner(organisation.party(), key.hash(), /* isBudgetHolder= */ true, /* isManager= */ false);
+        }
         return new WorkSigner(
-                organisation.partyOf(request),
+                organisation.partyOf(key),
                 kit.personOf(key).orElse(key.hash()),
                 kit.hasRole(key, Organisation.BUDGET_HOLDER),
                 kit.hasRole(key, Organisation.MANAGER));

@@ -1,8 +1,10 @@
 package org.tallystick.examples.municipality.till;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Operation;
+import org.tallystick.application.PendingTask;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.Cancel;
@@ -26,6 +28,12 @@ record PaymentReview(Town town) {
                 .map(id ->
                         new HeldPayment(atShop(id), before(paymentOf(id).sale()).map(this::atShop)))
                 .toList();
+    }
+
+    List<PendingTask> pendingTasks() {
+        List<Instant> times =
+                held().stream().map(payment -> payment.held().sale().at()).toList();
+        return PendingTask.ofAll("HeldPayments", "office/held", times);
     }
 
     private Optional<PaymentId> before(Sale sale) {

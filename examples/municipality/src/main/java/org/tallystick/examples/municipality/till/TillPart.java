@@ -49,6 +49,7 @@ public final class TillPart {
         application.read(ListMovements.class, shops, (wish, request) -> movements.list(request.caller(), wish));
 
         PaymentReview review = new PaymentReview(town);
+        application.pendingTasks(Town.OFFICERS, key -> review.pendingTasks());
         application.read(HeldPayments.class, Town.OFFICERS, (wish, request) -> review.held());
         application.write(ReviewPayment.class, Town.OFFICERS, review::review);
     }

@@ -1,4 +1,5 @@
 // The entry point of the town's web UI. Each role's modules are loaded lazily.
+import './common/error-fields.js';
 import { t } from './common/texts.js';
 import { loadTown, town } from './common/town.js';
 import { trialBar } from './common/trial.js';

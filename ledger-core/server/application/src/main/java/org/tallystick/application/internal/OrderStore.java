@@ -14,6 +14,8 @@ import org.tallystick.contract.approvals.ApprovalsContract.Order;
 import org.tallystick.contract.approvals.ApprovalsContract.OrderOf;
 import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.Signatory;
+import org.tallystick.contract.store.Content;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -113,6 +115,19 @@ final class OrderStore implements Orders {
                 .flatMap(id -> summary(id).stream())
                 .filter(summary -> summary.state() == Standing.PREPARED)
                 .toList();
+    }
+
+    @Override
+    public boolean passesApproverCheck(Summary order, Hash person) {
+        try {
+            kit.orderKind(order.kind())
+                    .ifPresent(kind -> find(order.order())
+                            .ifPresent(
+                                    content -> kind.approverCheck().accept(content, kit.staff(organisation, person))));
+            return true;
+        } catch (OperationRejectedException conflictOfInterest) {
+            return false;
+        }
     }
 
     @Override

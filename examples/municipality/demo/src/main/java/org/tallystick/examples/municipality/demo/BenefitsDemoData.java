@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +27,7 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.CodeStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnRight;
+import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
 import org.tallystick.examples.municipality.demo.DemoPeople.DemoFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
@@ -72,24 +72,24 @@ public final class BenefitsDemoData {
     }
 
     /** Generates any missing history, and returns a URL for each role. */
-    public Map<String, String> seed() throws IOException {
+    public List<RoleLink> seed() throws IOException {
         Path mark = town.directory().resolve(SEEDED_MARKER);
         if (!Files.exists(mark)) {
             generateHistory();
             Files.createFile(mark);
         }
         String pages = town.uri() + "/app/#/";
-        Map<String, String> addresses = new LinkedHashMap<>();
-        addresses.put("Officer", pages + "office");
-        addresses.put(
-                "Parent",
-                pages + "holder"
-                        + unusedLetter().map(code -> "?code=" + code.text()).orElse(""));
-        addresses.put("Shop", pages + "till?code=" + shopCode(0).text());
-        addresses.put("Pool", pages + "till?code=" + shopCode(1).text());
-        addresses.put("Auditor", town.auditorUri() + "/app/#/audit");
-        addresses.put("Ledger", town.auditorUri() + "/");
-        return addresses;
+        String letter = unusedLetter().map(code -> "?code=" + code.text()).orElse("");
+        return List.of(
+                new RoleLink("Officer", pages + "office", "Sign in, and work through the list."),
+                new RoleLink(
+                        "Parent",
+                        pages + "holder" + letter,
+                        "An unused letter, which works in one browser. Press Pay."),
+                new RoleLink("Shop", pages + "till?code=" + shopCode(0).text(), "Type the parent's eight digits."),
+                new RoleLink("Pool", pages + "till?code=" + shopCode(1).text(), "Accept a city pass."),
+                new RoleLink("Auditor", town.auditorUri() + "/app/#/audit", "Trace a total to its signatures."),
+                new RoleLink("Ledger", town.auditorUri() + "/", "The block explorer shares the auditor's sign-in."));
     }
 
     private void generateHistory() {

@@ -107,6 +107,7 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
                     .isEmpty()) {
                 settings.put("application.mail.folder", "../" + MAIL_FOLDER);
             }
+            settings.putAll(DemoBranding.install(topology, member, home));
         } else {
             settings.put("projection", "false");
         }

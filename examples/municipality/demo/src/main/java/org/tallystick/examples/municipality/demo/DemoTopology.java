@@ -128,6 +128,11 @@ public record DemoTopology(List<DemoMember> members) {
                     .toList();
         }
 
+        /** Returns its name among the organisations. The auditor's {@link #name} is that of the town that it audits. */
+        public String displayName() {
+            return id.equals(DemoTown.AUDITOR) ? "Rekenkamer " + name : name;
+        }
+
         /** Whether its node runs the application. */
         public boolean hasApplication() {
             return !subjects.isEmpty();

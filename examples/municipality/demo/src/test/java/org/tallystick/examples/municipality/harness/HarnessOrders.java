@@ -26,6 +26,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.RejectOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.Signatory;
 import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.contract.store.Content;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -112,6 +113,12 @@ record HarnessOrders(TownHarnessLedger ledger, HarnessDossiers dossiers, Map<Has
 
     private static SignedBy signedBy(Signatory signatory) {
         return new SignedBy(new Staff(signatory.person(), ""), signatory.at());
+    }
+
+    /** The harness does not know the kinds, so it applies no check. */
+    @Override
+    public boolean passesApproverCheck(Summary order, Hash person) {
+        return true;
     }
 
     @Override

@@ -8,12 +8,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.Kit;
 import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.PendingTask;
 import org.tallystick.examples.municipality.HarnessOrganisation;
 import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
+import org.tallystick.examples.municipality.agreements.Agreements;
 import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.invoices.HarnessDeal;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
@@ -48,6 +51,16 @@ class OverviewsTest {
         client.approve(order);
         assertThat(nextStep(client, holder)).map(NextStep::step).contains(StartingStep.SIGN);
 
+        assertThat(supplier.organisation().kit().workQueue().tasksOf(supplier.budgetHolder(0)))
+                .extracting(PendingTask::kind)
+                .contains(ChoreKind.SIGN_TERMS.name());
+        Kit kit = supplier.organisation().kit();
+        assertThat(kit.workQueue().tasksOf(kit.service())).isEmpty();
+        assertThat(new Overviews(supplier.organisation(), new Agreements(supplier.organisation()))
+                        .pendingTasks(kit.service()))
+                .extracting(PendingTask::kind)
+                .contains(ChoreKind.SIGN_TERMS.name());
+
         supplier.carryOut(HarnessTerms.signing(offer));
         assertThat(nextStep(client, holder)).contains(new NextStep(StartingStep.STATE, false, Optional.empty()));
         assertThat(nextStep(supplier, supplier.teamLead()))
@@ -66,7 +79,7 @@ class OverviewsTest {
         Path texts = Path.of("../src/main/resources/org/tallystick/examples/municipality/pages/overview/en.js");
         String english = Files.readString(texts);
 
-        assertThat(ChoreKind.values()).allMatch(kind -> english.contains("'chore." + kind + "'"));
+        assertThat(ChoreKind.values()).allMatch(kind -> english.contains("'task." + kind + "'"));
     }
 
     @Test

@@ -9,6 +9,7 @@ import {
   disclosure,
   el,
   explain,
+  form,
   inputField,
   link,
   linkButton,
@@ -20,7 +21,6 @@ import {
   row,
   wordsFor,
 } from '../kit/kit.js';
-import { formWithFaults } from '../parties/fields.js';
 import { nameOf } from './articles.js';
 import { checkedText } from './contract-text.js';
 import { act, isOutsider, nextStep } from './next-step.js';
@@ -147,12 +147,8 @@ function noticeForm(view) {
     inputField(t('form.lastDay'), 'lastDay', { type: 'date', value: earliest, min: earliest }),
     confirmation(t('notice.sure')),
   ];
-  return formWithFaults(
-    fields,
-    { EndsSooner: 'lastDay' },
-    {
-      label: t('notice.give'),
-      run: ({ lastDay }) => act(view, 'EndAgreement', { lastDay }),
-    },
-  );
+  return form(fields, {
+    label: t('notice.give'),
+    run: ({ lastDay }) => act(view, 'EndAgreement', { lastDay }),
+  });
 }

@@ -9,6 +9,7 @@ import {
   el,
   fill,
   find,
+  form,
   formatDecimal,
   formatList,
   linkButton,
@@ -23,12 +24,11 @@ import {
   showStep,
   write,
 } from '../kit/kit.js';
-import { formWithFaults } from '../parties/fields.js';
 import { nameOf } from './articles.js';
 import { hashOfTerms, randomHash } from './commitment.js';
 import { checked, checkedText } from './contract-text.js';
 import { allTemplates, templateChoice, templateSaving } from './templates.js';
-import { TERMS_FAULTS, codeFields, termsFields } from './terms-fields.js';
+import { codeFields, termsFields } from './terms-fields.js';
 import { t } from './texts.js';
 import { defaultValues, readTerms, valuesOf } from './typed-terms.js';
 
@@ -66,11 +66,7 @@ export async function drawNewAgreement({ template = '' }) {
   /** @type {Purpose} */
   const purpose = {
     fields: [
-      el(
-        'div.pair.tops.wide',
-        selectField(t('form.side'), 'side', sides, first.side),
-        partyField(t('form.other'), others),
-      ),
+      el('div.pair.wide', selectField(t('form.side'), 'side', sides, first.side), partyField(t('form.other'), others)),
       others.length === 0 && note('warn', t('form.noOthers')),
       termsFields(first, false),
     ],
@@ -172,8 +168,8 @@ function generator(above, purpose, below) {
     showStep(reading, text);
     scrollTo(0, 0);
   };
-  const form = formWithFaults(purpose.fields, TERMS_FAULTS, { label: t('form.read'), run });
-  const filling = el('div', above, el('div.terms-form', card(null, form)), below);
+  const termsForm = form(purpose.fields, { label: t('form.read'), run });
+  const filling = el('div', above, el('div.terms-form', card(null, termsForm)), below);
   return [filling, reading];
 }
 

@@ -42,7 +42,7 @@ function line(values, list, place, remove) {
     `div.price-line.${list}`,
     { role: 'group', 'aria-label': name },
     field('Name', name, { maxlength: 100, placeholder: t(`prices.example.${list}`) }),
-    field('Price', t('prices.price'), { inputmode: 'decimal' }),
+    field('Price', t('prices.price'), { type: 'number', step: 0.01 }),
     list === 'rate' && selectField(t('prices.per'), `rateUnit${place}`, units, values[`rateUnit${place}`]),
     el(
       'button',

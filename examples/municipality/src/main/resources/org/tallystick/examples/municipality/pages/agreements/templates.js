@@ -1,8 +1,19 @@
 // Templates prefill the form: three are built in, and an organisation can save its own.
 /** @import { Child } from '../../parts.js' */
 /** @import { Values } from './typed-terms.js' */
-import { buttons, card, disclosure, el, linkButton, note, pathInRole, row, saveAndRedraw, write } from '../kit/kit.js';
-import { formWithFaults } from '../parties/fields.js';
+import {
+  buttons,
+  card,
+  disclosure,
+  el,
+  form,
+  linkButton,
+  note,
+  pathInRole,
+  row,
+  saveAndRedraw,
+  write,
+} from '../kit/kit.js';
 import { termsField } from './terms-fields.js';
 import { t } from './texts.js';
 import { cleanLine } from './typed-terms.js';
@@ -87,11 +98,7 @@ export function templateSaving({ name, isOwn }, typed) {
   const remove = () =>
     saveAndRedraw('SaveTemplate', { template: { name, values: {} } }, t('template.gone'), pathInRole('new-agreement'));
   const field = termsField({ templateName: isOwn ? name : '' }, 'templateName', t('template.name'), { maxlength: 60 });
-  const saving = formWithFaults(
-    [el('p.soft', t('template.explained')), field],
-    {},
-    { label: t('template.save'), run: save },
-  );
+  const saving = form([el('p.soft', t('template.explained')), field], { label: t('template.save'), run: save });
   return card(
     null,
     disclosure(t('template.saveAs'), saving, isOwn && buttons({ label: t('template.remove'), run: remove })),

@@ -6,24 +6,13 @@ import { withHint } from '../parties/fields.js';
 import { priceLists } from './price-lists.js';
 import { t } from './texts.js';
 
-/** For `formWithFaults`. */
-export const TERMS_FAULTS = {
-  WrongParties: 'other',
-  WrongDates: 'lastDay',
-  WrongPrices: 'maximum',
-  BelowAccepted: 'maximum',
-  WrongVat: 'vatPercent',
-  NoVatNumber: 'vatCategory',
-  NoMandates: 'clientBudgetHolder',
-};
-
 const SIDES = /** @type {const} */ (['client', 'supplier']);
 const VAT_CATEGORIES = /** @type {const} */ (['S', 'E', 'O', 'AE', 'Z']);
-const DECIMAL = { inputmode: 'decimal' };
-const WHOLE = { inputmode: 'numeric' };
+const DECIMAL = { type: 'number', step: 0.01 };
+const WHOLE = { type: 'number' };
 
 /**
- * A field without browser validation, because `readTerms` reports all errors together.
+ * An optional field; `readTerms` decides which fields are needed, and their bounds.
  * @param {Values} values
  * @param {string} name
  * @param {Child} label
@@ -36,7 +25,7 @@ export function termsField(values, name, label, attributes) {
 
 /** @param {...Child} fields */
 function pair(...fields) {
-  return el('div.pair.tops', fields);
+  return el('div.pair', fields);
 }
 
 /**

@@ -95,23 +95,20 @@ class FieldReader {
 
   /** @type {(field: string, min: number, max: number) => number} money, with bounds in cents */
   cents(field, min, max) {
-    const text = this.line(field, true).replace(/^€ ?/, '');
-    this.require(!/^\d+[.,]\d{3,}$/.test(text), field, 'FractionOfCent');
-    const value = parseHundredths(text);
-    this.require(!Number.isNaN(value), field, 'NotAnAmount');
+    const value = parseHundredths(this.line(field, true));
     this.require(value >= min && value <= max, field, 'AmountOutside', { min, max });
     return value;
   }
 
   /** @type {(field: string, max: number) => string} */
   percent(field, max) {
-    const value = parseHundredths(this.line(field, true).replace(/ ?%$/, ''));
+    const value = parseHundredths(this.line(field, true));
     this.require(value <= max * 100, field, 'NotAPercentage', { max });
     return decimalOf(value);
   }
 }
 
-/** @param {string} text with a point or a comma, and no sign between thousands; NaN for anything else */
+/** @param {string} text from `readForm` or `valuesOf`, so without thousands separators; NaN for anything else */
 function parseHundredths(text) {
   const match = /^(\d{1,13})(?:[.,](\d{1,2}))?$/.exec(text);
   return match ? Number(match[1] + (match[2] ?? '').padEnd(2, '0')) : NaN;

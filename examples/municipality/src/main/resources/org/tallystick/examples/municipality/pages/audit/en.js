@@ -1,5 +1,4 @@
 export default {
-  'role.more': 'More',
   'role.staff': 'Staff of the town',
   'role.ownStaff': 'Our own staff',
   'role.erasures': 'Erasures',

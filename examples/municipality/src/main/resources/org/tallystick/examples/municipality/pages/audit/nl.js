@@ -1,5 +1,4 @@
 export default {
-  'role.more': 'Meer',
   'role.staff': 'Medewerkers van de gemeente',
   'role.ownStaff': 'Onze eigen medewerkers',
   'role.erasures': 'Gewiste gegevens',

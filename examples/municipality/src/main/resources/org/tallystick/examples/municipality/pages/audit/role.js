@@ -1,6 +1,5 @@
 // The auditor's web UI, served by the auditor's own node.
 /** @import { Screen } from '../kit/router.js' */
-import { card, lines, link } from '../kit/kit.js';
 import { oversightScreens } from '../kit/oversight.js';
 import { staffList } from '../kit/sign-in/staff-screen.js';
 import { audit as letters } from '../letters/screens.js';
@@ -20,25 +19,7 @@ import { drawTotals } from './totals.js';
 
 export * from '../kit/staff.js';
 
-/**
- * The screens that share the last tab. Those with a `tab` are listed on it.
- * @type {Record<string, Screen>}
- */
-const FURTHER = {
-  ...requests,
-  erased: { tab: t('role.erasures'), title: t('role.erasures'), draw: drawErased },
-  ...bank,
-  ...shops,
-  ...paper,
-  ...letters,
-  staff: { tab: t('role.staff'), title: t('role.staff'), draw: () => staffList({ ofAudited: true }) },
-  'own-staff': { tab: t('role.ownStaff'), title: t('role.ownStaff'), draw: () => staffList() },
-};
-
-function drawMore() {
-  const listed = Object.entries(FURTHER).filter(([, { tab }]) => tab);
-  return card(null, lines(listed.map(([path, { title }]) => link(`audit/${path}`, title))));
-}
+export const mainTabs = ['', 'totals', 'periods', 'accounts', 'journal'];
 
 /** @type {Record<string, Screen>} */
 export const screens = {
@@ -52,8 +33,12 @@ export const screens = {
   accounts: { tab: t('accounts.tab'), title: t('accounts.title'), draw: drawAccounts },
   payee: { under: 'accounts', title: t('payee.title'), draw: drawPayee },
   ...oversightScreens,
-  more: { tab: t('role.more'), title: t('role.more'), draw: drawMore },
-  ...Object.fromEntries(
-    Object.entries(FURTHER).map(([path, { title, draw }]) => [path, { under: 'more', title, draw }]),
-  ),
+  ...requests,
+  erased: { tab: t('role.erasures'), title: t('role.erasures'), draw: drawErased },
+  ...bank,
+  ...shops,
+  ...paper,
+  ...letters,
+  staff: { tab: t('role.staff'), title: t('role.staff'), draw: () => staffList({ ofAudited: true }) },
+  'own-staff': { tab: t('role.ownStaff'), title: t('role.ownStaff'), draw: () => staffList() },
 };

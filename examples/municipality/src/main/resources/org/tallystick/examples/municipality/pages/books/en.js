@@ -176,7 +176,7 @@ export default {
   'orderKind.pay-invoices': 'Pay invoices',
   'orderKind.net-invoices': 'Net invoices',
   'orderKind.undo-payment': 'Take back a payment',
-  'note.books.transfer': '{payer} pays {cents:money} to {payee}, into {iban}.',
+  'item.transfer': '{payer} pays into {iban}',
   'note.books.even': 'The balance between {payer} and {payee} is zero. No money moves.',
   'note.books.nets': 'This nets {numbers}. It holds once both parties have signed.',
   'note.books.covers': 'This settles {numbers}.',

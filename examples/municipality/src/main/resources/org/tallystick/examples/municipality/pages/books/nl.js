@@ -179,7 +179,7 @@ export default {
   'orderKind.pay-invoices': 'Facturen betalen',
   'orderKind.net-invoices': 'Facturen verrekenen',
   'orderKind.undo-payment': 'Betaling herroepen',
-  'note.books.transfer': '{payer} betaalt {cents:money} aan {payee}, op {iban}.',
+  'item.transfer': '{payer} betaalt op {iban}',
   'note.books.even': 'Het saldo tussen {payer} en {payee} is nul. Er gaat geen geld over.',
   'note.books.nets': 'Dit verrekent {numbers}. Het geldt zodra beide partijen hebben getekend.',
   'note.books.covers': 'Dit voldoet {numbers}.',

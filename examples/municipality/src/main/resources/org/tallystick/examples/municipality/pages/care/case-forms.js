@@ -44,7 +44,7 @@ export function takeStep({ id }, type, fields, message) {
 export function assessmentFields({ feeding, quarters, days } = USUAL) {
   const feedings = { BREAST: t('form.breast'), BOTTLE: t('form.bottle') };
   const choice = selectField(t('form.feeding'), 'feeding', feedings, feeding);
-  const hours = inputField(t('form.hours'), 'hours', { inputmode: 'decimal', value: typedHours(quarters) });
+  const hours = inputField(t('form.hours'), 'hours', { type: 'number', step: 0.01, value: typedHours(quarters) });
   choice.addEventListener('change', ({ target }) => {
     const chosen = /** @type {HTMLSelectElement} */ (target).value;
     hours.getElementsByTagName('input')[0].value = typedHours(quarters + BASIC[chosen] - BASIC[feeding]);

@@ -59,7 +59,7 @@ function extraForm(care) {
     return takeStep(care, 'GiveExtraHours', { quarters, reason, salt, word }, t('extra.done'));
   };
   const fields = [
-    inputField(t('extra.hours'), 'extra', { inputmode: 'decimal' }),
+    inputField(t('extra.hours'), 'extra', { type: 'number', step: 0.01 }),
     textArea(t('extra.reason'), 'reason', { maxLength: MAX_REASON }),
     el('p.soft', t('extra.hint')),
   ];

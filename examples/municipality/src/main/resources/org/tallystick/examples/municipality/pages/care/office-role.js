@@ -2,6 +2,7 @@
 /** @import { Screen } from '../kit/router.js' */
 import { oversightScreens } from '../kit/oversight.js';
 import { staffList } from '../kit/sign-in/staff-screen.js';
+import { withWorkList } from '../kit/work-list.js';
 import { drawCase } from './office-case.js';
 import { drawCases } from './office-list.js';
 import { drawNewCase, drawTakeOver } from './office-new.js';
@@ -16,7 +17,7 @@ export function name() {
 
 /** @type {Record<string, Screen>} */
 export const screens = {
-  '': { tab: t('cases.title'), title: t('cases.title'), draw: drawCases },
+  '': withWorkList({ tab: t('cases.title'), title: t('cases.title'), draw: drawCases }),
   new: { under: '', title: t('new.title'), draw: drawNewCase },
   'take-over': { under: '', title: t('takeOver.title'), draw: drawTakeOver },
   case: { under: '', title: t('case.title'), draw: drawCase },

@@ -1,4 +1,7 @@
 export default {
+  'task.CertificateRequests': 'Answer {count:number} requests for a certificate',
+  'task.CertificateRequests.one': 'Answer {count:number} request for a certificate',
+
   'common.askApproval': 'Ask a colleague to approve',
   'value.yes': 'Yes',
   'value.no': 'No',

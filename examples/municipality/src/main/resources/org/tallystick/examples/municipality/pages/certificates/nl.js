@@ -1,4 +1,7 @@
 export default {
+  'task.CertificateRequests': 'Beantwoord {count:number} aanvragen voor een verklaring',
+  'task.CertificateRequests.one': 'Beantwoord {count:number} aanvraag voor een verklaring',
+
   'common.askApproval': 'Collega om goedkeuring vragen',
   'value.yes': 'Ja',
   'value.no': 'Nee',

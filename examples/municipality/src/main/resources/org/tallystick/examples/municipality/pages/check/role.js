@@ -1,5 +1,6 @@
 // The page on which a third party, such as a landlord, verifies a certificate. It needs no key or sign-in.
 import { toHex } from '../../tallystick.js';
+import { town } from '../common/town.js';
 import { MINUTE, buttons, card, download, el, installForOfflineUse, quickly, redraw, storedTrust } from '../kit/kit.js';
 import { savePage } from '../kit/saved-page.js';
 import { drawChecker } from './checker.js';
@@ -25,7 +26,7 @@ function saveCopy(genesis, { chainId, file }) {
   const { checkpoint, acceptRecoveries = [] } = storedTrust(chainId);
   /** @type {BuiltIn} */
   const data = { genesis, checkpoint: checkpoint && toHex(checkpoint), acceptRecoveries, lists: toHex(file) };
-  return savePage(t('saved.fileName'), { entry: new URL('saved.js', import.meta.url).href, data });
+  return savePage(t('saved.fileName'), { entry: new URL('saved.js', import.meta.url).href, data, owner: town.name });
 }
 
 /**

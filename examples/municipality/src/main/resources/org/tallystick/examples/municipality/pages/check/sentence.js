@@ -1,7 +1,7 @@
 // Formats a verification result and the age of the trust data. Does not use the DOM.
 import { safeText } from '../../js/client/errors.js';
 import { DATE } from '../../js/client/scalars.js';
-import { DAY, HOUR, MINUTE, SECOND, formatDay, formatMoment, language } from '../kit/kit.js';
+import { DAY, HOUR, MINUTE, SECOND, findOrganisationName, formatDay, formatMoment, language } from '../kit/kit.js';
 import { namesSubject } from './format/verdict.js';
 import { t } from './texts.js';
 
@@ -52,7 +52,7 @@ export function factsInWords({ kind, shown, issuedAt, validUntil }) {
     return [contained(field.label[language]), item ? valueInWords(item) : t('value.hidden')];
   });
   return [
-    [t('fact.issuer'), contained(kind.issuer)],
+    [t('fact.issuer'), findOrganisationName(kind.issuer) ?? contained(kind.issuer)],
     ...fields,
     [t('fact.issued'), formatMoment(issuedAt * SECOND)],
     [t('fact.ends'), formatMoment(validUntil * SECOND)],
@@ -73,6 +73,15 @@ function forWhom(statement) {
 }
 
 /**
+ * An issuer chooses the name in its definition. So unless the town's settings name the issuer, the id that the
+ * governors assigned follows it.
+ * @param {Statement['kind']} kind
+ */
+function issuerInWords({ issuer, issuerName }) {
+  return findOrganisationName(issuer) ?? `${contained(issuerName[language])} (${contained(issuer)})`;
+}
+
+/**
  * The verdict as one sentence: valid or not, for whom, and as of when. The summary precedes the first colon.
  * @param {Verdict} verdict
  * @param {number} asOf the time of the knowledge, in Unix milliseconds
@@ -84,13 +93,11 @@ export function verdictInWords({ outcome, statement }, asOf) {
   if (!statement) {
     return t(`verdict.${outcome}`, { asOf, certificate });
   }
-  const { title, issuerName, issuer } = statement.kind;
   return t(`verdict.${outcome}`, {
     asOf,
     certificate,
-    title: contained(title[language]),
-    // An issuer chooses its own display name. Only the name in brackets is assigned by the ledger's governors.
-    issuer: `${contained(issuerName[language])} (${contained(issuer)})`,
+    title: contained(statement.kind.title[language]),
+    issuer: issuerInWords(statement.kind),
     whom: forWhom(statement),
     from: statement.issuedAt * SECOND,
   });

@@ -13,6 +13,7 @@ import {
   linkButton,
   live,
   note,
+  organisationName,
   pathInRole,
   read,
   row,
@@ -94,7 +95,8 @@ export function confirmationBadge(confirmation) {
  * @param {Confirmation} confirmation
  * @returns {{tone: 'good' | 'warn' | 'bad', text: string}}
  */
-export function verdictOn({ holder: { organisation }, word, loss }) {
+export function verdictOn({ holder, word, loss }) {
+  const organisation = organisationName(holder.organisation);
   if (loss) {
     return { tone: 'bad', text: t('erasures.withLoss', { organisation }) };
   }

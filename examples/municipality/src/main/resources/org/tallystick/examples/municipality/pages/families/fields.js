@@ -6,11 +6,8 @@ import { placeOptions } from './member.js';
 import { t } from './texts.js';
 
 defineCallSentences({
-  'entitlement.Issue': ({ scheme, right, amount }) => [
+  'entitlement.Issue': ({ scheme, amount }) =>
     t('call.issue', { amount: quantityText({ ...amount, units: Number(amount.units) }), scheme: scheme.name }),
-    ' ',
-    short(right),
-  ],
 });
 
 defineFieldFormats({

@@ -37,7 +37,7 @@ function grantForm({ id }, { bsn }, schemes) {
   const titles = Object.fromEntries(schemes.map(({ offer }, index) => [index, offer.title]));
   const fields = [
     selectField(t('common.scheme'), 'scheme', titles),
-    inputField(t('member.otherAmount'), 'other', { required: false, inputmode: 'decimal', pattern: '[\\d.,]+' }),
+    inputField(t('member.otherAmount'), 'other', { required: false, type: 'number', step: 0.01, min: 0 }),
   ];
   /** @param {Record<string, string>} values */
   const run = (values) => {

@@ -4,4 +4,4 @@ import { drawFigures } from './charts.js';
 import { t } from './texts.js';
 
 /** @type {Record<string, Screen>} */
-export const office = { figures: { under: '', title: t('figures.title'), draw: drawFigures } };
+export const office = { figures: { under: 'schemes', title: t('figures.title'), draw: drawFigures } };

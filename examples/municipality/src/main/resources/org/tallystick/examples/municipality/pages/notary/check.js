@@ -12,11 +12,11 @@ import {
   el,
   facts,
   form,
-  formatList,
   formatMoment,
   formatSecond,
   lines,
   note,
+  organisationNames,
   problem,
   selectField,
 } from '../kit/kit.js';
@@ -121,7 +121,7 @@ function particulars({ proof, entry, ledger }) {
   );
   return [
     ledger.recoveries.map(({ height }) => note('warn', t('check.recovery', { height }))),
-    disclosure(t('check.details'), el('p', t('check.attested', { names: formatList(ledger.signers) })), details),
+    disclosure(t('check.details'), el('p', t('check.attested', { names: organisationNames(ledger.signers) })), details),
   ];
 }
 

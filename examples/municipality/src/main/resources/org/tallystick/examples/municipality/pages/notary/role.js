@@ -3,6 +3,7 @@
 /** @import { NotaryProof } from './proof-file.js' */
 /** @import { BuiltInTrust } from './trust.js' */
 import { Key, addAnchor, toHex } from '../../tallystick.js';
+import { town } from '../common/town.js';
 import { redrawWhenTrustChanges } from '../common/trust-change.js';
 import { buttons, card, connectWith, disclosure, el, read, session } from '../kit/kit.js';
 import { savePage } from '../kit/saved-page.js';
@@ -63,7 +64,7 @@ async function drawCheckAtTown(_, signal) {
   const saveCopy = async () => {
     const { encoded } = JSON.parse(new TextDecoder().decode(await session.client.bytes('/v1/genesis')));
     const data = { genesis: encoded, trust: builtIn };
-    await savePage('notary.html', { entry: new URL('saved.js', import.meta.url).href, data });
+    await savePage('notary.html', { entry: new URL('saved.js', import.meta.url).href, data, owner: town.name });
   };
   return [
     drawCheck({

@@ -19,7 +19,7 @@ import { t } from './texts.js';
 
 /**
  * @template Key
- * @typedef {Key extends `chore.${infer Kind}` ? Kind : never} KindOf
+ * @typedef {Key extends `task.${infer Kind}` ? Kind : never} KindOf
  */
 
 /**
@@ -85,7 +85,7 @@ export function waitingCard(tasks, today) {
  */
 function taskLine(task, today) {
   const { kind, count, cents } = task;
-  const action = link(pathOf(task), t(`chore.${kind}`, { count }));
+  const action = link(pathOf(task), t(`task.${kind}`, { count }));
   return spread([action, ' ', urgency(task, today), el('div.soft', detailOf(task))], amountOf(cents));
 }
 
@@ -94,7 +94,7 @@ function taskLine(task, today) {
  * @param {string} today
  */
 function summaryOf(tasks, today) {
-  const text = t(`chore.${tasks[0].kind}`, { count: sum(tasks.map(({ count }) => count)) });
+  const text = t(`task.${tasks[0].kind}`, { count: sum(tasks.map(({ count }) => count)) });
   const amount = amountOf(sum(tasks.map(({ cents }) => cents)));
   return el('span.overview-summary', el('span', text, ' ', urgency(tasks[0], today)), amount);
 }

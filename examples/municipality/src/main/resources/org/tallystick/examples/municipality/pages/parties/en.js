@@ -16,8 +16,6 @@ export default {
   'reason.WrongVatNumber': 'A VAT number looks like NL123456789B01.',
   'reason.WrongIban': 'This is no valid IBAN within SEPA. Check it for a typing error.',
 
-  'form.faults': '{count} fields need a correction.',
-  'form.faults.one': '{count} field needs a correction.',
   'register.OIN': 'OIN',
   'register.KVK': 'KvK number',
   'particulars.name': 'Name',

@@ -18,8 +18,6 @@ export default {
   'reason.WrongVatNumber': 'Een btw-nummer ziet eruit als NL123456789B01.',
   'reason.WrongIban': 'Dit is geen geldig IBAN binnen SEPA. Controleer het op een typefout.',
 
-  'form.faults': '{count} velden moeten worden verbeterd.',
-  'form.faults.one': '{count} veld moet worden verbeterd.',
   'register.OIN': 'OIN',
   'register.KVK': 'KvK-nummer',
   'particulars.name': 'Naam',

@@ -6,6 +6,7 @@ import {
   card,
   disclosure,
   el,
+  form,
   formatMoney,
   inputField,
   link,
@@ -18,8 +19,7 @@ import {
   table,
   wordsFor,
 } from '../kit/kit.js';
-import { formWithFaults } from './fields.js';
-import { PARTICULARS_FAULTS, particularsFacts, particularsFields, typedParticulars } from './particulars.js';
+import { particularsFacts, particularsFields, typedParticulars } from './particulars.js';
 import { t } from './texts.js';
 
 /**
@@ -52,7 +52,7 @@ export async function drawOrganisation({ year }) {
 
 /** @param {OrganisationView} view */
 function particularsCard({ particulars, maySign }) {
-  const change = formWithFaults(particularsFields(particulars ?? { kind: 'OIN' }), PARTICULARS_FAULTS, {
+  const change = form(particularsFields(particulars ?? { kind: 'OIN' }), {
     label: t('own.publish'),
     run: (values) => saveAndRedraw('ChangeParticulars', { particulars: typedParticulars(values) }),
   });
@@ -78,12 +78,11 @@ function budgetsCard({ budgets, maySign }, year) {
     ...[maximum, spent, reserved, maximum - spent - reserved].map(formatMoney),
   ]);
   const fields = el(
-    'div.pair.tops',
-    inputField(t('budget.year'), 'year', { value: year, inputmode: 'numeric', pattern: '\\d{4}' }),
-    moneyField(t('budget.euros'), 'maximum', { maxlength: 10 }),
+    'div.pair',
+    inputField(t('budget.year'), 'year', { value: year, type: 'number' }),
+    moneyField(t('budget.euros'), 'maximum', { max: 9_999_999_999 }),
   );
-  const faults = { WrongBudgetYear: 'year', BelowAccepted: 'maximum' };
-  const change = formWithFaults(fields, faults, {
+  const change = form(fields, {
     label: t('budget.set'),
     run: (values) => saveAndRedraw('ChangeYearBudget', { year: +values.year, maximum: parseCents(values.maximum) }),
   });

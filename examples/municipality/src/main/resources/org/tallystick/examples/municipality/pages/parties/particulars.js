@@ -17,17 +17,6 @@ import { t } from './texts.js';
  * @property {string} iban
  */
 
-/** For `formWithFaults`. */
-export const PARTICULARS_FAULTS = {
-  WrongAddress: 'name',
-  WrongOin: 'number',
-  WrongKvk: 'number',
-  NumberOfOther: 'number',
-  WrongVatNumber: 'vatNumber',
-  VatNumberStays: 'vatNumber',
-  WrongIban: 'iban',
-};
-
 /**
  * @param {Particulars} particulars
  * @returns {HTMLElement}

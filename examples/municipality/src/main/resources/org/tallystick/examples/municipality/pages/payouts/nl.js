@@ -1,4 +1,10 @@
 export default {
+  'task.BankTasks': 'Handel {count:number} bevindingen uit bankbestanden af',
+  'task.BankTasks.one': 'Handel {count:number} bevinding uit een bankbestand af',
+  'task.PaymentFile': 'Stuur het betaalbestand van periode {period} naar de bank',
+  'task.PeriodToClose': 'Sluit de periode af en betaal {count:number} ontvangers',
+  'task.PeriodToClose.one': 'Sluit de periode af en betaal {count:number} ontvanger',
+
   'bank.title': 'Uitbetalen',
   'bank.audited': 'Bankzaken',
   'bank.saved': '{name} is opgeslagen.',
@@ -167,11 +173,16 @@ export default {
   'dossier.FileHandout': 'Download van een betaalbestand',
   'field.BankDecision.task': 'Zaak',
   'field.BankDecision.explanation': 'Toelichting',
+  'item.pays': '{title}',
+  'item.first': '{title}, voor het eerst betaald',
+  'item.DEBITED': '{title}: geboekt als betaald',
+  'item.RETURNED': '{title}: geboekt als teruggestort, en opnieuw verschuldigd',
+  'item.REJECTED': '{title}: geboekt als geweigerd, en opnieuw verschuldigd',
+  'item.concerns': '{title}: de overboeking die wij opdroegen',
+  'item.repaid': '{title}: terugbetaald',
+  'item.writtenOff': '{title}: hoeft niet te worden terugbetaald',
+  'item.unnamed': 'Ontvanger {pseudonym}',
   'note.payouts.period': 'Periode {period} betaalt {cents:money}. Betalingen: {count}.',
-  'note.payouts.pays': '{name} krijgt {cents:money} voor {title} op {iban} ({holder}).',
-  'note.payouts.pays.unnamed': 'Ontvanger {pseudonym} krijgt {cents:money} voor {title}.',
-  'note.payouts.first': '{name} krijgt {cents:money} voor {title} op {iban} ({holder}), voor het eerst.',
-  'note.payouts.first.unnamed': 'Ontvanger {pseudonym} krijgt {cents:money} voor {title}, voor het eerst.',
   'note.payouts.CHANGED_LATELY':
     '{name}: de rekening is kort geleden gewijzigd in {iban}. Vraag het na bij de ontvanger zelf.',
   'note.payouts.CHANGED_LATELY.unnamed':
@@ -186,20 +197,6 @@ export default {
   'note.payouts.again': '{name}: dit betaalt opnieuw wat als geweigerd of teruggekomen is geboekt.',
   'note.payouts.again.unnamed':
     'Ontvanger {pseudonym}: dit betaalt opnieuw wat als geweigerd of teruggekomen is geboekt.',
-  'note.payouts.DEBITED': '{name}: {cents:money} naar {iban} wordt als betaald geboekt.',
-  'note.payouts.DEBITED.unnamed': 'Ontvanger {pseudonym}: {cents:money} wordt als betaald geboekt.',
-  'note.payouts.RETURNED': '{name}: {cents:money} naar {iban} wordt als teruggekomen geboekt, en is weer te betalen.',
-  'note.payouts.RETURNED.unnamed':
-    'Ontvanger {pseudonym}: {cents:money} wordt als teruggekomen geboekt, en is weer te betalen.',
-  'note.payouts.REJECTED': '{name}: {cents:money} naar {iban} wordt als geweigerd geboekt, en is weer te betalen.',
-  'note.payouts.REJECTED.unnamed':
-    'Ontvanger {pseudonym}: {cents:money} wordt als geweigerd geboekt, en is weer te betalen.',
-  'note.payouts.concerns': '{name}: onze opdracht was {cents:money} naar {iban}.',
-  'note.payouts.concerns.unnamed': 'Ontvanger {pseudonym}: onze opdracht was {cents:money}.',
-  'note.payouts.repaid': '{name} heeft {cents:money} terugbetaald voor {title}.',
-  'note.payouts.repaid.unnamed': 'Ontvanger {pseudonym} heeft {cents:money} terugbetaald voor {title}.',
-  'note.payouts.writtenOff': '{name} hoeft {cents:money} voor {title} niet terug te betalen.',
-  'note.payouts.writtenOff.unnamed': 'Ontvanger {pseudonym} hoeft {cents:money} voor {title} niet terug te betalen.',
   'note.payouts.provesNothing':
     'Dit geld wordt opnieuw betaald. Iedereen kan een bankbestand schrijven: kijk op de site van de bank.',
   'note.payouts.wasDownloaded':

@@ -19,6 +19,7 @@ import {
   linkButton,
   live,
   note,
+  organisationName,
   pathInRole,
   pathTo,
   read,
@@ -107,7 +108,7 @@ function trusteesCard({ terms, head, trustees }) {
   return card(
     t('trustees.title'),
     el('p', t('trustees.lead', { threshold: terms.threshold, count: trustees.length })),
-    lines(trustees.map((trustee) => spread(trustee.organisation, trusteeBadge(trustee)))),
+    lines(trustees.map((trustee) => spread(organisationName(trustee.organisation), trusteeBadge(trustee)))),
     head.phase === 'PROPOSED' && el('p', t('trustees.how'), ' ', command),
     isPreparing && head.attempt > 1 && note('warn', t('trustees.attempt', { attempt: head.attempt })),
     isPreparing &&

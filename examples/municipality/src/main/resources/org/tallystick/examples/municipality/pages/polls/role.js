@@ -4,6 +4,7 @@ import { t as common } from '../common/texts.js';
 import { card } from '../kit/kit.js';
 import { oversightScreens } from '../kit/oversight.js';
 import { staffList } from '../kit/sign-in/staff-screen.js';
+import { withWorkList } from '../kit/work-list.js';
 import '../roles/order-texts.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { drawEditor } from './editor.js';
@@ -18,7 +19,7 @@ export * from '../kit/staff.js';
 
 /** @type {Record<string, Screen>} */
 export const screens = {
-  '': { tab: t('list.title'), title: t('list.title'), draw: drawList },
+  '': withWorkList({ tab: t('list.title'), title: t('list.title'), draw: drawList }),
   draft: { under: '', title: t('editor.title'), draw: drawEditor },
   poll: { under: '', title: t('poll.title'), draw: drawPoll },
   sample: { under: '', title: t('sample.title'), draw: drawSample },

@@ -1,6 +1,6 @@
 // Shows an approver the full content of a proposal, decoded from the call data.
 /** @import { Terms } from './types.js' */
-import { disclosure, el, formatList, formatNumber, link, pathTo } from '../kit/kit.js';
+import { disclosure, el, formatNumber, link, organisationNames, pathTo } from '../kit/kit.js';
 import { defineCallSentences, omitTotalsOf } from '../kit/oversight.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { town } from '../common/town.js';
@@ -30,7 +30,7 @@ function withNumbers(decoded) {
 /** @param {{terms: Terms}} call */
 function describeProposal(call) {
   const terms = withNumbers(call.terms);
-  const trustees = t('proposal.trustees', { threshold: terms.threshold, names: formatList(terms.trustees) });
+  const trustees = t('proposal.trustees', { threshold: terms.threshold, names: organisationNames(terms.trustees) });
   return el(
     'div',
     el('p', el('b', t('proposal.proposes', { name: terms.name }))),

@@ -1,4 +1,11 @@
 export default {
+  'task.CostClaims': 'Decide on {count:number} requests for school costs',
+  'task.CostClaims.one': 'Decide on {count:number} request for school costs',
+  'task.Complaints': 'Handle {count:number} complaints',
+  'task.Complaints.one': 'Handle {count:number} complaint',
+  'task.Questions': 'Answer {count:number} questions',
+  'task.Questions.one': 'Answer {count:number} question',
+
   'request.send': 'Send',
   'expense.TRIP': 'School trip',
   'expense.SCHOOL_FUND': 'School fund',
@@ -70,9 +77,7 @@ export default {
   'orderKind.approve-claims': 'Pay school costs',
   'orderKind.enter-bill': 'Pay a bill from the desk',
   'orderKind.close-complaint': 'Close a complaint',
-  'note.ApprovedClaim': 'Pays {cents:money} that a parent’s phone has asked for.',
   'note.EnteredBill': 'An officer entered this bill of {cents:money}. No parent has signed it.',
-  'note.ClaimFor': 'For {name}: {cents:money}, dated {date:day}. See the bill under Requests.',
   'note.AgainstAdvice': 'The program advised to decline the request for {name}.',
   'note.ComplaintUpheld': 'Closes a complaint as upheld. Giving money back is an order of its own.',
   'note.ComplaintDismissed': 'Closes a complaint as not justified.',

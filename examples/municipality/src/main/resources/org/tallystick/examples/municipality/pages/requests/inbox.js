@@ -6,6 +6,7 @@ import {
   buttons,
   card,
   el,
+  filePreview,
   form,
   formatDay,
   formatList,
@@ -39,11 +40,7 @@ function claimCard(claim) {
   return card(
     `${t(`expense.${claim.expense}`)}: ${formatMoney(claim.cents)}`,
     el('p', link(`office/family?id=${claim.household}`, claim.member), `, ${formatDay(claim.date)}`),
-    claim.hasPhoto &&
-      buttons({
-        label: t('inbox.showBill'),
-        run: async () => photoCanvas(await read('ShowBill', { id: claim.id }), t('bill.photo')),
-      }),
+    claim.hasPhoto && buttons({ label: t('inbox.showBill'), run: () => billPreview(claim.id) }),
     advisesApproval ? note('good', t('inbox.adviceApprove')) : note('warn', t('inbox.adviceDecline')),
     claim.order
       ? el('p', link(`office/order?id=${claim.order}`, t('inbox.waitsForColleague')))
@@ -75,6 +72,11 @@ function decisionForm(id, advisesApproval, advisedReason) {
   });
   const field = textArea(t('inbox.reason'), 'reason', { text: advisedReason, maxLength: 500 });
   return form(field, decision(advisesApproval), decision(!advisesApproval));
+}
+
+/** @param {string} id of the request */
+async function billPreview(id) {
+  return filePreview(await read('ShowBill', { id }), t('bill.photo'));
 }
 
 /** @param {QuestionView} asked */

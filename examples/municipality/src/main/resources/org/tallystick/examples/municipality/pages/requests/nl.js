@@ -1,4 +1,11 @@
 export default {
+  'task.CostClaims': 'Beslis over {count:number} aanvragen voor schoolkosten',
+  'task.CostClaims.one': 'Beslis over {count:number} aanvraag voor schoolkosten',
+  'task.Complaints': 'Behandel {count:number} klachten',
+  'task.Complaints.one': 'Behandel {count:number} klacht',
+  'task.Questions': 'Beantwoord {count:number} vragen',
+  'task.Questions.one': 'Beantwoord {count:number} vraag',
+
   'request.send': 'Verstuur',
   'expense.TRIP': 'Schoolreis',
   'expense.SCHOOL_FUND': 'Ouderbijdrage',
@@ -72,9 +79,7 @@ export default {
   'orderKind.approve-claims': 'Schoolkosten betalen',
   'orderKind.enter-bill': 'Rekening van de balie betalen',
   'orderKind.close-complaint': 'Klacht sluiten',
-  'note.ApprovedClaim': 'Betaalt {cents:money} die de telefoon van een ouder heeft gevraagd.',
   'note.EnteredBill': 'Een medewerker voerde deze rekening van {cents:money} in. Geen ouder heeft getekend.',
-  'note.ClaimFor': 'Voor {name}: {cents:money}, van {date:day}. Bekijk de rekening bij Aanvragen.',
   'note.AgainstAdvice': 'Het programma adviseerde de aanvraag voor {name} af te wijzen.',
   'note.ComplaintUpheld': 'Sluit een klacht als terecht. Geld teruggeven is een aparte opdracht.',
   'note.ComplaintDismissed': 'Sluit een klacht als niet terecht.',

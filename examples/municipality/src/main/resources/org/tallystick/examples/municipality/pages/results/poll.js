@@ -3,7 +3,17 @@
 /** @import { ProvenPoll } from '../ballot/relays.js' */
 /** @import { Screen } from '../kit/router.js' */
 /** @import { Standing } from './standing.js' */
-import { card, disclosure, el, formatNumber, keyFigures, note, problem, refuse } from '../kit/kit.js';
+import {
+  card,
+  disclosure,
+  el,
+  formatNumber,
+  keyFigures,
+  note,
+  organisationNames,
+  problem,
+  refuse,
+} from '../kit/kit.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { formatShare, questionChart } from './chart.js';
 import { budgetOf } from './chart-rows.js';
@@ -11,7 +21,6 @@ import { checkYourself } from './check-yourself.js';
 import { findRelays } from './relays.js';
 import { standingOf, votersOf } from './standing.js';
 import { t } from './texts.js';
-import { organisations } from './verification.js';
 
 /**
  * @param {ProvenPoll} poll
@@ -62,9 +71,9 @@ function charts(poll) {
 function origin({ terms, proof }) {
   return card(
     t('origin.title'),
-    el('p', t('origin.organiser', { name: organisations([terms.organiser]) })),
-    el('p', t('origin.trustees', { names: organisations(terms.trustees), threshold: terms.threshold })),
-    el('p', t('origin.proved', { names: organisations(proof.signers), time: proof.time })),
+    el('p', t('origin.organiser', { name: organisationNames([terms.organiser]) })),
+    el('p', t('origin.trustees', { names: organisationNames(terms.trustees), threshold: terms.threshold })),
+    el('p', t('origin.proved', { names: organisationNames(proof.signers), time: proof.time })),
     proof.recoveries.map(({ height }) => note('warn', t('origin.recovery', { height }))),
     disclosure(promisesTitle(), promises(terms)),
   );

@@ -5,7 +5,7 @@
 import { LedgerError } from '../../tallystick.js';
 import { verifyRecord } from '../ballot/verifier/verify.js';
 import { checkInWorker } from '../ballot/verifier/workers.js';
-import { el, fill, formatList, note, problem, progressBar } from '../kit/kit.js';
+import { el, fill, note, organisationNames, problem, progressBar } from '../kit/kit.js';
 import { t } from './texts.js';
 
 /** @typedef {{record: VerifiedRecord, poll?: ProvenPoll}} Findings the poll is there if the record agrees with it */
@@ -84,14 +84,6 @@ export function verification({ usesWorkers, signal }) {
 }
 
 /**
- * Organisation names from the ledger, set apart from the surrounding UI text.
- * @param {string[]} names
- */
-export function organisations(names) {
-  return formatList(names.toSorted().map((name) => `‘${name}’`));
-}
-
-/**
  * Shows green only if the record matches the ledger and is complete.
  * @param {Findings} findings
  * @returns {[string, string]} tone and sentence
@@ -113,7 +105,7 @@ function validWords({ record, poll }) {
     ballots > 0 ? t('valid.ballots', { count: ballots, credentials }) : t('valid.noBallots'),
     counted < ballots && t('valid.replaced', { count: ballots - counted }),
     result ? t(poll ? 'valid.result' : 'valid.resultInItself') : t('valid.noResult'),
-    poll && t('valid.ledger', { names: organisations(poll.proof.signers), time: poll.proof.time }),
+    poll && t('valid.ledger', { names: organisationNames(poll.proof.signers), time: poll.proof.time }),
   ];
   const annulment = poll?.head.interventions.annulment;
   const [tone, sentence] = conclusion({ record, poll });

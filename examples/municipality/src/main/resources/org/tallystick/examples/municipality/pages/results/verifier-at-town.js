@@ -2,6 +2,7 @@
 /** @import { Screen } from '../kit/router.js' */
 /** @import { BuiltIn } from './saved.js' */
 import { connect, toHex } from '../../tallystick.js';
+import { town } from '../common/town.js';
 import { buttons, card, el, note, settings } from '../kit/kit.js';
 import { savePage } from '../kit/saved-page.js';
 import { ownRelay, presentTrust } from './relays.js';
@@ -23,7 +24,7 @@ function saveCopy(ledger) {
     const { encoded, schema, trust } = ledger;
     data.ledger = { ...trust, genesis: encoded, schema, checkpoint: trust.checkpoint && toHex(trust.checkpoint) };
   }
-  return savePage(t('copy.fileName'), { entry: new URL('saved.js', import.meta.url).href, data });
+  return savePage(t('copy.fileName'), { entry: new URL('saved.js', import.meta.url).href, data, owner: town.name });
 }
 
 /** @type {Screen['draw']} */

@@ -15,6 +15,8 @@ import './order-texts.js';
 
 export * from '../kit/staff.js';
 
+export const mainTabs = ['', 'agreements', 'statements', 'invoices', 'payments'];
+
 /** @type {Record<string, Screen>} */
 export const screens = {
   ...overview,

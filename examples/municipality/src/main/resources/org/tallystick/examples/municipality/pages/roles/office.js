@@ -6,6 +6,7 @@ import { office as families } from '../families/screens.js';
 import { office as figures } from '../figures/screens.js';
 import { oversightScreens } from '../kit/oversight.js';
 import { staffList } from '../kit/sign-in/staff-screen.js';
+import { workListScreen } from '../kit/work-list.js';
 import { office as letters } from '../letters/screens.js';
 import { office as paper } from '../paper/screens.js';
 import { office as payouts } from '../payouts/screens.js';
@@ -18,8 +19,11 @@ import './order-texts.js';
 
 export * from '../kit/staff.js';
 
+export const mainTabs = ['', 'schemes', 'families', 'shops'];
+
 /** @type {Record<string, Screen>} */
 export const screens = {
+  '': workListScreen,
   ...schemes,
   ...applications,
   ...families,

@@ -25,3 +25,6 @@ import '../certificates/sentences.js';
 import '../schemes/sentences.js';
 import '../polls/texts.js';
 import '../polls/sentences.js';
+import '../requests/order-items.js';
+import '../payouts/order-items.js';
+import '../books/order-items.js';

@@ -102,13 +102,13 @@ function termFields() {
 }
 
 /**
- * A non-numeric amount counts as 0.
+ * An empty amount counts as 0.
  * @param {Form} chosen
  * @param {string} typed
  * @returns {Quantity}
  */
 function readQuantity(chosen, typed) {
-  const number = Number(typed.replace(',', '.')) || 0;
+  const number = Number(typed);
   return chosen === 'USES'
     ? { measure: 'USES', units: Math.floor(number) }
     : { measure: 'MONEY', units: Math.round(number * 100) };
@@ -145,5 +145,5 @@ function createScheme(values) {
     admitKnown: 'admitKnown' in values,
     guardsRepeats: true,
   };
-  return saveAndRedraw('CreateScheme', scheme, undefined, 'office');
+  return saveAndRedraw('CreateScheme', scheme, undefined, 'office/schemes');
 }

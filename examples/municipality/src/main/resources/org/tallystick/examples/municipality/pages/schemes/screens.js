@@ -7,7 +7,7 @@ import { t } from './texts.js';
 
 /** @type {Record<string, Screen>} */
 export const office = {
-  '': { tab: t('schemes.title'), title: t('schemes.title'), draw: drawSchemes },
-  scheme: { under: '', title: t('scheme.title'), draw: drawScheme },
-  'new-scheme': { under: '', title: t('newScheme.title'), draw: drawNewScheme },
+  schemes: { tab: t('schemes.title'), title: t('schemes.title'), draw: drawSchemes },
+  scheme: { under: 'schemes', title: t('scheme.title'), draw: drawScheme },
+  'new-scheme': { under: 'schemes', title: t('newScheme.title'), draw: drawNewScheme },
 };

@@ -1,4 +1,9 @@
 export default {
+  'task.ShopRegistrations': 'Assess {count:number} new shops',
+  'task.ShopRegistrations.one': 'Assess {count:number} new shop',
+  'task.ShopsJoining': 'Decide on {count:number} shops that want to join a scheme',
+  'task.ShopsJoining.one': 'Decide on {count:number} shop that wants to join a scheme',
+
   'registration.title': 'Open your till',
   'registration.yours': 'Your registration',
   'registration.known': 'My shop is registered',

@@ -1,4 +1,9 @@
 export default {
+  'task.ShopRegistrations': 'Beoordeel {count:number} nieuwe winkels',
+  'task.ShopRegistrations.one': 'Beoordeel {count:number} nieuwe winkel',
+  'task.ShopsJoining': 'Beslis over {count:number} winkels die aan een regeling willen meedoen',
+  'task.ShopsJoining.one': 'Beslis over {count:number} winkel die aan een regeling wil meedoen',
+
   'registration.title': 'Open uw kassa',
   'registration.yours': 'Uw aanmelding',
   'registration.known': 'Mijn winkel is al aangemeld',

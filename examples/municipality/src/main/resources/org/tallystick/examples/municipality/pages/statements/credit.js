@@ -3,6 +3,7 @@
 /** @import { Item, Period, Work } from './types.js' */
 import { printedNumber } from '../invoices/paths.js';
 import { card, el, inputField, note, read, refuse, textArea } from '../kit/kit.js';
+import { QUANTITY } from './grid.js';
 import { formWithPreview } from './preview.js';
 import { t } from './texts.js';
 import { quantityOf, workName } from './words.js';
@@ -45,5 +46,5 @@ export async function drawCredit({ agreement, period, work: id }) {
 function quantityField({ row, items }, { name, unit, priced }, index) {
   const left = priced.item.hundredths - (row.credited[index]?.item.hundredths ?? 0);
   const label = [t('credit.quantity', { name }), el('small', t('credit.atMost', { left: quantityOf(left, unit) }))];
-  return inputField(label, `quantity${index}`, { required: items.length === 1, maxlength: 12 });
+  return inputField(label, `quantity${index}`, { ...QUANTITY, required: items.length === 1 });
 }

@@ -8,8 +8,10 @@ import { t } from './texts.js';
 
 /** As `WorkerNames.MAX_LENGTH`. */
 const MAX_NAME = 80;
-const MAX_QUANTITY = 12;
 const FIRST_ROWS = 2;
+
+/** The attributes of a quantity field. Hours can also be typed as 7:30. */
+export const QUANTITY = { type: 'number', step: 0.01, 'data-allows-time': true, inputmode: 'text', maxlength: 12 };
 
 /**
  * @param {Rate[]} rates
@@ -28,7 +30,7 @@ export function hoursGrid(rates, given) {
       inputField(t('column.worker'), `worker${place}`, { value: worker, required, maxlength: MAX_NAME }),
       selectField(t('column.rate'), `rate${place}`, names, rate),
       inputField(t('grid.day'), `day${place}`, { value: day, required: false, type: 'date' }),
-      inputField(t('column.quantity'), `quantity${place}`, { value: quantity, required, maxlength: MAX_QUANTITY }),
+      inputField(t('column.quantity'), `quantity${place}`, { ...QUANTITY, value: quantity, required }),
     ];
     const label = t('grid.row', { number: place + 1 });
     grid.append(

@@ -29,8 +29,7 @@ import {
   ticket,
   write,
 } from '../kit/kit.js';
-import { formWithFaults } from '../parties/fields.js';
-import { PARTICULARS_FAULTS, particularsFacts, particularsFields, typedParticulars } from '../parties/particulars.js';
+import { particularsFacts, particularsFields, typedParticulars } from '../parties/particulars.js';
 import { t } from './texts.js';
 
 const KEY_NAME = 'supplier';
@@ -127,7 +126,7 @@ function registrationForm() {
     await write('RegisterSupplier', { particulars: typedParticulars(values) });
     await redraw([t('entrance.registered'), buttons({ label: t('entrance.printCode'), run: print })]);
   };
-  return formWithFaults(fields, PARTICULARS_FAULTS, { label: t('entrance.register'), run });
+  return form(fields, { label: t('entrance.register'), run });
 }
 
 function codeForm() {

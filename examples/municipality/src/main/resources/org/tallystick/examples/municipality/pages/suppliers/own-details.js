@@ -2,8 +2,7 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { Supplier } from './standing.js' */
 import { beforeAndAfter, buttons, card, confirmation, disclosure, el, form, note, saveAndRedraw } from '../kit/kit.js';
-import { formWithFaults } from '../parties/fields.js';
-import { PARTICULARS_FAULTS, particularsFacts, particularsFields, typedParticulars } from '../parties/particulars.js';
+import { particularsFacts, particularsFields, typedParticulars } from '../parties/particulars.js';
 import { currentSupplier, signOut } from './entrance.js';
 import { t } from './texts.js';
 
@@ -39,7 +38,7 @@ function changeForm({ particulars }) {
   /** @param {Record<string, string>} values */
   const run = (values) => saveAndRedraw('ChangeSupplier', { particulars: typedParticulars(values) });
   const fields = [el('p.soft', t('own.changeExplained')), particularsFields(particulars)];
-  return disclosure(t('own.change'), formWithFaults(fields, PARTICULARS_FAULTS, { label: t('own.askChange'), run }));
+  return disclosure(t('own.change'), form(fields, { label: t('own.askChange'), run }));
 }
 
 function stopForm() {

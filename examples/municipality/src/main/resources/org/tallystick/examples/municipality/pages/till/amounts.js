@@ -11,7 +11,7 @@ import { t } from './texts.js';
  */
 export function amountField(measure, { units, autofocus, label } = {}) {
   if (measure === 'USES') {
-    const whole = { inputmode: 'numeric', pattern: '\\d{1,3}', value: units ?? 1, autofocus };
+    const whole = { type: 'number', min: 1, max: 999, value: units ?? 1, autofocus };
     return inputField(label ?? t('amount.visits'), 'amount', whole);
   }
   const value = units === undefined ? '' : formatDecimal(units);

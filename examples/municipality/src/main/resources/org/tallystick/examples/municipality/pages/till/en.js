@@ -1,4 +1,7 @@
 export default {
+  'task.HeldPayments': 'Review {count:number} held payments',
+  'task.HeldPayments.one': 'Review {count:number} held payment',
+
   'amount.euros': 'Amount in euros',
   'amount.visits': 'Number of visits',
 

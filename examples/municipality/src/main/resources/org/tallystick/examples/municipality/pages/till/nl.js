@@ -1,4 +1,7 @@
 export default {
+  'task.HeldPayments': 'Beoordeel {count:number} vastgehouden betalingen',
+  'task.HeldPayments.one': 'Beoordeel {count:number} vastgehouden betaling',
+
   'amount.euros': 'Bedrag in euro’s',
   'amount.visits': 'Aantal keer',
 

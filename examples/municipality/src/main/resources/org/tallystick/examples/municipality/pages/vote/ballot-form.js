@@ -1,6 +1,7 @@
 // Renders a ballot's questions as a form, for the voter and for the officer's preview.
 import { el, fill } from '../../js/page/elements.js';
 import { isAllowedVote } from '../ballot/maker.js';
+import { clearErrors, showErrors } from '../kit/error-summary.js';
 import { t } from './texts.js';
 
 /** @import { Question } from '../ballot/election.js' */
@@ -63,7 +64,6 @@ function questionField(question, id, ticked = []) {
   const { blank, budget, max } = question;
   const { inputs, labels, isMultiple } = answerFields(question, id, ticked);
   const vote = () => inputs.map(({ checked }) => Number(checked));
-  const mistake = el('p.mistake', { id: `${id}-mistake` });
   const counter = el('p.counter', { role: 'status' });
   const count = () => {
     const chosen = inputs.slice(blank ? 1 : 0).filter(({ checked }) => checked).length;
@@ -77,33 +77,28 @@ function questionField(question, id, ticked = []) {
     for (const input of blank ? excluded : []) {
       input.checked = false;
     }
-    fill(mistake);
     count();
   };
   const element = el(
     'fieldset.question',
-    { tabindex: -1, 'aria-describedby': `${id}-mistake ${id}-rule`, onchange },
+    { tabindex: -1, 'aria-describedby': `${id}-rule`, onchange },
     el('legend', el('h2', question.question)),
     el('p.soft', { id: `${id}-rule` }, ruleOf(question), budget ? [' ', t('ballot.budget', { budget })] : null),
-    mistake,
     labels,
     isMultiple && counter,
   );
   count();
 
-  const check = () => {
-    const isAllowed = isAllowedVote(question, vote());
-    fill(mistake, !isAllowed && [t('ballot.mistake'), ' ', ruleOf(question)]);
-    return isAllowed;
-  };
-  return { element, vote, check };
+  const errors = () =>
+    isAllowedVote(question, vote()) ? [] : [{ field: element, message: `${t('ballot.mistake')} ${ruleOf(question)}` }];
+  return { element, vote, errors };
 }
 
 /**
  * @typedef {object} BallotForm
  * @property {HTMLElement} element a group of fields for each question; it has no button
  * @property {() => Vote[]} votes what is ticked now
- * @property {() => boolean} check whether the questions allow that; if not, it marks them and moves the focus there
+ * @property {() => boolean} check whether the questions allow that; if not, it shows the errors
  */
 
 /**
@@ -113,17 +108,20 @@ function questionField(question, id, ticked = []) {
  */
 export function ballotForm(questions, ticked = []) {
   const fields = questions.map((question, place) => questionField(question, `question-${place}`, ticked[place]));
+  const ballot = el(
+    'div.ballot',
+    fields.map(({ element }) => element),
+  );
   return {
-    element: el(
-      'div.ballot',
-      fields.map(({ element }) => element),
-    ),
+    element: ballot,
     votes: () => fields.map(({ vote }) => vote()),
     check() {
-      const [first] = fields.filter(({ check }) => !check());
-      first?.element.focus();
-      first?.element.scrollIntoView();
-      return first === undefined;
+      const found = fields.flatMap(({ errors }) => errors());
+      clearErrors(ballot);
+      if (found.length > 0) {
+        showErrors(ballot, t('page.problem'), found);
+      }
+      return found.length === 0;
     },
   };
 }

@@ -1,5 +1,6 @@
 // The first screen: a resident scans the letter, or types its code.
 import { card, disclosure, el, fill, note } from '../../js/page/elements.js';
+import { showErrors } from '../kit/error-summary.js';
 import { readLetterAddress } from './letter-address.js';
 import { promises, promisesTitle } from './promises.js';
 import { t } from './texts.js';
@@ -70,8 +71,12 @@ export function codeScreen(enter, notice, typed = '') {
       el('p.soft', { id: 'code-hint' }, t('code.hint')),
       el('div.row', el('button.primary', t('code.continue'))),
     );
+    if (notice && !isGoodNews) {
+      const error = { message: t(`notice.${notice}`), field: notice === 'INSECURE' ? undefined : field };
+      showErrors(form, t('page.problem'), [error]);
+    }
     const content = [
-      notice && el('div', { role: 'alert' }, note(isGoodNews ? 'good' : 'bad', t(`notice.${notice}`))),
+      isGoodNews && el('div', { role: 'alert' }, note('good', t(`notice.${notice}`))),
       el('p', t('code.lead')),
       card(t('code.type'), form),
       navigator.mediaDevices && cameraCard(enter),

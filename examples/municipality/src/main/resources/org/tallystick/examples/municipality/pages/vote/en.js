@@ -54,6 +54,7 @@ export default {
   'limitWhy.few':
     'That happens if few people vote, or all choose the same. The time at which each code was used is public.',
 
+  'page.problem': 'There is a problem',
   'page.name': 'Vote',
   'page.otherLanguage': 'Nederlands',
   'page.keepsNothing':

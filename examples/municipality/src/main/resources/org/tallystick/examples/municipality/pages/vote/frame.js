@@ -1,5 +1,6 @@
 // The layout of vote.html. It does not use the application kit's frame, which depends on storage and sign-in.
 import { el, fill, note } from '../../js/page/elements.js';
+import { logo, statementLinks } from '../kit/brand.js';
 import { otherLanguage, shownLanguage, switchLanguage, t } from './texts.js';
 
 /** @import { Child } from '../../js/page/elements.js' */
@@ -13,7 +14,7 @@ const part = (name) => document.getElementsByTagName(name)[0];
 const warning = el('div.idle', { role: 'alert' });
 
 /**
- * Replaces the entire page and focuses its heading. The tab title stays generic, because browser history stores it.
+ * Replaces the entire page and focuses its error summary or heading. The tab title stays generic, because browser history stores it.
  * @param {VoteScreen} screen
  */
 export function show(screen) {
@@ -24,13 +25,13 @@ export function show(screen) {
   };
   document.documentElement.lang = shownLanguage();
   document.title = t('page.name');
-  const brand = el('span.brand', el('img', { src: '../icon.svg', alt: '' }), t('page.name'));
+  const brand = el('span.brand', logo(), t('page.name'));
   const language = el('button', { lang: otherLanguage(), onclick: inOtherLanguage }, t('page.otherLanguage'));
   fill(part('header'), el('div.top', brand, language));
-  fill(part('footer'), el('p', t('page.keepsNothing')), warning);
+  fill(part('footer'), el('p', t('page.keepsNothing')), statementLinks({ chosen: shownLanguage() }), warning);
   const heading = el('h1', { tabindex: -1 }, title);
   fill(part('main'), heading, content);
-  heading.focus();
+  /** @type {HTMLElement} */ (part('main').querySelector('.error-summary') ?? heading).focus();
   scrollTo(0, 0);
 }
 

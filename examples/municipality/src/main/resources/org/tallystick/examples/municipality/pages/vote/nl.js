@@ -58,6 +58,7 @@ export default {
     'Dat gebeurt als weinig mensen stemmen, of als iedereen hetzelfde kiest. Wanneer elke code is gebruikt, is ' +
     'openbaar.',
 
+  'page.problem': 'Er is een probleem',
   'page.name': 'Stemmen',
   'page.otherLanguage': 'English',
   'page.keepsNothing':

@@ -43,13 +43,22 @@ export function isUnreachable(error) {
 /**
  * Returns an error's message: the application's text, else the contract's label, else a generic message.
  * @param {unknown} error
- * @returns {HTMLElement}
+ * @returns {import('../../parts.js').Child}
  */
-export function explain(error) {
+export function messageOf(error) {
   const { reason, revert, message, values } = /** @type {Problem} */ (error);
   if (!reason) {
     console.error(error);
   }
   const words = wordsFor('reason', reason, values) ?? values?.text?.[language] ?? (revert && revertSentence(revert));
-  return note('bad', words || [t('common.failed'), el('small', { lang: 'en' }, message)]);
+  return words || [t('common.failed'), el('small', { lang: 'en' }, message)];
+}
+
+/**
+ * Returns an error's message as a note.
+ * @param {unknown} error
+ * @returns {HTMLElement}
+ */
+export function explain(error) {
+  return note('bad', messageOf(error));
 }

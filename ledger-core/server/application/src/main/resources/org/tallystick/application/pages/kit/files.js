@@ -1,12 +1,14 @@
 // File upload, download and CSV export.
-import { download } from '../../parts.js';
-import { ensure } from './errors.js';
+import { download, el } from '../../parts.js';
+import { ensure, refuse } from './errors.js';
 import { t } from './texts.js';
 
 /** @typedef {string | number | null | undefined} Cell */
 
 /** In Base64, a larger file would exceed the 4 MiB that the gateway accepts. */
 const MAX_FILE_BYTES = 3_100_000;
+
+const PDF_SIGNATURE = '%PDF-';
 
 /** Tells a spreadsheet that the file is in UTF-8. */
 const BYTE_ORDER_MARK = '\uFEFF';
@@ -49,6 +51,29 @@ export async function fileToBase64(file) {
   return toBase64(new Uint8Array(await file.arrayBuffer()));
 }
 
+/**
+ * Shows an uploaded photo, or offers a PDF for download. A photo is drawn on a canvas, so it never has a URL.
+ * @param {string} content in Base64
+ * @param {string} name such as "Bill of Anna"
+ * @returns {Promise<HTMLElement>}
+ * @throws UnreadableFile
+ */
+export async function filePreview(content, name) {
+  const bytes = fromBase64(content);
+  if (String.fromCharCode(...bytes.subarray(0, PDF_SIGNATURE.length)) === PDF_SIGNATURE) {
+    return el('button', { type: 'button', onclick: () => download(`${fileNameOf(name)}.pdf`, bytes) }, t('file.pdf'));
+  }
+  const image = await createImageBitmap(new Blob([bytes])).catch(() => refuse('UnreadableFile'));
+  const canvas = el('canvas.photo', { width: image.width, height: image.height, role: 'img', 'aria-label': name });
+  canvas.getContext('2d')?.drawImage(image, 0, 0);
+  return canvas;
+}
+
+/** @param {string} name */
+function fileNameOf(name) {
+  return name.replace(/[^\p{L}\p{N}_-]+/gu, '-');
+}
+
 /** @param {Cell} cell */
 function csvCell(cell) {
   const text = typeof cell === 'number' ? String(cell).replace('.', t('locale.decimalSeparator')) : (cell ?? '');
@@ -71,5 +96,5 @@ export function toCsv(rows) {
  * @param {Cell[][]} rows
  */
 export function downloadCsv(name, rows) {
-  download(`${name.replace(/[^\p{L}\p{N}_-]+/gu, '-')}.csv`, toCsv(rows));
+  download(`${fileNameOf(name)}.csv`, toCsv(rows));
 }

@@ -1,5 +1,4 @@
 // Locale-aware formatting of dates, numbers and money.
-import { LedgerError } from '../../tallystick.js';
 import { language } from '../../words.js';
 import { settings } from './state.js';
 import { DAY } from './time.js';
@@ -18,9 +17,6 @@ const CALENDAR_DATE = /^\d{4}-\d\d(-\d\d)?$/;
 
 /** The ledger formats times outside the years 1 to 9999 as Unix milliseconds. A call can contain any such time. */
 const TIME_WITHOUT_DATE = /^-?\d+$/;
-
-/** The money input format. Thousands separators are not allowed, because 1.250 is ambiguous. */
-export const MONEY_PATTERN = '(\\d{1,12})(?:[.,](\\d{1,2}))?';
 
 /** @type {Map<string, Intl.DateTimeFormat>} a format is slow to make, and a table needs it for each row */
 const dateFormats = new Map();
@@ -120,20 +116,6 @@ function whenClocksShow(shown) {
   const offsetAt = (time) => Date.parse(`${formatIsoMoment(time).replace(' ', 'T')}Z`) - time;
   const estimate = shown - offsetAt(shown); // an hour off if the clocks change in between
   return new Date(shown - offsetAt(estimate)).toISOString();
-}
-
-/**
- * @param {string} typed money, with a point or a comma before the cents
- * @returns {number} cents, exactly
- * @throws BadAmount for anything else
- */
-export function parseCents(typed) {
-  const match = new RegExp(`^${MONEY_PATTERN}$`).exec(typed.trim());
-  if (!match) {
-    throw new LedgerError('BadAmount');
-  }
-  const [, whole, fraction = ''] = match;
-  return Number(whole + fraction.padEnd(2, '0'));
 }
 
 /**

@@ -1,8 +1,10 @@
-// Fields, forms and buttons. A button runs one action at a time, and shows the result or error below it.
+// Fields, forms and buttons. A button runs one action at a time, and shows the result below it.
 import { actionButton, el, output } from '../../parts.js';
+import { clearErrors, showErrors } from './error-summary.js';
 import { explain } from './errors.js';
-import { MONEY_PATTERN, formatIsoDay } from './formats.js';
+import { formatIsoDay } from './formats.js';
 import { t } from './texts.js';
+import { actionErrors, fieldErrors, normalisedValue } from './validation.js';
 import { row } from './widgets.js';
 
 /** @import { Attributes, Child } from '../../parts.js' */
@@ -20,14 +22,27 @@ import { row } from './widgets.js';
  */
 
 /**
- * A field that is required unless the attributes say otherwise.
+ * A field that is required unless the attributes say otherwise. The type `number` accepts what `parseNumber` does: a
+ * whole number, or two decimals with `step: 0.01`.
  * @param {Child} label
  * @param {string} name
  * @param {Attributes} [attributes]
  * @returns {HTMLElement}
  */
-export function inputField(label, name, attributes) {
-  return el('label', label, el('input', { name, required: true, autocomplete: 'off', ...attributes }));
+export function inputField(label, name, attributes = {}) {
+  const given = attributes.type === 'number' ? numberAttributes(attributes) : attributes;
+  return el('label', label, el('input', { name, required: true, autocomplete: 'off', ...given }));
+}
+
+/**
+ * A browser's own number field reads 20.000 as twenty, so this is a text field that the kit parses.
+ * @param {Attributes} attributes
+ * @returns {Attributes}
+ */
+function numberAttributes({ type, step, min, max, ...others }) {
+  const decimals = step ? 2 : 0;
+  const inputmode = decimals > 0 ? 'decimal' : 'numeric';
+  return { inputmode, 'data-decimals': decimals, 'data-min': min, 'data-max': max, ...others };
 }
 
 /**
@@ -38,8 +53,7 @@ export function inputField(label, name, attributes) {
  * @returns {HTMLElement}
  */
 export function moneyField(label, name, attributes) {
-  const money = { inputmode: 'decimal', pattern: MONEY_PATTERN, title: t('form.moneyExample') };
-  return inputField(label, name, { ...money, ...attributes });
+  return inputField(label, name, { type: 'number', step: 0.01, min: 0, ...attributes });
 }
 
 /**
@@ -131,27 +145,61 @@ export function buttons(...actions) {
 }
 
 /**
- * A form with a result area. The Enter key runs the first action.
+ * A form with a result area. The Enter key runs the first action. Invalid fields, and an error or a `bad` note from
+ * the action, are shown in an error summary above the fields.
  * @param {Child} fields
  * @param {...FormAction} actions
  * @returns {HTMLElement}
  */
 export function form(fields, ...actions) {
   const result = output();
-  const element = el('form', fields);
-  const formButtons = actions.map(({ label, run }, index) => {
-    const submit = () => {
-      const { values, files } = readForm(element);
-      return run(values, files);
-    };
-    return button({ label, run: submit }, result, { primary: index === 0 });
-  });
+  const element = el('form', { novalidate: true }, fields);
+  const formButtons = actions.map(({ label, run }, index) =>
+    button({ label, run: () => submit(element, run) }, result, { primary: index === 0 }),
+  );
   element.append(row(formButtons));
   return el('div', element, result);
 }
 
 /**
- * Returns the form's values by field name.
+ * @param {HTMLFormElement} element
+ * @param {FormAction['run']} run
+ * @returns {Promise<Child>} nothing if there are errors
+ */
+async function submit(element, run) {
+  clearErrors(element);
+  let errors = fieldErrors(element);
+  if (errors.length === 0) {
+    try {
+      const { values, files } = readForm(element);
+      const outcome = await run(values, files);
+      if (!(outcome instanceof Element && outcome.matches('.note.bad'))) {
+        return outcome;
+      }
+      errors = [{ message: [...outcome.childNodes] }];
+    } catch (thrown) {
+      errors = actionErrors(element, thrown);
+    }
+  }
+  return showErrors(element, t('form.problem'), errors);
+}
+
+/**
+ * @param {HTMLFormElement} element
+ * @param {string} name
+ * @param {string} typed
+ */
+function valueOf(element, name, typed) {
+  const field = element.elements.namedItem(name);
+  try {
+    return field instanceof HTMLInputElement ? normalisedValue(field) : typed;
+  } catch {
+    return '';
+  }
+}
+
+/**
+ * Returns the form's values by field name. A number is in the notation that `Number` reads, or empty if it is invalid.
  * @param {HTMLFormElement} element
  * @returns {{values: Record<string, string>, files: Record<string, File>}}
  */
@@ -160,7 +208,7 @@ export function readForm(element) {
   const filledIn = { values: {}, files: {} };
   for (const [name, entry] of new FormData(element)) {
     if (typeof entry === 'string') {
-      filledIn.values[name] = entry;
+      filledIn.values[name] = valueOf(element, name, entry);
     } else {
       filledIn.files[name] = entry;
     }

@@ -1,5 +1,6 @@
 // The page layout: header, navigation, title and footer.
 import { el, fill, note, session } from '../../parts.js';
+import { logo, statementLinks } from './brand.js';
 import { formatMoment } from './formats.js';
 import { signInBar } from './sign-in.js';
 import { t } from './texts.js';
@@ -45,7 +46,7 @@ export function showPage(application, page, message) {
     topBar(application, page.role),
     page.isOpen && navigation(page),
   );
-  fill(find(document, 'footer'), application.footer?.());
+  fill(find(document, 'footer'), application.footer?.(), statementLinks());
 
   const title = el('h1', { tabindex: -1 }, page.screen.title);
   const isNote = message instanceof Element && message.matches('.note');
@@ -78,8 +79,7 @@ function skipLink(main) {
  * @param {Role} role
  */
 function topBar(application, role) {
-  const logo = el('img', { src: application.logo ?? '../icon.svg', alt: '' });
-  const brand = el('span.brand', logo, el('span', application.name(), el('small', role.name?.())));
+  const brand = el('span.brand', logo(), el('span', application.name(), el('small', role.name?.())));
   return el('div.top', brand, languageButton());
 }
 
@@ -95,15 +95,37 @@ export function languageButton() {
 
 /** @param {Page} page */
 function navigation({ roleId, role, screen: current }) {
-  const tabs = Object.entries(role.screens)
-    .filter(([, screen]) => screen.tab)
-    .map(([path, screen]) => {
-      const isCurrent = screen === current || path === current.under;
-      const tab = el('a', { href: `#/${roleId}/${path}`, 'aria-current': isCurrent && 'page' }, screen.tab);
-      addCount(tab, screen);
-      return tab;
-    });
-  return tabs.length > 0 && el('nav', tabs);
+  const paths = Object.keys(role.screens).filter((path) => role.screens[path].tab);
+  /** @param {string} path */
+  const isCurrent = (path) => role.screens[path] === current || path === current.under;
+  /** @param {string} path */
+  const tabOf = (path) =>
+    el('a', { href: `#/${roleId}/${path}`, 'aria-current': isCurrent(path) && 'page' }, role.screens[path].tab);
+
+  const main = role.mainTabs?.filter((path) => paths.includes(path)) ?? paths;
+  const others = paths.filter((path) => !main.includes(path));
+  const tabs = main.map(tabOf);
+  tabs.forEach((tab, index) => addCount(tab, role.screens[main[index]]));
+  return paths.length > 0 && el('nav', tabs, others.length > 0 && moreMenu(others.map(tabOf)));
+}
+
+/**
+ * A menu that closes on Escape, and when the focus moves elsewhere.
+ * @param {HTMLElement[]} tabs
+ */
+function moreMenu(tabs) {
+  const summary = el('summary', t('frame.more'));
+  const menu = el('details.more', summary, el('div', tabs));
+  menu.addEventListener('keydown', ({ key }) => {
+    if (key === 'Escape') {
+      menu.open = false;
+      summary.focus();
+    }
+  });
+  menu.addEventListener('focusout', ({ relatedTarget }) => {
+    menu.open &&= !(relatedTarget instanceof Node) || menu.contains(relatedTarget);
+  });
+  return menu;
 }
 
 /**

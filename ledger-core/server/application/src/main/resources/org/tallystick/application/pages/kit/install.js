@@ -3,8 +3,17 @@
 // There is no module list to maintain: the cache holds every script and style sheet that the page has loaded. It is
 // complete as long as a role uses only static imports.
 
+import brand from './brand-settings.js';
+
 /** The resources that a page fetches on load, other than scripts and style sheets. */
-const OTHER_FILES = ['./', '../icon.svg', '../health/live', '../v1/genesis', '../v1/contracts'];
+const OTHER_FILES = [
+  './',
+  '../icon.svg',
+  ...(brand.logo ? [brand.logo] : []),
+  '../health/live',
+  '../v1/genesis',
+  '../v1/contracts',
+];
 
 /**
  * Creates or refreshes the cache, and registers the service worker. Call it after the role's modules have loaded.

@@ -3,6 +3,7 @@
 export * from '../../parts.js';
 export { language } from '../../words.js';
 export { pathInRole, pathTo } from './address.js';
+export { findOrganisationName, organisationName, organisationNames } from './brand.js';
 export { keepsStorage } from './browser.js';
 export { browserQrDecoder, scanWithCamera } from './camera.js';
 export { beforeAndAfter, defineFieldFormats, differences } from './changes.js';
@@ -15,6 +16,7 @@ export * from './forms.js';
 export { installForOfflineUse } from './install.js';
 export * from './keys.js';
 export * from './language.js';
+export * from './numbers.js';
 export * from './operations.js';
 export * from './paper.js';
 export * from './qr.js';
@@ -23,6 +25,7 @@ export * from './router.js';
 export * from './state.js';
 export { dataTable, moneyColumn, timeColumn } from './tables.js';
 export * from './time.js';
+export { defineErrorFields } from './validation.js';
 export * from './widgets.js';
 
 /**

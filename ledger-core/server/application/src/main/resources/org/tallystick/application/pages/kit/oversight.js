@@ -5,6 +5,7 @@ import { drawOrder } from './oversight/order.js';
 import { t } from './oversight/texts.js';
 
 export { drawApprovals, drawJournal };
+export { defineCallAmounts, defineOrderItems } from './oversight/items.js';
 export { defineCallSentences } from './oversight/steps.js';
 export { omitTotalsOf } from './oversight/totals.js';
 export { versionChange } from './oversight/parts.js';

@@ -1,5 +1,6 @@
 // Letters, cards and coupons. On paper, paper.css hides the frame and everything with the class `screen`.
 import { el, facts } from '../../parts.js';
+import { logoAddress } from './brand.js';
 import { refuse } from './errors.js';
 import { redraw } from './router.js';
 import { t } from './texts.js';
@@ -28,6 +29,7 @@ export function letter({ sender, recipient, references = [], subject, language }
   return el(
     'article.letter',
     { lang: language },
+    logoAddress && el('img.logo', { src: logoAddress, alt: '' }),
     el('div.sender', asLines(sender)),
     el('div.heading', el('address', asLines(recipient)), references.length > 0 && facts(...references)),
     el('h2', subject),

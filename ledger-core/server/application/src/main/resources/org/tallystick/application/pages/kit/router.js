@@ -29,6 +29,7 @@ import { SECOND } from './time.js';
  * @typedef {object} Role
  * @property {Record<string, Screen>} screens by their paths; the empty path is the first screen
  * @property {() => string | undefined} [name] shown under the application's name
+ * @property {string[]} [mainTabs] the paths of the tabs that stay visible; the others are in the menu "More"
  * @property {boolean} [narrow] one column with large controls, for a phone
  * @property {(code?: string) => Promise<void>} [start] connects with the role's key; the code is the secret parameter
  *   `code` of the address, which is then taken out of it
@@ -43,7 +44,6 @@ import { SECOND } from './time.js';
  * @property {(isOpen: boolean) => Promise<void>} [load] runs before each screen, and learns whether the gate is open
  * @property {(roleId: string) => Child} [banner] shown above the header's other lines
  * @property {() => Child} [footer]
- * @property {string} [logo] the address of a square picture
  * @property {string} [timeZone] Europe/Amsterdam by default
  * @property {string} [currency] EUR by default
  */

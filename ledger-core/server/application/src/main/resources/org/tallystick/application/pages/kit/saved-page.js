@@ -4,6 +4,7 @@
 // in an import map. Its source is unchanged, except for its import specifiers and `import.meta.url`.
 import { download, el, fill } from '../../parts.js';
 import { language } from '../../words.js';
+import { statementLinks } from './brand.js';
 import { explain, refuse } from './errors.js';
 import { toBase64 } from './files.js';
 import { languageButton } from './frame.js';
@@ -16,6 +17,7 @@ import { find } from './widgets.js';
  * @typedef {object} SavedPage
  * @property {string} entry the address of the module that calls `showSavedPage`; only static imports are followed
  * @property {unknown} data JSON that is built in: above all, what the page trusts
+ * @property {string} [owner] the name in the page's header
  */
 
 const STATIC_IMPORT = /^((?:import|export)\b[^;'"]*?\bfrom |import )['"](\.\.?\/[^'"]+)['"]/gm;
@@ -109,7 +111,7 @@ async function hashSource(script) {
  * @returns {Promise<string>}
  * @throws UNREACHABLE if a file cannot be fetched
  */
-export async function assemblePage({ entry, data }, styleSheets) {
+export async function assemblePage({ entry, data, owner = 'Tallystick' }, styleSheets) {
   /** @type {Map<string, string>} */
   const modules = new Map();
   await addModule(new URL(entry), modules);
@@ -125,12 +127,12 @@ export async function assemblePage({ entry, data }, styleSheets) {
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>Tallystick</title>
-<script type="application/json" id="${DATA_ID}">${embeddedJson({ settings, data })}</script>
+<script type="application/json" id="${DATA_ID}">${embeddedJson({ settings, owner, data })}</script>
 <link rel="stylesheet" href="${dataAddress('text/css', rules.join('\n'))}">
 <script type="importmap">${importMap}</script>
 <script type="module">${start}</script>
 </head>
-<body class="narrow"><header></header><main tabindex="-1"></main></body>
+<body class="narrow"><header></header><main tabindex="-1"></main><footer></footer></body>
 </html>
 `;
 }
@@ -159,7 +161,8 @@ export async function showSavedPage({ title, draw }) {
   Object.assign(settings, builtIn.settings);
   document.documentElement.lang = language;
   document.title = title;
-  fill(find(document, 'header'), el('div.top', el('span.brand', 'Tallystick'), languageButton()));
+  fill(find(document, 'header'), el('div.top', el('span.brand', builtIn.owner), languageButton()));
+  fill(find(document, 'footer'), statementLinks({ isSaved: true }));
   const content = await Promise.resolve(builtIn.data).then(draw).catch(explain);
   fill(find(document, 'main'), el('h1', title), content);
 }

@@ -124,7 +124,18 @@ public final class StaticFiles {
             "/js/page/values.js");
 
     private static final Map<String, String> MEDIA_TYPES_BY_EXTENSION = Map.of(
-            "html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml", "csv", "text/csv");
+            "html",
+            "text/html",
+            "css",
+            "text/css",
+            "js",
+            "text/javascript",
+            "svg",
+            "image/svg+xml",
+            "csv",
+            "text/csv",
+            "png",
+            "image/png");
 
     /** A weight of 0 rejects a coding (RFC 9110, section 12.4.2). */
     private static final Pattern GZIP_NOT_ACCEPTED = Pattern.compile("gzip;q=0[.0]*");
@@ -259,7 +270,8 @@ public final class StaticFiles {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        String mediaType = mediaTypeOf(variant.file()).orElseThrow() + "; charset=utf-8";
+        String mediaType =
+                mediaTypeOf(variant.file()).orElseThrow() + (variant.file().endsWith(".png") ? "" : "; charset=utf-8");
         Bytes body = Bytes.wrap(bytes.toByteArray());
         Map<String, String> headers = new HashMap<>();
         if (variant.gzip()) {

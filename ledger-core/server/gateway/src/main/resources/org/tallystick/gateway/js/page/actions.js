@@ -57,7 +57,8 @@ function showProgress(result) {
 }
 
 /**
- * A button that runs one action at a time and shows its result or error. In a form, the fields must be valid.
+ * A button that runs one action at a time and shows its result or error. In a form without `novalidate`, the
+ * fields must be valid.
  * @param {Child} text
  * @param {HTMLElement} result from `output`
  * @param {() => Promise<Child>} work
@@ -69,14 +70,20 @@ export function actionButton(text, result, work, primary = true, explain = probl
   button.onclick = async (event) => {
     event.preventDefault();
     const isDoubleClick = event.detail > 1;
-    if (button.ariaDisabled || isDoubleClick || button.form?.reportValidity() === false) {
+    if (
+      button.ariaDisabled ||
+      isDoubleClick ||
+      (button.form && !button.form.noValidate && !button.form.reportValidity())
+    ) {
       return;
     }
     button.ariaDisabled = 'true'; // unlike `disabled`, this keeps keyboard focus
     const timer = showProgress(result);
     const outcome = work().finally(() => clearInterval(timer));
     fill(result, await outcome.catch(explain));
-    result.scrollIntoView({ block: 'nearest' });
+    if (result.hasChildNodes()) {
+      result.scrollIntoView({ block: 'nearest' });
+    }
     button.ariaDisabled = null;
   };
   return button;

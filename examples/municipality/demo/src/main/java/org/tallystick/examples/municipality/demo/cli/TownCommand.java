@@ -14,22 +14,16 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
-import org.tallystick.examples.municipality.demo.AgreementDemoData;
-import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
 import org.tallystick.examples.municipality.demo.BenefitsDemoData;
-import org.tallystick.examples.municipality.demo.CertificateDemoData;
-import org.tallystick.examples.municipality.demo.DemoAnchoring;
 import org.tallystick.examples.municipality.demo.DemoGovernors;
 import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.FakeBank;
-import org.tallystick.examples.municipality.demo.PollDemoData;
 import org.tallystick.examples.municipality.demo.SharedClock;
 import org.tallystick.examples.municipality.demo.StartupProgress;
 import org.tallystick.examples.municipality.demo.story.AgreementYear;
@@ -50,7 +44,7 @@ import picocli.CommandLine.Option;
         name = "municipality.sh",
         mixinStandardHelpOptions = true,
         version = "Tallystick municipality 0.1.0-SNAPSHOT",
-        description = "Starts a demo town and its region with five nodes, and prints a URL for each role.")
+        description = "Starts a demo town and its region with five nodes, and prints the address of its welcome page.")
 public final class TownCommand implements Callable<Integer> {
     private static final String LOG = "town.log";
     private static final long PAYMENTS_PER_FAMILY = 30;
@@ -218,54 +212,31 @@ public final class TownCommand implements Callable<Integer> {
     }
 
     private int serve(DemoTown town) throws IOException, InterruptedException {
-        Map<String, String> addresses;
-        List<RoleLink> entrances;
-        List<RoleLink> toPapers;
-        List<RoleLink> toPolls;
+        WelcomePage page;
         try (StartupProgress report = new StartupProgress()) {
             town.open(report);
-            report.accept("Holding a poll");
-            new PollDemoData(town).voteInThePast();
-            report.accept("Generating people, shops and schemes");
-            addresses = new BenefitsDemoData(town).seed();
-            report.accept("Generating agreements, hours and care");
-            entrances = new AgreementDemoData(town).seed();
-            report.accept("Generating certificates");
-            toPapers = CertificateDemoData.seed(town);
-            report.accept("Opening a poll");
-            toPolls = new PollDemoData(town).seed();
+            page = new WelcomeLinks(town).seed(report);
         }
         // Without a clean shutdown, the SQL projection would be rebuilt at the next start.
         Runtime.getRuntime().addShutdownHook(new Thread(town::close));
-        System.out.println("\nWelcome to Kerfstede. All people and all money are fictitious.\n");
-        addresses.forEach((role, address) -> System.out.printf("  %-8s %s%n", role, address));
-        System.out.println("\nTry this: press Pay as the parent, and type the eight digits at the shop.");
-        System.out.println("The parent's address is the next unused letter: it works in one browser.");
-        System.out.println("What one officer prepares, another approves: sign out, and sign in as a colleague.");
-        System.out.println("The block explorer shares the auditor's sign-in.");
-        System.out.println("\nAgreements with automatic invoicing, and the care log:\n");
-        entrances.forEach(TownCommand::print);
-        System.out.println("\nCertificates, the notary and anchors:\n");
-        toPapers.forEach(TownCommand::print);
-        System.out.println("\nA fake time-stamp authority stamps the anchors. To check them, trust "
-                + town.directory().resolve(DemoAnchoring.ROOT_FILE));
-        System.out.println("\nPolls with secret ballots:\n");
-        toPolls.forEach(TownCommand::print);
-        System.out.println("\nThe yellow bar on the pages of staff changes person and organisation in one click.");
-        System.out.println("Type takeover to simulate losing the municipality's server. Ctrl-C ends the town.");
         new DemoGovernors(town).start();
+        try (WelcomeServer welcome = new WelcomeServer(page, town.mail())) {
+            System.out.println("\nWelcome to Kerfstede. Open this page, which leads to every role:\n");
+            System.out.println("  " + welcome.uri());
+            System.out.println("\nType takeover to simulate losing the municipality's server. Ctrl-C ends the town.");
+            readCommands(town);
+            new CountDownLatch(1).await();
+        }
+        return 0;
+    }
+
+    private void readCommands(DemoTown town) throws IOException {
         BufferedReader typed = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = typed.readLine(); line != null; line = typed.readLine()) {
             if (line.strip().equals("takeover")) {
                 takeOver(town);
             }
         }
-        new CountDownLatch(1).await();
-        return 0;
-    }
-
-    private static void print(RoleLink entrance) {
-        System.out.printf("  %-8s %s%n  %8s %s%n", entrance.role(), entrance.address(), "", entrance.hint());
     }
 
     private void takeOver(DemoTown town) {

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.examples.municipality.demo.DemoResident;
 import org.tallystick.node.cluster.ChildJvm;
 
 /** The demonstration's command in a process of its own. */
@@ -137,9 +140,17 @@ class TownCommandIT {
 
     private void awaitServing(ChildJvm town) throws IOException {
         awaitMoment(town, () -> hasPrinted("Ctrl-C"));
-        assertThat(String.join("\n", printed))
+        List<String> addresses =
+                printed.stream().filter(line -> line.contains("http://")).toList();
+        assertThat(addresses).hasSize(1);
+        assertThat(hasPrinted("Starting their nodes")).isTrue();
+        URI welcome = URI.create(addresses.get(0).strip());
+        assertThat(pageAt(welcome.resolve("/mail"))).contains("<h1>E-mail</h1>");
+        assertThat(pageAt(welcome))
                 .contains(
-                        "Starting their nodes",
+                        DemoResident.NEW_PARENT.fullName(),
+                        "Letterbox",
+                        "Lindewaard",
                         "Officer",
                         "Auditor",
                         "Ledger",
@@ -151,6 +162,12 @@ class TownCommandIT {
                         "Voted",
                         "Results");
         assertThat(errors()).isEmpty();
+    }
+
+    private static String pageAt(URI address) throws IOException {
+        try (InputStream in = address.toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     @Test

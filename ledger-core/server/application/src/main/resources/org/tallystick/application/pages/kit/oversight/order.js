@@ -1,8 +1,8 @@
-// One order: who has signed, the application's warnings, the totals, the steps, and the reader's decision.
-import { card, disclosure, el, facts, link, note, session, short } from '../../../parts.js';
+// One order: who has signed, the application's warnings, what it does, and the reader's decision.
+import { card, disclosure, el, facts, link, note, session } from '../../../parts.js';
 import { pathInRole } from '../address.js';
 import { explain } from '../errors.js';
-import { formatMoment, formatNumber } from '../formats.js';
+import { formatMoment } from '../formats.js';
 import { confirmation, form } from '../forms.js';
 import { wordsFor } from '../language.js';
 import { read } from '../operations.js';
@@ -12,10 +12,12 @@ import { aboutKit } from '../requests.js';
 import { redraw } from '../router.js';
 import { SECOND, pause } from '../time.js';
 import { progressBar, spread } from '../widgets.js';
+import { orderTable } from './items.js';
 import { kindOf, nameOf, stateBadge } from './parts.js';
-import { stepsCard } from './steps.js';
+import { renderSteps, stepsTitle } from './steps.js';
+import { itemTable } from './table.js';
 import { t } from './texts.js';
-import { totalsCard } from './totals.js';
+import { callTotals, dossierTotals, otherCallsLine } from './totals.js';
 
 /** @import { Child } from '../../../parts.js' */
 /** @import { ReadOrder } from '../../../tallystick.js' */
@@ -38,7 +40,7 @@ import { totalsCard } from './totals.js';
 let lastChecked;
 
 /**
- * @param {Record<string, string>} parameters `id`, and those of `stepsCard`
+ * @param {Record<string, string>} parameters `id`, and those of `renderSteps`
  * @param {AbortSignal} signal
  * @returns {Promise<Child>}
  */
@@ -47,14 +49,8 @@ export async function drawOrder(parameters, signal) {
   const view = await read('ShowOrder', { order: parameters.id });
   const { summary } = view;
   const { calls, content } = await contentOf(view, parameters);
-  const warningsFirst = view.notes.toSorted((first, second) => Number(second.isWarning) - Number(first.isWarning));
-  return [
-    headCard(summary, signal),
-    await secondShareCard(summary),
-    warningsFirst.map(showNote),
-    content,
-    await decisionCard(summary, calls),
-  ];
+  const warnings = view.notes.filter(({ isWarning }) => isWarning).map((each) => note('warn', el('b', textOf(each))));
+  return [headCard(summary, signal), await secondShareCard(summary), warnings, content, await decisionCard(summary, calls)];
 }
 
 /**
@@ -71,19 +67,47 @@ async function contentOf(view, parameters) {
   try {
     const calls = lastChecked?.hash === summary.hash ? lastChecked : await checkedCalls(session.client, summary);
     lastChecked = calls;
-    return { calls, content: [totalsCard(view, calls), await stepsCard(summary, calls, parameters)] };
+    return { calls, content: await contentCard(view, calls, parameters) };
   } catch (error) {
     return { content: explain(error) };
   }
 }
 
 /**
+ * The contracts' own sentences are shown only if the application does not describe the order, or its rows do not add
+ * up. Otherwise the browser still names each kind of call, so that none goes unmentioned.
+ * @param {OrderView} view
+ * @param {ReadOrder} calls
+ * @param {Record<string, string>} parameters
+ */
+async function contentCard(view, calls, parameters) {
+  const table = orderTable(view.notes, calls.steps.flat());
+  const isDescribed = table.items.length + table.remarks.length > 0 && table.difference === 0;
+  const steps = await renderSteps(view.summary, calls, parameters, isDescribed);
+  const totals = callTotals(view, calls);
+  return card(
+    stepsTitle(view.summary.state, view.summary.failed),
+    itemTable(table),
+    table.remarks.map((remark) => el('p', textOf(remark))),
+    !isDescribed && totals,
+    dossierTotals(view, calls),
+    steps.inWords,
+    isDescribed && otherCallsLine(calls, table.items.length > 0),
+    disclosure(
+      t('order.details'),
+      el('p.soft', t('order.fingerprint'), ' ', el('code', calls.hash)),
+      isDescribed && totals,
+      steps.details,
+    ),
+  );
+}
+
+/**
  * A note without a label is shown raw, so that no warning is lost.
  * @param {Note} remark
  */
-function showNote({ key, values, isWarning }) {
-  const text = wordsFor('note', key, values) ?? `${key} ${JSON.stringify(values)}`;
-  return isWarning ? note('warn', el('b', text)) : el('p.lead', text);
+function textOf({ key, values }) {
+  return wordsFor('note', key, values) ?? `${key} ${JSON.stringify(values)}`;
 }
 
 /** @param {SignedBy} [signed] */
@@ -105,7 +129,6 @@ function headCard(summary, signal) {
       [t('approvals.approvedBy'), signatory(summary.approver)],
       [t('approvals.rejectedBy'), signatory(summary.rejecter)],
       [t('order.expires'), state === 'PREPARED' ? formatMoment(summary.expiresAt) : null],
-      [t('approvals.steps'), formatNumber(summary.steps)],
     ),
     summary.approver && summary.done < summary.steps && progress(summary, signal),
     failed > 0 &&
@@ -172,6 +195,5 @@ function approvalForm(summary, calls) {
     await approveOrder(session.client, summary, calls);
     await redraw(t('order.approved'));
   };
-  const fields = [el('p.soft', t('order.fingerprint'), ' ', short(calls.hash)), confirmation(t('order.checked'))];
-  return form(fields, { label: t('order.approve'), run: approve });
+  return form(confirmation(t('order.checked')), { label: t('order.approve'), run: approve });
 }

@@ -1,6 +1,6 @@
 // Renders an order's steps as text. The browser decodes and hashes the calls itself; the server adds only the dossier
 // contents and each step's outcome.
-import { card, disclosure, el, fields, link, note, sentence } from '../../../parts.js';
+import { el, fields, link, note, sentence } from '../../../parts.js';
 import { language } from '../../../words.js';
 import { pathInRole } from '../address.js';
 import { wordsFor } from '../language.js';
@@ -41,9 +41,10 @@ export function defineCallSentences(sentences) {
  * @param {Summary} summary
  * @param {ReadOrder} calls
  * @param {Record<string, string>} parameters the first step, and the filters of `ShowSteps`
- * @returns {Promise<Child>}
+ * @param {boolean} isDescribed whether the order's table makes the contracts' own sentences redundant
+ * @returns {Promise<{inWords: Child, details: Child}>} one page of steps; the details have all fields of all calls
  */
-export async function stepsCard({ order, state, failed: failures }, calls, { from = '0', call, field, failed }) {
+export async function renderSteps({ order }, calls, { from = '0', call, field, failed }, isDescribed) {
   const start = Number(from);
   /** @type {{steps: StepView[], next?: number}} */
   const page = await read('ShowSteps', { order, from: start, call, field, failed: failed ? true : undefined });
@@ -51,16 +52,28 @@ export async function stepsCard({ order, state, failed: failures }, calls, { fro
   const views = new Map(page.steps.map((view) => [view.index, view]));
   const unfiltered = calls.steps.slice(start, page.next ?? undefined).map((_, offset) => start + offset);
   const indexes = isFiltered ? [...views.keys()] : unfiltered;
-  const items = await Promise.all(indexes.map((index) => stepItem(index, calls.steps[index], views.get(index))));
+  const isBrief = isDescribed && !isFiltered && start === 0;
+  const items = await Promise.all(
+    indexes.map((index) => stepItem(index, calls.steps[index], views.get(index), isBrief)),
+  );
   const further = page.next && pathInRole('order', { id: order, from: page.next, call, field, failed });
   const all = link(pathInRole('order', { id: order }), t('order.allSteps'));
-  return card(
-    stepsTitle(state, failures),
+  /** @param {Child[]} steps */
+  const listOf = (steps) => [
     (isFiltered || start > 0 || page.next != null) &&
-      el('p.soft', t('order.onlySome'), ' ', (isFiltered || start > 0) && all),
-    el('ol.steps', items),
+      el('p.soft', t('order.onlySome'), ' ', (isFiltered || start > 0) && all.cloneNode(true)),
+    el(calls.steps.length > 1 ? 'ol.steps' : 'ol.steps.single', steps),
     further ? row(linkButton(further, t('order.moreSteps'))) : null,
-  );
+  ];
+  return {
+    inWords: (items.some(Boolean) || !isBrief) && listOf(items),
+    details: listOf(indexes.map((index) => el('li', { value: index + 1 }, calls.steps[index].map(callDetails)))),
+  };
+}
+
+/** @param {ContractRecord} call */
+function callDetails(call) {
+  return [el('p', el('code', `${call.contract}.${call.name}`)), fields(call)];
 }
 
 /**
@@ -78,31 +91,33 @@ export function stepsTitle(state, failures) {
 /**
  * @param {number} index
  * @param {ContractRecord[]} step
- * @param {StepView} [view]
+ * @param {StepView | undefined} view
+ * @param {boolean} isBrief
+ * @returns {Promise<Child>} nothing if the step has nothing to tell
  */
-async function stepItem(index, step, view) {
-  const told = withoutBookkeeping(step).map((call) => callInWords(call, view?.calls[step.indexOf(call)]?.change));
+async function stepItem(index, step, view, isBrief) {
+  const told = await Promise.all(
+    withoutBookkeeping(step).map((call) => callInWords(call, view?.calls[step.indexOf(call)]?.change, isBrief)),
+  );
   const failure = view?.failure;
   const reason = failure && (failure.text[language] ?? wordsFor('reason', failure.reason) ?? failure.reason);
-  const details = step.map((call) => [el('p', el('code', `${call.contract}.${call.name}`)), fields(call)]);
-  return el(
-    'li',
-    { value: index + 1 },
-    await Promise.all(told),
-    reason && note('bad', t('order.stepFailed', { reason })),
-    disclosure(t('order.details'), details),
-  );
+  const content = [...told, reason && note('bad', t('order.stepFailed', { reason }))];
+  return content.some(Boolean) && el('li', { value: index + 1 }, content);
 }
 
 /**
  * @param {ContractRecord} call
- * @param {VersionChange} [change]
+ * @param {VersionChange | undefined} change
+ * @param {boolean} isBrief omits the contract's own sentence
  * @returns {Promise<Child>}
  */
-async function callInWords(call, change) {
+async function callInWords(call, change, isBrief) {
   if (isAdoption(call)) {
     return isChangeOf(change, call) ? versionChange(change) : note('bad', t('order.unseen'));
   }
   const own = await callSentences.get(`${call.contract}.${call.name}`)?.(call.value);
-  return own instanceof HTMLDivElement ? own : el('p', own || sentence(call, { whole: true }));
+  if (own) {
+    return own instanceof HTMLDivElement ? own : el('p', own);
+  }
+  return !isBrief && el('p', sentence(call));
 }

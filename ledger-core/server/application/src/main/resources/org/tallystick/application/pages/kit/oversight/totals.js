@@ -1,13 +1,14 @@
 // The totals of an order. Each line links to the steps that it counts.
-import { card, el, lines, link, show, title } from '../../../parts.js';
+import { el, lines, link, show, title } from '../../../parts.js';
 import { pathInRole } from '../address.js';
 import { parsePath, pathLabel } from '../changes.js';
 import { spread } from '../widgets.js';
 import { isAdoption, withoutBookkeeping } from './calls.js';
+import { hasAmount } from './items.js';
 import { t } from './texts.js';
 
 /** @import { Child } from '../../../parts.js' */
-/** @import { ReadOrder } from '../../../tallystick.js' */
+/** @import { ContractRecord, ReadOrder } from '../../../tallystick.js' */
 /** @import { OrderView } from './order.js' */
 
 /** @type {Set<string>} */
@@ -22,38 +23,69 @@ export function omitTotalsOf(call) {
 }
 
 /**
- * The browser counts the calls, so none can be left out. The sums and the counts of dossiers are the server's.
- * @param {OrderView} view
- * @param {ReadOrder} calls
- * @returns {Child} nothing for an order of one call, or of one step with different calls, which say it all
+ * The browser counts the calls, so none can be left out.
+ * @param {ReadOrder} order
+ * @returns {{call: ContractRecord, count: number}[]} with the first call of each kind, adoptions excluded
  */
-export function totalsCard({ summary, totals, created, changedFields }, { steps }) {
-  const calls = steps.flatMap(withoutBookkeeping);
-  /** @type {Map<string, number>} */
+function countCalls({ steps }) {
+  /** @type {Map<string, {call: ContractRecord, count: number}>} */
   const counts = new Map();
-  for (const { contract, name } of calls.filter((call) => !isAdoption(call))) {
-    counts.set(`${contract} ${name}`, (counts.get(`${contract} ${name}`) ?? 0) + 1);
+  for (const call of steps.flatMap(withoutBookkeeping).filter((each) => !isAdoption(each))) {
+    const key = `${call.contract}.${call.name}`;
+    counts.set(key, { call, count: (counts.get(key)?.count ?? 0) + 1 });
   }
-  /** @type {(filter: Record<string, string>, count: number, text: string) => Child} */
-  const counted = (filter, count, text) => [
-    t('order.times', { count }),
-    ' ',
-    link(pathInRole('order', { id: summary.order, ...filter }), text),
-  ];
-  const ofCalls = Array.from(counts, ([key, count]) => {
-    const [contract, name] = key.split(' ');
-    const schema = calls.find((call) => call.contract === contract)?.schema;
+  return [...counts.values()];
+}
+
+/** @type {(order: string, filter: Record<string, string>, count: number, text: string) => Child} */
+const counted = (order, filter, count, text) => [
+  t('order.times', { count }),
+  ' ',
+  link(pathInRole('order', { id: order, ...filter }), text),
+];
+
+/**
+ * The number of calls of each kind, with the server's sums of their amounts.
+ * @param {OrderView} view
+ * @param {ReadOrder} order
+ * @returns {Child} nothing for one step with different calls, which say it all
+ */
+export function callTotals({ summary, totals }, order) {
+  const counts = countCalls(order);
+  const items = counts.map(({ call: { contract, name, schema }, count }) => {
     const sums = totals.find((total) => total.contract === contract && total.name === name)?.sums ?? [];
     const figures = (withoutTotals.has(`${contract}.${name}`) ? [] : sums).map(({ field, unit, sum }) => [
       el('small', title(schema, `${name}.${field}`)),
       el('span.figure', show(schema, { type: 'amount', unit: unit || undefined }, sum)),
     ]);
-    return spread(counted({ call: name }, count, title(schema, name)), el('div', figures));
+    return spread(counted(summary.order, { call: name }, count, title(schema, name)), el('div', figures));
   });
+  return items.length > 0 && (order.steps.length > 1 || counts.some(({ count }) => count > 1)) && lines(items);
+}
+
+/**
+ * The server's counts of new dossiers and changed fields.
+ * @param {OrderView} view
+ * @param {ReadOrder} order
+ * @returns {Child} nothing for one dossier, whose changes are shown in full
+ */
+export function dossierTotals({ summary, created, changedFields }, { steps }) {
   const ofFields = Object.entries(changedFields).map(([field, count]) =>
-    counted({ field }, count, t('order.changedField', { field: pathLabel(parsePath(field)) })),
+    counted(summary.order, { field }, count, t('order.changedField', { field: pathLabel(parsePath(field)) })),
   );
-  const items = [...ofCalls, ...ofFields, ...(created > 0 ? [t('order.created', { count: created })] : [])];
-  const hasNothingToAdd = steps.length === 1 && counts.size === calls.length;
-  return calls.length > 1 && !hasNothingToAdd && card(t('order.totals'), lines(items));
+  const items = [...ofFields, ...(created > 0 ? [t('order.created', { count: created })] : [])];
+  return items.length > 0 && steps.flat().filter(isAdoption).length > 1 && lines(items);
+}
+
+/**
+ * One line that names every kind of call that is not part of the table's total.
+ * @param {ReadOrder} order
+ * @param {boolean} hasTable
+ * @returns {Child}
+ */
+export function otherCallsLine(order, hasTable) {
+  const named = countCalls(order)
+    .filter(({ call }) => !(hasTable && hasAmount(call)))
+    .map(({ call, count }) => `${t('order.times', { count })} ${title(call.schema, call.name)}`);
+  return named.length > 0 && el('p', el('small', t('order.otherCalls', { calls: named.join(', ') })));
 }

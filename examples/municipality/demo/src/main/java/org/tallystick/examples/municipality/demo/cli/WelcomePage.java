@@ -1,0 +1,88 @@
+package org.tallystick.examples.municipality.demo.cli;
+
+import java.net.URI;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
+import org.tallystick.examples.municipality.demo.DemoMail.DeliveredMail;
+
+/**
+ * The HTML of the demo's welcome page and of its mailbox.
+ *
+ * @param gateway the town's, whose style sheets and logo the pages use
+ */
+record WelcomePage(URI gateway, List<LinkSection> sections) {
+    static final String MAIL_PATH = "/mail";
+
+    private static final int MAX_MAILS = 50;
+    private static final Pattern LOCAL_ADDRESS = Pattern.compile("http://127\\.0\\.0\\.1:[^\\s<]+");
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm").withZone(Town.ZONE);
+
+    /** A card of links. */
+    record LinkSection(String title, String introduction, List<RoleLink> links) {}
+
+    String welcome() {
+        String cards = sections.stream().map(WelcomePage::card).collect(Collectors.joining());
+        return page(
+                "Welcome to Kerfstede",
+                "<p class=\"lead\">All people and all money are fictitious. Each link opens in a new tab.</p>"
+                        + "<div class=\"halves level\">" + cards + "</div>");
+    }
+
+    /** Shows the latest of the mails, which are given oldest first. */
+    String mailbox(List<DeliveredMail> mails) {
+        List<String> cards = new ArrayList<>();
+        for (DeliveredMail mail : mails.subList(Math.max(0, mails.size() - MAX_MAILS), mails.size())) {
+            String body = LOCAL_ADDRESS.matcher(escape(mail.body().strip())).replaceAll("<a href=\"$0\">$0</a>");
+            cards.add(
+                    0,
+                    "<section><h2>" + escape(mail.subject()) + "</h2><small>"
+                            + escape(TIME.format(mail.sent()) + ", from " + mail.from() + " to " + mail.to())
+                            + "</small><p>" + body.replace("\n", "<br>") + "</p></section>");
+        }
+        return page("E-mail", cards.isEmpty() ? "<p>No e-mail has been sent yet.</p>" : String.join("", cards));
+    }
+
+    private static String card(LinkSection section) {
+        String links = section.links().stream()
+                .map(link -> "<li><a target=\"_blank\" href=\"" + escape(link.address()) + "\">" + escape(link.role())
+                        + "</a><small>" + escape(link.hint()) + "</small></li>")
+                .collect(Collectors.joining());
+        return "<section><h2>" + escape(section.title()) + "</h2><p>" + escape(section.introduction())
+                + "</p><ul class=\"lines\">" + links + "</ul></section>";
+    }
+
+    private String page(String title, String content) {
+        return """
+                <!doctype html>
+                <html lang="en">
+                <head>
+                <meta charset="utf-8">
+                <meta name="viewport" content="width=device-width, initial-scale=1">
+                <title>{title}</title>
+                <link rel="icon" href="{gateway}/app/logo.svg">
+                <link rel="stylesheet" href="{gateway}/page.css">
+                <link rel="stylesheet" href="{gateway}/app/kit/brand.css">
+                </head>
+                <body>
+                <header><div class="top"><a class="brand" href="/"><img src="{gateway}/app/logo.svg" alt="">Tallystick demo</a></div></header>
+                <main><h1>{title}</h1>{content}</main>
+                </body>
+                </html>
+                """.replace("{title}", title)
+                .replace("{gateway}", gateway.toString())
+                .replace("{content}", content);
+    }
+
+    private static String escape(String text) {
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
+    }
+}

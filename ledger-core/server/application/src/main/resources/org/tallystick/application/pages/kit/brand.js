@@ -1,0 +1,53 @@
+// The organisation's logo and statements, and the names of the ledger's organisations. Works in saved pages too.
+import { el } from '../../js/page/elements.js';
+import { language } from '../../words.js';
+import brand from './brand-settings.js';
+import { t } from './texts.js';
+
+/** @import { Language } from './language.js' */
+
+/** The address of the organisation's logo, if it has set one. */
+export const logoAddress = brand.logo;
+
+/** The logo for a page's header. It is decorative, since the organisation's name follows it. */
+export function logo() {
+  return el('img', { src: logoAddress ?? '../icon.svg', alt: '' });
+}
+
+/**
+ * @param {string} id an organisation's name on the ledger
+ * @returns {string | undefined} its display name, if the settings have one
+ */
+export function findOrganisationName(id) {
+  return Object.hasOwn(brand.names, id) ? brand.names[id] : undefined;
+}
+
+/**
+ * Returns an organisation's display name. Without one, its id is quoted, so that it cannot pose as a known name.
+ * @param {string} id
+ * @returns {string}
+ */
+export function organisationName(id) {
+  return findOrganisationName(id) ?? `‘${id}’`;
+}
+
+/**
+ * Returns the display names of organisations as one phrase, in alphabetical order.
+ * @param {string[]} ids
+ * @returns {string}
+ */
+export function organisationNames(ids) {
+  return new Intl.ListFormat(language).format(ids.map(organisationName).sort());
+}
+
+/**
+ * The links to the privacy and accessibility statements, for a footer. They open in a new tab, which preserves input.
+ * @param {{chosen?: Language, isSaved?: boolean}} [options] a saved page omits the statements that its server serves
+ * @returns {HTMLElement | false}
+ */
+export function statementLinks({ chosen = language, isSaved = false } = {}) {
+  const links = /** @type {const} */ (['privacy', 'accessibility'])
+    .filter((name) => (isSaved ? brand[name]?.startsWith('https:') : brand[name]))
+    .map((name) => el('a', { href: brand[name], target: '_blank' }, t.in(chosen)(`statement.${name}`)));
+  return links.length > 0 && el('p.statements', links);
+}

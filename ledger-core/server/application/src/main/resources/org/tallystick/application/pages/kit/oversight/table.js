@@ -1,0 +1,65 @@
+// The table of an order: who gets what, the total, and the evidence.
+import { disclosure, el, fill, note } from '../../../parts.js';
+import { explain } from '../errors.js';
+import { filePreview } from '../files.js';
+import { formatMoney } from '../formats.js';
+import { dataTable } from '../tables.js';
+import { spread } from '../widgets.js';
+import { t } from './texts.js';
+
+/** @import { Child } from '../../../parts.js' */
+/** @import { Column } from '../tables.js' */
+/** @import { OrderItem, OrderTable } from './items.js' */
+
+const ROWS_PER_PAGE = 100;
+
+/** In a longer table, evidence is loaded when the reader opens it. */
+const MAX_OPEN_EVIDENCE = 3;
+
+/**
+ * @param {OrderItem} item
+ * @param {boolean} isOpen
+ * @returns {Child}
+ */
+function evidenceOf({ name, evidence }, isOpen) {
+  if (!evidence) {
+    return null;
+  }
+  const place = el('div');
+  const details = disclosure(t('order.evidence'), place);
+  const load = async () => {
+    const preview = evidence().then((file) => filePreview(file, t('order.evidenceOf', { name })));
+    fill(place, await preview.catch(explain));
+  };
+  details.addEventListener('toggle', load, { once: true });
+  details.open = isOpen;
+  return details;
+}
+
+/**
+ * @param {OrderTable} table
+ * @returns {Child} nothing without items
+ */
+export function itemTable({ items, total, difference }) {
+  if (items.length === 0) {
+    return null;
+  }
+  const isShort = items.length <= MAX_OPEN_EVIDENCE;
+  /** @type {Column<OrderItem>[]} */
+  const columns = [
+    { title: t('journal.who'), value: ({ name }) => name, show: ({ name }) => el('bdi', name) },
+    { title: t('common.what'), show: (item) => [item.what, evidenceOf(item, isShort)] },
+  ];
+  const hasMoney = total !== 0 || items.some(({ cents }) => cents !== undefined);
+  if (hasMoney) {
+    /** @param {OrderItem} item */
+    const show = ({ cents }) => cents !== undefined && formatMoney(cents);
+    columns.push({ title: t('order.amount'), numeric: true, value: ({ cents }) => cents, show });
+  }
+  return el(
+    'div.order-items',
+    dataTable({ name: t('order.title'), columns, rows: items, pageSize: ROWS_PER_PAGE }),
+    hasMoney && spread(el('b', t('order.totals')), el('span.figure', formatMoney(total))),
+    difference !== 0 && note('warn', el('b', t('order.difference', { difference: Math.abs(difference) }))),
+  );
+}
