@@ -30,6 +30,7 @@ import org.tallystick.examples.municipality.BenefitApplication.BenefitObjection;
 import org.tallystick.examples.municipality.BenefitApplication.ObjectionAnswer;
 import org.tallystick.examples.municipality.BenefitApplication.PersonOutcome;
 import org.tallystick.examples.municipality.BenefitApplication.RefusalGround;
+import org.tallystick.examples.municipality.EvidenceFile;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
@@ -255,9 +256,13 @@ final class ApplicationDecisions {
 
     private List<Note> notes(Content order) {
         List<Note> notes = new ArrayList<>();
-        proposalOf(order).map(Version::value).ifPresent(application -> {
+        proposalOf(order).ifPresent(version -> {
+            BenefitApplication application = version.value();
             ApplicationDetails submission = application.submission();
             BenefitDecision proposal = application.proposal().orElseThrow();
+            List<String> evidence = town.dossiers().lookup(EvidenceFile.BY_APPLICATION, version.id()).stream()
+                    .map(file -> file.id().toHex())
+                    .toList();
             notes.add(Note.of(
                     "applications.applicant",
                     "name",
@@ -265,7 +270,9 @@ final class ApplicationDecisions {
                     "cents",
                     proposal.income().monthlyCents(),
                     "percent",
-                    proposal.incomePercent()));
+                    proposal.incomePercent(),
+                    "evidence",
+                    evidence));
             if (!proposal.income().equals(submission.income())) {
                 notes.add(Note.warning(
                         "applications.otherIncome", "cents", submission.income().monthlyCents()));

@@ -174,9 +174,8 @@ export default {
   'operation.EnterObjection': 'Entered a paper objection',
   'operation.AnswerObjection': 'Answered an objection',
   'operation.EraseApplication': 'Prepared the erasure of an application',
-  'note.applications.applicant':
-    'Application of {name}, with an income of {cents:money} a month ({percent}%). The evidence is under ' +
-    'Applications. Do not approve for your own family.',
+  'item.applicant': 'Applies with an income of {cents:money} a month ({percent}%)',
+  'item.notOwnFamily': 'Do not approve for your own family.',
   'note.applications.otherIncome': 'The applicant declared another income: {cents:money} a month.',
   'note.applications.explanation': 'Your colleague explains: {text}',
   'note.applications.fromPaper': 'An officer entered this application. Compare it with the paper, above all the IBAN.',

@@ -176,9 +176,8 @@ export default {
   'operation.EnterObjection': 'Papieren bezwaar ingevoerd',
   'operation.AnswerObjection': 'Bezwaar beantwoord',
   'operation.EraseApplication': 'Wissen van een aanvraag voorbereid',
-  'note.applications.applicant':
-    'Aanvraag van {name}, met een inkomen van {cents:money} per maand ({percent}%). De bewijsstukken staan onder ' +
-    'Aanvragen. Keur niet goed voor uw eigen familie.',
+  'item.applicant': 'Vraagt aan met een inkomen van {cents:money} per maand ({percent}%)',
+  'item.notOwnFamily': 'Keur niet goed voor uw eigen familie.',
   'note.applications.otherIncome': 'De aanvrager gaf een ander inkomen op: {cents:money} per maand.',
   'note.applications.explanation': 'Uw collega licht toe: {text}',
   'note.applications.fromPaper':

@@ -13,6 +13,7 @@ import {
   el,
   explain,
   facts,
+  filePreview,
   form,
   formatDay,
   formatList,
@@ -28,7 +29,6 @@ import {
   showStep,
   textArea,
 } from '../kit/kit.js';
-import { photoCanvas } from '../requests/photo.js';
 import { answerBody, answerTitle, decisionBody, decisionTitle, schemeSections } from './decision.js';
 import { MAX_TEXT_LENGTH, incomeFields, moreEvidenceForm, optionalText, ticked, typedIncome } from './fields.js';
 import { t } from './texts.js';
@@ -90,7 +90,7 @@ function evidenceCard(id, evidence, isOpen) {
       const content = await read('ShowEvidence', { id: file.id });
       return file.format === 'PDF'
         ? download(`evidence-${index + 1}.pdf`, fromBase64(content))
-        : photoCanvas(content, label);
+        : filePreview(content, label);
     };
     return [el('small', formatMoment(file.at)), buttons({ label, run })];
   };

@@ -88,3 +88,16 @@ async function askTown() {
 export function listSchemes() {
   return read('ListSchemes');
 }
+
+/** @type {Promise<ListedScheme[]> | undefined} titles do not change, and an order can name a scheme in every step */
+let titledSchemes;
+
+/**
+ * @param {SchemeName} scheme
+ * @returns {Promise<string>} its title, or its name without the organisation if it is new
+ */
+export async function schemeTitle({ name }) {
+  titledSchemes ??= listSchemes().catch(() => []);
+  const listed = (await titledSchemes).find(({ scheme }) => scheme.name === name);
+  return listed?.offer.title ?? name.slice(name.indexOf('/') + 1);
+}

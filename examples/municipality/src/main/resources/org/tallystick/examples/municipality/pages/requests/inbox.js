@@ -19,7 +19,6 @@ import {
   textArea,
 } from '../kit/kit.js';
 import { complaintSubject } from './lines.js';
-import { photoCanvas } from './photo.js';
 import { t } from './texts.js';
 
 /** Any other advice is a recommendation to decline. */

@@ -17,6 +17,6 @@ defineOrderItems({
       reason && el('small', t('claim.ruling', { reason })),
     ],
     cents,
-    evidence: bill ? () => read('ShowBill', { id: bill }) : undefined,
+    evidence: bill ? [() => read('ShowBill', { id: bill })] : [],
   }),
 });

@@ -19,7 +19,7 @@ import './order-texts.js';
 
 export * from '../kit/staff.js';
 
-export const mainTabs = ['', 'schemes', 'families', 'shops'];
+export const mainTabs = ['', 'schemes', 'families'];
 
 /** @type {Record<string, Screen>} */
 export const screens = {

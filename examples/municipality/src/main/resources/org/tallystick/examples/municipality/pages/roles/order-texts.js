@@ -28,3 +28,6 @@ import '../polls/sentences.js';
 import '../requests/order-items.js';
 import '../payouts/order-items.js';
 import '../books/order-items.js';
+import '../applications/order-items.js';
+import '../shops/order-items.js';
+import '../families/fields.js';

@@ -1,4 +1,5 @@
 // Describes the calls of a scheme's order to approvers and auditors.
+import { schemeTitle } from '../common/town.js';
 import { formatDay, formatMoney } from '../kit/kit.js';
 import { defineCallSentences } from '../kit/oversight.js';
 import { describeOffer } from './rules.js';
@@ -6,9 +7,9 @@ import { t } from './texts.js';
 
 defineCallSentences({
   'offers.Describe': ({ offer }) => `${offer.title}: ${describeOffer(offer)}`,
-  'entitlement.SetScheme': ({ scheme, terms }) =>
+  'entitlement.SetScheme': async ({ scheme, terms }) =>
     t('rules.terms', {
-      name: scheme.name,
+      name: await schemeTitle(scheme),
       firstDay: formatDay(terms.from),
       lastDay: formatDay(Date.parse(terms.until) - 1),
       budget: formatMoney(terms.budget),

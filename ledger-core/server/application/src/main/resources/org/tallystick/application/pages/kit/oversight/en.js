@@ -31,7 +31,7 @@ export default {
   'order.failed.one': 'One step has failed.',
   'order.noCalls': 'The steps of this order cannot be shown, so it cannot be approved.',
   'order.totals': 'In total',
-  'order.times': '{count:number} ×',
+  'order.times': '{count:number}\u00a0×',
   'order.created': '{count:number} new files',
   'order.created.one': 'One new file',
   'order.changedField': 'Changed: {field}',

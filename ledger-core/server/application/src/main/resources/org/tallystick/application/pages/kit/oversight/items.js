@@ -10,7 +10,7 @@ import { sum } from '../formats.js';
  * @property {string} name of the person or business
  * @property {Child} what
  * @property {number} [cents]
- * @property {() => Promise<string>} [evidence] reads a photo or PDF, such as a bill, in Base64
+ * @property {(() => Promise<string>)[]} [evidence] each reads a photo or PDF, such as a bill, in Base64
  */
 
 /** @typedef {(values: Record<string, any>) => OrderItem | null} ItemOfNote null for a note that the table makes redundant */

@@ -31,7 +31,7 @@ export default {
   'order.failed.one': 'Eén stap is mislukt.',
   'order.noCalls': 'De stappen van deze opdracht zijn niet te tonen. Daarom kunt u haar niet goedkeuren.',
   'order.totals': 'In totaal',
-  'order.times': '{count:number} ×',
+  'order.times': '{count:number}\u00a0×',
   'order.created': '{count:number} nieuwe dossiers',
   'order.created.one': 'Eén nieuw dossier',
   'order.changedField': 'Gewijzigd: {field}',

@@ -50,7 +50,13 @@ export async function drawOrder(parameters, signal) {
   const { summary } = view;
   const { calls, content } = await contentOf(view, parameters);
   const warnings = view.notes.filter(({ isWarning }) => isWarning).map((each) => note('warn', el('b', textOf(each))));
-  return [headCard(summary, signal), await secondShareCard(summary), warnings, content, await decisionCard(summary, calls)];
+  return [
+    headCard(summary, signal),
+    await secondShareCard(summary),
+    warnings,
+    content,
+    await decisionCard(summary, calls),
+  ];
 }
 
 /**

@@ -21,16 +21,15 @@ const MAX_OPEN_EVIDENCE = 3;
  * @param {boolean} isOpen
  * @returns {Child}
  */
-function evidenceOf({ name, evidence }, isOpen) {
-  if (!evidence) {
+function evidenceOf({ name, evidence = [] }, isOpen) {
+  if (evidence.length === 0) {
     return null;
   }
-  const place = el('div');
+  const place = el('div.row');
   const details = disclosure(t('order.evidence'), place);
-  const load = async () => {
-    const preview = evidence().then((file) => filePreview(file, t('order.evidenceOf', { name })));
-    fill(place, await preview.catch(explain));
-  };
+  /** @param {string} file */
+  const preview = (file) => filePreview(file, t('order.evidenceOf', { name }));
+  const load = async () => fill(place, await Promise.all(evidence.map((read) => read().then(preview).catch(explain))));
   details.addEventListener('toggle', load, { once: true });
   details.open = isOpen;
   return details;

@@ -86,6 +86,6 @@ export function dossierTotals({ summary, created, changedFields }, { steps }) {
 export function otherCallsLine(order, hasTable) {
   const named = countCalls(order)
     .filter(({ call }) => !(hasTable && hasAmount(call)))
-    .map(({ call, count }) => `${t('order.times', { count })} ${title(call.schema, call.name)}`);
+    .map(({ call, count }) => `${t('order.times', { count })}\u00a0${title(call.schema, call.name)}`);
   return named.length > 0 && el('p', el('small', t('order.otherCalls', { calls: named.join(', ') })));
 }
