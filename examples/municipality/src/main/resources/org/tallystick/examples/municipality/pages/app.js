@@ -10,7 +10,8 @@ startApplication({
   name: () => town.name,
   roles: {
     '': () => import('./roles/welcome.js'),
-    holder: () => import('./holder/role.js'),
+    resident: () => import('./resident/role.js'),
+    holder: () => import('./resident/role.js'), // the address on letters
     till: () => import('./till/role.js'),
     office: afterSignIn(t('office.name'), () => import('./roles/office.js')),
     audit: afterSignIn(t('audit.name'), () => import('./audit/role.js')),

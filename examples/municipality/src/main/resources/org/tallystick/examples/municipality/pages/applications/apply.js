@@ -21,6 +21,7 @@ import {
   write,
 } from '../kit/kit.js';
 import { residentClient, residentSignInCard } from '../kit/resident.js';
+import { isOnThisPhone, requestPhone } from '../holder/phone.js';
 import { byScheme, outcomeList, schemeRule } from './decision.js';
 import { evidencePicker, incomeFields, optionalText, ticked, typedIncome } from './fields.js';
 import { t } from './texts.js';
@@ -81,6 +82,7 @@ function requestForm(client) {
     el('p', t('apply.evidenceHint')),
     picker.element,
     optionalText(t('apply.remark'), 'remark'),
+    !isOnThisPhone() && checkbox(t('apply.ownPhone'), 'phone'),
     checkbox(t('apply.wantsPaper'), 'paper'),
     checkbox(t('apply.truthful'), 'truthful', { required: true }),
   ];
@@ -98,6 +100,9 @@ function requestForm(client) {
         wantsPaper: 'paper' in values,
         evidence: await picker.encode(),
       };
+      if ('phone' in values) {
+        await requestPhone();
+      }
       await write('ApplyForBenefits', { form: application }, { client });
       await redraw(t('apply.received'), 'resident/messages');
     };

@@ -20,6 +20,7 @@ export default {
   'apply.ibanHint': 'Only needed for a scheme that pays back costs, such as school costs.',
   'apply.evidenceHint': 'Add a recent payslip or benefit statement, also of your partner.',
   'apply.remark': 'Anything else that we should know? (optional)',
+  'apply.ownPhone': 'This is my own phone. Put my credit on it, so that I need no letter with a code.',
   'apply.wantsPaper': 'Also send me the decision by post',
   'apply.truthful': 'I have filled this in truthfully',
   'apply.send': 'Send my application',

@@ -19,6 +19,7 @@ export default {
   'apply.ibanHint': 'Alleen nodig voor een regeling die kosten terugbetaalt, zoals schoolkosten.',
   'apply.evidenceHint': 'Voeg een recente loonstrook of uitkeringsspecificatie toe, ook van uw partner.',
   'apply.remark': 'Moeten wij nog iets weten? (niet verplicht)',
+  'apply.ownPhone': 'Dit is mijn eigen telefoon. Zet mijn tegoed erop, zodat ik geen brief met een code nodig heb.',
   'apply.wantsPaper': 'Stuur mij het besluit ook per post',
   'apply.truthful': 'Ik heb dit naar waarheid ingevuld',
   'apply.send': 'Verstuur mijn aanvraag',

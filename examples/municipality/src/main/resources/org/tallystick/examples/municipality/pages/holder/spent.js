@@ -55,7 +55,7 @@ export async function drawSpent({ page = '0' }) {
     history.papers.length > 0 && card(t('spent.papers'), lines(history.papers.map(paperLine))),
     history.accounts.length > 0 && accountsCard(history.accounts),
     card(t('spent.phones'), deviceLines(history.phones)),
-    row(linkButton('holder/paper', t('spent.allPaper'))),
+    row(linkButton('holder/bank', t('spent.payouts')), linkButton('holder/paper', t('spent.allPaper'))),
   ];
 }
 

@@ -23,7 +23,7 @@ export const audit = {
 export const till = { payouts: { tab: t('own.tab'), title: t('own.title'), draw: drawOwnPayouts } };
 
 /** @type {Record<string, Screen>} */
-export const holder = { bank: { tab: t('own.tab'), title: t('own.title'), draw: drawOwnPayouts } };
+export const holder = { bank: { under: 'spent', title: t('own.title'), draw: drawOwnPayouts } };
 
 /**
  * The form on the family screen for changing the bank account.

@@ -10,19 +10,20 @@ import { t } from './texts.js';
 
 /**
  * A card that updates itself, so the rest of the screen keeps what the user has typed.
+ * @param {import('../../tallystick.js').Client} [client] that of the page by default
  * @returns {Promise<HTMLElement | null>} null if this node cannot send e-mail
  */
-export async function emailSettings() {
+export async function emailSettings(client) {
   /** @type {EmailAddresses} */
-  const addresses = await read('ShowEmailAddress', {});
+  const addresses = await read('ShowEmailAddress', {}, client);
   if (!addresses.isAvailable) {
     return null;
   }
   const content = el('div', { tabindex: -1 });
   /** @type {(operation: string, fields: object) => Promise<null>} */
   const change = async (operation, fields) => {
-    await write(operation, fields);
-    content.replaceChildren(drawState(await read('ShowEmailAddress', {}), change));
+    await write(operation, fields, { client });
+    content.replaceChildren(drawState(await read('ShowEmailAddress', {}, client), change));
     content.focus();
     return null;
   };

@@ -1,0 +1,74 @@
+// The residents' home page: budgets, applying, shops, certificates and the latest messages.
+/** @import { Child } from '../../parts.js' */
+/** @import { Message } from '../applications/own.js' */
+import { certificatesSection } from '../certificates/home.js';
+import { town } from '../common/town.js';
+import { endedNotice } from '../holder/activation.js';
+import { drawCredit } from '../holder/credit.js';
+import { isOnThisPhone } from '../holder/phone.js';
+import { card, el, explain, fill, formatDay, lines, link, linkButton, row } from '../kit/kit.js';
+import { loadMessages } from './messages.js';
+import { t } from './texts.js';
+import { unlessOffline, visitor } from './visitor.js';
+
+const LATEST_MESSAGES = 3;
+
+/**
+ * The budgets do not wait for the other sections, so that paying is quick and works offline.
+ * @returns {Promise<Child>}
+ */
+export async function drawHome() {
+  const rest = el('div', { 'aria-busy': 'true' });
+  const loading = unlessOffline(otherSections())
+    .catch(explain)
+    .then((sections) => {
+      fill(rest, sections);
+      rest.ariaBusy = null;
+    });
+  if (!visitor.hasFamily) {
+    await loading;
+    return [
+      await endedNotice(),
+      el('p.lead', t('home.noBudgets')),
+      rest,
+      el('p', link('resident/code', t('home.haveCode'))),
+    ];
+  }
+  return [!isOnThisPhone() && (await endedNotice()), el('h2.section', t('home.budgets')), await drawCredit(), rest];
+}
+
+async function otherSections() {
+  const [{ isUnderReview, messages }, certificates] = await Promise.all([
+    loadMessages(),
+    town.subjects.includes('PAPERS') && certificatesSection(),
+  ]);
+  const shops = card(
+    t('shops.title'),
+    el('p', t('home.shopsIntro')),
+    row(linkButton('resident/shops', t('home.allShops'))),
+  );
+  const applying = applyCard(isUnderReview);
+  return visitor.hasFamily
+    ? [messagesCard(messages), shops, certificates, applying]
+    : [applying, messagesCard(messages), shops, certificates];
+}
+
+/** @param {boolean} isUnderReview */
+function applyCard(isUnderReview) {
+  const action = isUnderReview
+    ? linkButton('resident/messages', t('home.seeApplication'))
+    : linkButton('resident/apply', t('apply.title'), { primary: !visitor.hasFamily });
+  return card(t('home.apply'), el('p', t(isUnderReview ? 'home.underReview' : 'home.applyIntro')), row(action));
+}
+
+/** @param {Message[]} messages */
+function messagesCard(messages) {
+  const latest = messages
+    .slice(0, LATEST_MESSAGES)
+    .map(({ at, title }) => [link('resident/messages', title), el('small', formatDay(at))]);
+  return card(
+    t('messages.title'),
+    lines(latest, t('messages.none')),
+    row(linkButton('resident/messages', t('home.allMessages'))),
+  );
+}

@@ -1,0 +1,63 @@
+// A resident's messages: applications, decisions, answers and new devices, newest first.
+/** @import { Child } from '../../parts.js' */
+/** @import { Message } from '../applications/own.js' */
+/** @import { ParentPhones } from '../holder/signed-in.js' */
+/** @import { DeviceView } from '../kit/devices.js' */
+/** @import { QuestionView } from '../requests/lines.js' */
+import { loadApplications } from '../applications/own.js';
+import { isOnThisPhone } from '../holder/phone.js';
+import { deviceSentence } from '../kit/devices.js';
+import { card, el, emailSettings, formatDay, link, read } from '../kit/kit.js';
+import { offersSignIn, residentSignInCard } from '../kit/resident.js';
+import { questionLine } from '../requests/lines.js';
+import { t } from './texts.js';
+import { visitor } from './visitor.js';
+
+/** @returns {Promise<{isUnderReview: boolean, messages: Message[]}>} */
+export async function loadMessages() {
+  const { client, hasFamily } = visitor;
+  const [applications, devices, answers] = await Promise.all([
+    client && loadApplications(client),
+    hasFamily ? deviceMessages() : [],
+    hasFamily ? answerMessages() : [],
+  ]);
+  const messages = [...(applications?.messages ?? []), ...devices, ...answers];
+  messages.sort((first, second) => Date.parse(second.at) - Date.parse(first.at));
+  return { isUnderReview: applications?.isUnderReview ?? false, messages };
+}
+
+/** @returns {Promise<Message[]>} */
+async function deviceMessages() {
+  /** @type {Pick<ParentPhones, 'phones'>[]} */
+  const households = isOnThisPhone() ? [await read('LetterStanding')] : await read('MyPhones');
+  /** @param {DeviceView} device */
+  const message = (device) => ({
+    at: device.since,
+    title: t('messages.device'),
+    draw: () => [
+      el('p', deviceSentence(device)),
+      device.isActive && el('p', link('resident/help', t('messages.notMe'))),
+    ],
+  });
+  return households.flatMap(({ phones }) => phones.map(message));
+}
+
+/** @returns {Promise<Message[]>} */
+async function answerMessages() {
+  /** @type {{questions: QuestionView[]}} */
+  const { questions } = await read('MyRequests');
+  return questions
+    .filter(({ question }) => question.answer)
+    .map((asked) => ({ at: asked.question.at, title: t('messages.answer'), draw: () => questionLine(asked) }));
+}
+
+/** @returns {Promise<Child>} */
+export async function drawMessages() {
+  const [{ messages }, email] = await Promise.all([loadMessages(), emailSettings(visitor.client)]);
+  const cards = messages.map(({ at, title, draw }) => card(title, el('small.message-date', formatDay(at)), draw()));
+  return [
+    !visitor.client && (await offersSignIn()) && [el('p', t('messages.signIn')), residentSignInCard()],
+    cards.length > 0 ? cards : card(null, t('messages.none')),
+    email,
+  ];
+}
