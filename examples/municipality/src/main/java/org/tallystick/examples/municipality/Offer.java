@@ -39,11 +39,13 @@ public record Offer(
         /** An amount in cents, reimbursed on submission of a bill. */
         BILLS,
         /** An amount in cents, reimbursed on request, subject to spot checks. */
-        ON_REQUEST;
+        ON_REQUEST,
+        /** Cents, spent only on {@linkplain PassOffers personal offers} that each have their own price and limit. */
+        PASS;
 
         /** Whether shops take part. */
         public boolean atTill() {
-            return this == BUDGET || this == USES;
+            return this == BUDGET || this == USES || this == PASS;
         }
     }
 

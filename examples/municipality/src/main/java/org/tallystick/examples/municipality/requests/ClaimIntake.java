@@ -54,8 +54,8 @@ record ClaimIntake(Town town, Claims claims) {
         Operation.require(town.kit().now().isBefore(signed.statement().validUntil()), "RequestExpired");
         CostClaim claim = claims.checked(addressee.household(), bill, operation.terms(), photo);
         boolean paysImmediately = claim.advice() == Advice.PAID_AUTOMATICALLY;
-        Edit<CostClaim> edit = Edit.create(claims.idOf(bill), claim.with(Optional.empty(), !paysImmediately))
-                .withFile(photo);
+        CostClaim stored = paysImmediately ? SpotChecks.draw(claim.with(Optional.empty(), false)) : claim;
+        Edit<CostClaim> edit = Edit.create(claims.idOf(bill), stored).withFile(photo);
         Version<CostClaim> filed = paysImmediately
                 ? request.file(edit, new Relay(signed), new ApproveClaim(bill, amount))
                 : request.file(edit, new Relay(signed));

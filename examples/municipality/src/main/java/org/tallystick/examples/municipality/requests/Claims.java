@@ -24,6 +24,7 @@ import org.tallystick.examples.municipality.requests.CostClaim.Advice;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.CostClaim.Ruling;
+import org.tallystick.examples.municipality.requests.CostClaim.SpotCheck;
 import org.tallystick.examples.municipality.requests.RequestOperations.ClaimView;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -31,7 +32,6 @@ import org.tallystick.model.Hash;
 
 /** Looks up school cost claims and recommends a decision on new ones. */
 record Claims(Town town) {
-    private static final int RIGHTS_PER_SPOT_CHECK = 10;
     private static final int MAX_PER_RIGHT = 40;
     private static final int MAX_PER_HOUSEHOLD = 900;
 
@@ -68,11 +68,11 @@ record Claims(Town town) {
                 town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, household.id()).size() < MAX_PER_HOUSEHOLD,
                 "TooManyRequests");
         Optional<Hash> photoHash = photo.size() == 0 ? Optional.empty() : Optional.of(Sha256.hash(photo));
-        Advice advice = advise(bill.right(), scheme, terms, photoHash);
-        return new CostClaim(household.id(), bill, terms, photoHash, advice, Optional.empty(), true);
+        Advice advice = advise(scheme, terms, photoHash);
+        return new CostClaim(household.id(), bill, terms, photoHash, advice, Optional.empty(), true, Optional.empty());
     }
 
-    private Advice advise(AccountId right, SchemeView scheme, ClaimTerms terms, Optional<Hash> photo) {
+    private Advice advise(SchemeView scheme, ClaimTerms terms, Optional<Hash> photo) {
         if (terms.expense() == Expense.OTHER) {
             return Advice.NOT_COVERED;
         }
@@ -82,17 +82,11 @@ record Claims(Town town) {
         if (photo.filter(this::isInUse).isPresent()) {
             return Advice.SAME_PHOTO;
         }
-        if (scheme.offer().form() == Form.BILLS) {
-            return Advice.MEETS_RULES;
-        }
-        // Entitlements are sampled rather than requests, so resubmitting does not evade a spot check.
-        boolean isDrawn =
-                town.kit().secret("spot check " + right.hash().toHex()).word(0) % RIGHTS_PER_SPOT_CHECK == 0;
-        return isDrawn ? Advice.SPOT_CHECK : Advice.PAID_AUTOMATICALLY;
+        return scheme.offer().form() == Form.BILLS ? Advice.MEETS_RULES : Advice.PAID_AUTOMATICALLY;
     }
 
     /** The photo from a declined request may be resubmitted. */
-    private boolean isInUse(Hash photo) {
+    boolean isInUse(Hash photo) {
         return town.dossiers().lookup(CostClaim.BY_PHOTO, photo, 0, Dossiers.MAX_PAGE).versions().stream()
                 .map(Version::value)
                 .anyMatch(claim -> bookingOf(claim.bill())
@@ -141,7 +135,9 @@ record Claims(Town town) {
                 payment,
                 booking,
                 standing.map(Ruling::reason),
-                order);
+                order,
+                claim.spotCheck()
+                        .map(check -> check.isOpen() ? new SpotCheck(check.stage(), Optional.empty()) : check));
     }
 
     String nameOf(AccountId right) {
@@ -152,10 +148,10 @@ record Claims(Town town) {
     }
 
     Blob photo(Hash id) {
-        Version<CostClaim> first = town.dossiers()
-                .version(id, 1, CostClaim.class)
+        Version<CostClaim> latest = town.dossiers().history(id, CostClaim.class).stream()
                 .filter(Version::hasFile)
+                .findFirst()
                 .orElseThrow(() -> Operation.rejection("NotFound"));
-        return Blob.of(town.dossiers().file(first));
+        return Blob.of(town.dossiers().file(latest));
     }
 }

@@ -17,6 +17,7 @@ import org.tallystick.model.Hash;
  * @param bill the entitlement and the {@linkplain ClaimTerms#request hash of the whole request}
  * @param ruling an officer's decision; an approval takes effect only once the ledger has paid
  * @param isOpen whether it may still be awaiting an officer
+ * @param spotCheck present if the claim was paid automatically, and drawn for a check
  */
 public record CostClaim(
         Hash household,
@@ -25,15 +26,21 @@ public record CostClaim(
         Optional<Hash> photo,
         Advice advice,
         Optional<Ruling> ruling,
-        boolean isOpen) {
+        boolean isOpen,
+        Optional<SpotCheck> spotCheck) {
     static final Index<CostClaim> BY_HOUSEHOLD =
             Index.of(CostClaim.class, "household", claim -> List.of(claim.household()));
     static final Index<CostClaim> BY_PHOTO =
             Index.of(CostClaim.class, "photo", claim -> claim.photo().stream().toList());
     static final Index<CostClaim> BY_OPEN =
             Index.of(CostClaim.class, "open", claim -> claim.isOpen() ? List.of(true) : List.of());
-    static final Kind<CostClaim> KIND =
-            Kind.of(CostClaim.class).with(BY_HOUSEHOLD).with(BY_PHOTO).with(BY_OPEN);
+    static final Index<CostClaim> BY_OPEN_CHECK =
+            Index.of(CostClaim.class, "open-check", claim -> claim.hasOpenCheck() ? List.of(true) : List.of());
+    static final Kind<CostClaim> KIND = Kind.of(CostClaim.class)
+            .with(BY_HOUSEHOLD)
+            .with(BY_PHOTO)
+            .with(BY_OPEN)
+            .with(BY_OPEN_CHECK);
 
     /** The expense category. */
     public enum Expense {
@@ -47,14 +54,13 @@ public record CostClaim(
     public enum Advice {
         MEETS_RULES,
         PAID_AUTOMATICALLY,
-        SPOT_CHECK,
         NOT_COVERED,
         OUTSIDE_YEAR,
         SAME_PHOTO;
 
         /** Whether payment is recommended. */
         public boolean isInFavour() {
-            return this == MEETS_RULES || this == PAID_AUTOMATICALLY || this == SPOT_CHECK;
+            return this == MEETS_RULES || this == PAID_AUTOMATICALLY;
         }
     }
 
@@ -82,13 +88,55 @@ public record CostClaim(
     /** An officer's decision and the reason shown to the family. */
     public record Ruling(Hash officer, boolean approved, String reason) {}
 
+    /** The stage of a spot check. */
+    public enum CheckStage {
+        /** The family is asked for the bill. */
+        BILL_REQUESTED,
+        /** The family has sent a photo of the bill. */
+        BILL_RECEIVED,
+        /** Two officers found the claim correct. */
+        PASSED,
+        /** Two officers reversed the payment. */
+        RECLAIMED
+    }
+
+    /**
+     * The check of a claim that has been paid.
+     *
+     * @param reason for the outcome; while the check is open, that of the last proposed outcome
+     */
+    public record SpotCheck(CheckStage stage, Optional<String> reason) {
+        boolean isOpen() {
+            return stage == CheckStage.BILL_REQUESTED || stage == CheckStage.BILL_RECEIVED;
+        }
+    }
+
+    boolean hasOpenCheck() {
+        return spotCheck.filter(SpotCheck::isOpen).isPresent();
+    }
+
+    CostClaim withCheck(SpotCheck next) {
+        return new CostClaim(household, bill, terms, photo, advice, ruling, isOpen, Optional.of(next));
+    }
+
+    CostClaim withPhoto(Hash digest) {
+        return new CostClaim(household, bill, terms, Optional.of(digest), advice, ruling, isOpen, spotCheck);
+    }
+
     CostClaim with(Optional<Ruling> nextRuling, boolean nextOpen) {
-        return new CostClaim(household, bill, terms, photo, advice, nextRuling, nextOpen);
+        return new CostClaim(household, bill, terms, photo, advice, nextRuling, nextOpen, spotCheck);
     }
 
     /** Returns a copy marked as entered by an officer, which is never paid automatically. */
     CostClaim entered() {
         return new CostClaim(
-                household, bill, terms, photo, advice.isInFavour() ? Advice.MEETS_RULES : advice, ruling, isOpen);
+                household,
+                bill,
+                terms,
+                photo,
+                advice.isInFavour() ? Advice.MEETS_RULES : advice,
+                ruling,
+                isOpen,
+                spotCheck);
     }
 }

@@ -17,6 +17,7 @@ import org.tallystick.examples.municipality.requests.Complaint.Topic;
 import org.tallystick.examples.municipality.requests.CostClaim.Advice;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
+import org.tallystick.examples.municipality.requests.CostClaim.SpotCheck;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -45,6 +46,12 @@ public final class RequestOperations {
     /** Declines a request immediately. */
     public record DeclineClaim(Hash id, String reason) implements Operation.Write<Void> {}
 
+    /** A parent sends the bill of a request that was drawn for a spot check, once. The photo is as in {@link ClaimCosts}. */
+    public record SendBill(Hash id, Blob photo) implements Operation.Write<Void> {}
+
+    /** Prepares the outcome of a spot check, with the reason shown to the family. An incorrect request is reversed. */
+    public record CloseSpotCheck(Hash id, boolean isCorrect, String reason) implements Operation.Write<Draft> {}
+
     /** A request and the reason shown to the family. */
     public record ReasonedClaim(Hash id, String reason) {}
 
@@ -57,6 +64,7 @@ public final class RequestOperations {
      * @param booking empty for a bill entered by an officer, until a colleague approves it
      * @param ruling the reason for the decision in effect
      * @param order the order awaiting a colleague's approval; set only in the inbox
+     * @param spotCheck present if the request was drawn for a check after it was paid
      */
     public record ClaimView(
             Hash id,
@@ -71,7 +79,8 @@ public final class RequestOperations {
             Optional<PaymentId> payment,
             Optional<Booking> booking,
             Optional<String> ruling,
-            Optional<Hash> order) {}
+            Optional<Hash> order,
+            Optional<SpotCheck> spotCheck) {}
 
     /** Submits a parent's or shop's question to staff. Duplicates of a pending question are not filed again. */
     public record AskQuestion(String text) implements Operation.Write<Void> {}

@@ -9,6 +9,7 @@ import org.tallystick.application.Clerk;
 import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.PendingTask;
 import org.tallystick.application.Request;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.examples.municipality.Households.Addressee;
@@ -19,6 +20,7 @@ import org.tallystick.examples.municipality.requests.RequestOperations.ApproveCl
 import org.tallystick.examples.municipality.requests.RequestOperations.AskQuestion;
 import org.tallystick.examples.municipality.requests.RequestOperations.ClaimCosts;
 import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;
+import org.tallystick.examples.municipality.requests.RequestOperations.CloseSpotCheck;
 import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
 import org.tallystick.examples.municipality.requests.RequestOperations.DeclineClaim;
 import org.tallystick.examples.municipality.requests.RequestOperations.EnterComplaint;
@@ -27,6 +29,7 @@ import org.tallystick.examples.municipality.requests.RequestOperations.ListCompl
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
 import org.tallystick.examples.municipality.requests.RequestOperations.RequestList;
 import org.tallystick.examples.municipality.requests.RequestOperations.RequestsOf;
+import org.tallystick.examples.municipality.requests.RequestOperations.SendBill;
 import org.tallystick.examples.municipality.requests.RequestOperations.ShowBill;
 import org.tallystick.examples.municipality.requests.RequestOperations.ShowInbox;
 import org.tallystick.model.Hash;
@@ -48,6 +51,8 @@ public final class RequestsPart {
         Claims claims = new Claims(town);
         ClaimOrders orders = new ClaimOrders(town, claims);
         orders.kinds().forEach(application::order);
+        SpotChecks spotChecks = new SpotChecks(town, claims);
+        application.order(spotChecks.kind());
         Complaints complaints = new Complaints(town);
         ComplaintOrders closing = new ComplaintOrders(town, complaints);
         application.order(closing.kind());
@@ -63,6 +68,14 @@ public final class RequestsPart {
         application.write(EnterCosts.class, Town.OFFICERS, orders::enter);
         application.write(ApproveClaims.class, Town.OFFICERS, orders::approve);
         application.act(DeclineClaim.class, Town.OFFICERS, orders::decline);
+        application.act(SendBill.class, parents, spotChecks::receiveBill);
+        application.write(CloseSpotCheck.class, Town.OFFICERS, spotChecks::close);
+        application.pendingTasks(
+                Town.OFFICERS,
+                key -> PendingTask.ofAll(
+                        "SpotChecks",
+                        "office/inbox",
+                        spotChecks.open(MAX_IN_INBOX).stream().map(Version::at).toList()));
         application.read(ShowBill.class, Town.OFFICERS, (show, request) -> claims.photo(show.id()));
         application.act(AskQuestion.class, senders.rateLimitPerKey(Town.WRITES_PER_MINUTE), questions::ask);
         application.act(AnswerQuestion.class, Town.OFFICERS, questions::answer);
@@ -74,7 +87,10 @@ public final class RequestsPart {
         application.read(
                 ShowInbox.class,
                 Town.OFFICERS,
-                (show, request) -> new RequestList(orders.waiting(MAX_IN_INBOX), questions.waiting(MAX_IN_INBOX)));
+                (show, request) -> new RequestList(
+                        Stream.concat(orders.waiting(MAX_IN_INBOX).stream(), spotChecks.waiting(MAX_IN_INBOX).stream())
+                                .toList(),
+                        questions.waiting(MAX_IN_INBOX)));
         application.read(
                 RequestsOf.class,
                 Town.OFFICERS,
@@ -122,7 +138,11 @@ public final class RequestsPart {
     public static boolean hasOpen(Town town, Hash id) {
         Complaints complaints = new Complaints(town);
         return new Claims(town)
-                        .of(id).stream().anyMatch(claim -> claim.booking().equals(Optional.of(Booking.CLAIMED)))
+                        .of(id).stream()
+                                .anyMatch(claim -> claim.booking().equals(Optional.of(Booking.CLAIMED))
+                                        || claim.spotCheck()
+                                                .filter(CostClaim.SpotCheck::isOpen)
+                                                .isPresent())
                 || town.dossiers().lookup(Inquiry.BY_SENDER, id).stream()
                         .map(Version::value)
                         .anyMatch(question ->

@@ -9,6 +9,7 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Step;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.contract.Call;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
 import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
@@ -18,6 +19,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.ShopOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
 import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
 import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Offers.Describe;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
@@ -55,10 +57,15 @@ final class SchemeOrders {
                 .anyMatch(call -> call.scheme().equals(scheme));
         Operation.require(!isAwaited && town.schemes().find(scheme).isEmpty(), "NameTaken");
         List<Step> steps = new ArrayList<>();
-        steps.add(Step.of(
-                new Describe(scheme, operation.offer()),
-                new SetScheme(scheme, terms),
-                new SetState(scheme, State.ACTIVE)));
+        List<Call<?>> start =
+                new ArrayList<>(List.of(new Describe(scheme, operation.offer()), new SetScheme(scheme, terms)));
+        if (operation.offer().form() == Offer.Form.PASS) { // its shops sell offers only, not what their trade allows
+            operation.offer().trades().stream()
+                    .distinct()
+                    .forEach(trade -> start.add(PassOfferOrders.soldOut(scheme, trade.product())));
+        }
+        start.add(new SetState(scheme, State.ACTIVE));
+        steps.add(new Step(start));
         if (operation.admitKnown()) {
             operation.offer().trades().stream().distinct().forEach(trade -> steps.addAll(admissions(scheme, trade)));
         }

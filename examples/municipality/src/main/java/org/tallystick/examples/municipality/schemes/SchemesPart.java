@@ -10,10 +10,14 @@ import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Request;
 import org.tallystick.contracts.entitlement.SchemeRecords.Pause;
 import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.PassOffers.PassOffer;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
 /** Scheme operations. One officer can pause a scheme; other changes need four-eyes approval. */
@@ -71,6 +75,32 @@ public final class SchemesPart {
     /** Prepares an order that raises the budget (in cents), extends the end date, or both. */
     public record ExtendScheme(Scheme scheme, long budget, LocalDate last) implements Operation.Write<Draft> {}
 
+    /** Lists the shops of the running passes, by name, with their offers. Open to everyone. */
+    public record ListPassOffers() implements Operation.Read<List<PassProvider>> {}
+
+    /**
+     * A shop that takes part in a pass.
+     *
+     * @param passTitle the title of the scheme
+     * @param offers those that are available; may be empty
+     */
+    public record PassProvider(
+            Scheme scheme, String passTitle, AccountId shop, String name, Address address, List<PassOffer> offers) {}
+
+    /**
+     * Prepares an offer of a shop that takes part in a pass. Its price cannot change later.
+     *
+     * @param cents the price
+     * @param timesEach how often one person can use it, 1 to 366
+     * @param timesInAll how often all holders together can; empty to limit it by the scheme's present budget
+     */
+    public record AddPassOffer(
+            Scheme scheme, AccountId shop, String title, long cents, int timesEach, Optional<Integer> timesInAll)
+            implements Operation.Write<Draft> {}
+
+    /** Prepares an order that ends an offer. */
+    public record WithdrawPassOffer(Scheme scheme, Product product) implements Operation.Write<Draft> {}
+
     private SchemesPart() {}
 
     /** Registers the order kinds and the list on both nodes, and the officers' operations on the town's node. */
@@ -79,10 +109,15 @@ public final class SchemesPart {
         orders.kinds().forEach(application::order);
         Access everybody = Town.STAFF.or(town.shops()).or(town.beneficiaries()).or(Access.ANYONE);
         application.read(ListSchemes.class, everybody, (list, request) -> listed(town, request));
+        PassOfferOrders passOffers = new PassOfferOrders(town);
+        passOffers.kinds().forEach(application::order);
+        application.read(ListPassOffers.class, everybody, (list, request) -> passOffers.providers());
         if (!town.isOperator()) {
             return;
         }
         application.write(CreateScheme.class, Town.OFFICERS, orders::create);
+        application.write(AddPassOffer.class, Town.OFFICERS, passOffers::add);
+        application.write(WithdrawPassOffer.class, Town.OFFICERS, passOffers::withdraw);
         application.write(ResumeScheme.class, Town.OFFICERS, orders::resume);
         application.write(CloseScheme.class, Town.OFFICERS, orders::close);
         application.write(ExtendScheme.class, Town.OFFICERS, orders::extend);

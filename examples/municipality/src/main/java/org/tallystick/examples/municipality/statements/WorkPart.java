@@ -38,6 +38,7 @@ public final class WorkPart {
         application.index("ledger_agreement_works", "supplier_name", "entry_period");
         application.index("ledger_agreement_works", "entry_agreement", "entry_period");
         application.every(COLLECTION_INTERVAL, new LineCollector(organisation, rows)::run);
+        application.every(Duration.ofMinutes(1), new SilenceReminders(organisation, rows)::run);
         installReads(organisation, rows, application);
         installWrites(organisation, rows, application);
     }

@@ -15,6 +15,9 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.ShopOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.examples.municipality.PassOffers;
+import org.tallystick.examples.municipality.PassOffers.PassOffer;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.till.CheckoutOperations.CardList;
@@ -38,13 +41,19 @@ record CardScanner(Town town) {
                         town.kit().query(new ScanOf(card, shop, town.kit().now()));
                 SchemeView view = town.schemes().get(found.scheme());
                 Rules rules = view.plan().terms().rules();
+                List<PassOffer> offers = offersOf(view, shop);
+                if (view.offer().form() == Form.PASS && offers.isEmpty()) {
+                    reasons.add("NoPassOffers");
+                    continue;
+                }
                 usable.add(new UsableCard(
                         card,
                         view.scheme(),
                         view.offer().title(),
                         rules.measure(),
                         rules.price().units(),
-                        found.value()));
+                        found.value(),
+                        offers));
             } catch (RevertedException e) {
                 reasons.add(e.code());
             }
@@ -57,12 +66,12 @@ record CardScanner(Town town) {
         return usable;
     }
 
-    CardList schemeOfCoupon(AccountId coupon) {
+    CardList schemeOfCoupon(AccountId shop, AccountId coupon) {
         Card card = town.kit()
                 .query(new CardOf(coupon))
                 .filter(found -> found.medium() == Medium.COUPON)
                 .orElseThrow(() -> Operation.rejection("NotACodeForPaying"));
-        return listOf(town.schemes().get(town.right(card.right()).scheme()), List.of());
+        return listOf(town.schemes().get(town.right(card.right()).scheme()), shop, List.of());
     }
 
     List<CardList> workingCards(AccountId shop) {
@@ -74,7 +83,9 @@ record CardScanner(Town town) {
                         view.plan().state() == State.ACTIVE && !town.today().isBefore(view.first()))
                 .filter(view ->
                         town.kit().query(new AdmissionOf(view.scheme(), shop)).takesPart())
-                .map(view -> listOf(view, cardsOf(view.scheme())))
+                .filter(view -> view.offer().form() != Form.PASS
+                        || !offersOf(view, shop).isEmpty())
+                .map(view -> listOf(view, shop, cardsOf(view.scheme())))
                 .toList();
     }
 
@@ -85,13 +96,18 @@ record CardScanner(Town town) {
         return town.kit().lists().select(sql, row -> row.getString(1).substring(0, LISTED_DIGITS), scheme.name());
     }
 
-    private static CardList listOf(SchemeView view, List<String> cards) {
+    private List<PassOffer> offersOf(SchemeView view, AccountId shop) {
+        return view.offer().form() == Form.PASS ? new PassOffers(town.kit()).available(view.scheme(), shop) : List.of();
+    }
+
+    private CardList listOf(SchemeView view, AccountId shop, List<String> cards) {
         Rules rules = view.plan().terms().rules();
         return new CardList(
                 view.scheme(),
                 view.offer().title(),
                 rules.measure(),
                 rules.price().units(),
-                cards);
+                cards,
+                offersOf(view, shop));
     }
 }

@@ -9,9 +9,11 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.PassOffers.PassOffer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
@@ -46,6 +48,7 @@ public final class CheckoutOperations {
      * The payment request shown on the phone, with the shop name and address approved by two officers.
      *
      * @param number of the pass; chosen randomly by the service, so that a beneficiary cannot respond with a used pass
+     * @param offer the title of what is bought with a city pass, which cannot be paid in part
      */
     public record TillQuestion(
             AccountId shop,
@@ -54,7 +57,8 @@ public final class CheckoutOperations {
             AccountId card,
             Scheme scheme,
             Quantity amount,
-            long number) {
+            long number,
+            Optional<String> offer) {
         /** The id that the payment will have. */
         public PaymentId payment() {
             return new PaymentId(card, number);
@@ -79,9 +83,21 @@ public final class CheckoutOperations {
     /** The requesting point of sale's view. It does not reveal why a checkout ended. */
     public record TillView(Stage stage, Optional<Signed<Pass>> pass) {}
 
-    /** A card accepted at the caller's shop, with the unit price in cents. Only a coupon has a value: its face value. */
+    /**
+     * A card accepted at the caller's shop.
+     *
+     * @param price the unit price in cents
+     * @param value the face value of a coupon
+     * @param offers if there are any, the card is a city pass and pays only for one of these
+     */
     public record UsableCard(
-            AccountId card, Scheme scheme, String title, Measure measure, long price, Optional<Quantity> value) {}
+            AccountId card,
+            Scheme scheme,
+            String title,
+            Measure measure,
+            long price,
+            Optional<Quantity> value,
+            List<PassOffer> offers) {}
 
     /** Opens a checkout for some of a phone's keys. If a confirmed checkout is neither booked nor void, returns that one. */
     public record OpenCheckout(@MaxItems(MAX_CARDS) List<AccountId> cards) implements Operation.Write<PhoneView> {}
@@ -106,9 +122,15 @@ public final class CheckoutOperations {
     /** For a paper list: the scheme of a coupon, also if that is used or the scheme has ended. The response lists no cards. */
     public record SchemeOfCoupon(AccountId coupon) implements Operation.Read<CardList> {}
 
-    /** Sends the single payment request that a code allows. */
-    public record AskHolder(@MaxBytes(MAX_CODE_BYTES) String code, Scheme scheme, Quantity amount)
-            implements Operation.Write<Void> {}
+    /** Sends the single payment request that a code allows. A city pass needs one of the shop's offers, at its price. */
+    public record AskHolder(
+            @MaxBytes(MAX_CODE_BYTES) String code, Scheme scheme, Quantity amount, Optional<Product> offer)
+            implements Operation.Write<Void> {
+        /** A request in a scheme without offers. */
+        public AskHolder(String code, Scheme scheme, Quantity amount) {
+            this(code, scheme, amount, Optional.empty());
+        }
+    }
 
     /** Long-polls for the beneficiary's response. */
     public record AwaitHolder(@MaxBytes(MAX_CODE_BYTES) String code) implements Operation.Read<TillView> {}
@@ -124,6 +146,8 @@ public final class CheckoutOperations {
      *
      * @param price the unit price in cents
      * @param cards the first 20 hexadecimal digits of each account
+     * @param offers as in {@link UsableCard}
      */
-    public record CardList(Scheme scheme, String title, Measure measure, long price, List<String> cards) {}
+    public record CardList(
+            Scheme scheme, String title, Measure measure, long price, List<String> cards, List<PassOffer> offers) {}
 }

@@ -19,8 +19,11 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.LongPolls;
+import org.tallystick.examples.municipality.PassOffers.PassOffer;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.till.CheckoutOperations.AnswerTill;
 import org.tallystick.examples.municipality.till.CheckoutOperations.AskHolder;
@@ -80,7 +83,9 @@ final class CheckoutRelay {
                         checkouts.shownTo(request.caller(), scan.code(), now()).cards()));
         application.read(ScanCards.class, shops, (scan, request) -> scanner.scan(request.caller(), scan.cards()));
         application.read(
-                SchemeOfCoupon.class, shops, (operation, request) -> scanner.schemeOfCoupon(operation.coupon()));
+                SchemeOfCoupon.class,
+                shops,
+                (operation, request) -> scanner.schemeOfCoupon(request.caller(), operation.coupon()));
         application.read(WorkingCards.class, shops, (list, request) -> scanner.workingCards(request.caller()));
         application.act(AskHolder.class, shops, this::ask);
         application.readLater(AwaitHolder.class, shops, this::awaitBeneficiary);
@@ -142,12 +147,25 @@ final class CheckoutRelay {
                 ask.amount().measure() == card.measure()
                         && !ask.amount().units().isZero(),
                 "BadAmount");
+        Optional<PassOffer> offer = card.offers().stream()
+                .filter(candidate -> ask.offer().equals(Optional.of(candidate.product()))
+                        && ask.amount().equals(Quantity.cents(candidate.cents())))
+                .findFirst();
+        boolean isOneVisit = card.measure() != Measure.USES || ask.amount().equals(Quantity.uses(1));
+        Operation.require(isOneVisit && (offer.isPresent() || card.offers().isEmpty()), "OneAtATime");
         Business business = town.shop(shop)
                 .orElseThrow(() -> Operation.rejection("NotAllowed"))
                 .value();
         long number = Secrets.random().word(0) & NUMBER_MASK;
         checkout.ask(new TillQuestion(
-                shop, business.name(), business.address(), card.card(), ask.scheme(), ask.amount(), number));
+                shop,
+                business.name(),
+                business.address(),
+                card.card(),
+                ask.scheme(),
+                ask.amount(),
+                number,
+                offer.map(PassOffer::title)));
     }
 
     private CompletableFuture<TillView> awaitBeneficiary(AwaitHolder await, Request request) {

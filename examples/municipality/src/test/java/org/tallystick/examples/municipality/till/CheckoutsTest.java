@@ -47,7 +47,8 @@ class CheckoutsTest {
 
     private static TillQuestion question(long cents) {
         Address address = new Address("Markt", "2", "9999 AA", "Kerfstede");
-        return new TillQuestion(SHOP, "Van Dam", address, PHONE, new Scheme("town/kids"), Quantity.cents(cents), 7);
+        return new TillQuestion(
+                SHOP, "Van Dam", address, PHONE, new Scheme("town/kids"), Quantity.cents(cents), 7, Optional.empty());
     }
 
     private static Signed<Pass> pass(Mode mode, AccountId shop, Quantity amount, long number) {

@@ -56,7 +56,9 @@ import org.tallystick.contracts.entitlement.RightRecords.UnblockRight;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admission;
 import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
+import org.tallystick.contracts.entitlement.SchemeRecords.DailyUse;
 import org.tallystick.contracts.entitlement.SchemeRecords.Dismiss;
+import org.tallystick.contracts.entitlement.SchemeRecords.FixedPrice;
 import org.tallystick.contracts.entitlement.SchemeRecords.Join;
 import org.tallystick.contracts.entitlement.SchemeRecords.Leave;
 import org.tallystick.contracts.entitlement.SchemeRecords.Limits;
@@ -65,10 +67,12 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Pause;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
 import org.tallystick.contracts.entitlement.SchemeRecords.PlanOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.ProductOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Reinstate;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.SchemeDay;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetLimits;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetPrice;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetScheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
 import org.tallystick.contracts.entitlement.SchemeRecords.Shop;
@@ -168,7 +172,9 @@ public final class Entitlement extends RecordContract {
                 table("offsets", Payee.class, Boolean.class),
                 table("periods", PeriodId.class, Period.class),
                 lookup("payouts", PayoutId.class, Payout.class),
-                lookup("entries", EntryId.class, Payee.class));
+                lookup("entries", EntryId.class, Payee.class),
+                lookup("prices", Sold.class, FixedPrice.class),
+                lookup("dailyUses", DailyUse.class, Boolean.class));
     }
 
     private void registerSchemes(SchemeRules schemes, ShopRules shops) {
@@ -176,6 +182,8 @@ public final class Entitlement extends RecordContract {
         act(SetState.class, schemes::setState);
         act(Pause.class, schemes::pause);
         act(SetLimits.class, schemes::setLimits);
+        act(SetPrice.class, schemes::setPrice);
+        query(ProductOf.class, schemes::productOf);
         query(Spendable.class, schemes::spendable);
         act(Join.class, (join, context) -> shops.wish(context, join.scheme(), Wish.JOIN));
         act(Leave.class, (leave, context) -> shops.wish(context, leave.scheme(), Wish.LEAVE));

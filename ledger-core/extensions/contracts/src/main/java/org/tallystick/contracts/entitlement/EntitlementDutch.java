@@ -7,6 +7,7 @@ final class EntitlementDutch {
             SetState = Zet {scheme} op {state}.
             Pause = Pauzeer {scheme}.
             SetLimits = Beperk {product.name} in {scheme} tot {limits.all}, en {limits.each} per persoon.
+            SetPrice = Laat {fixedPrice.shop} {product.name} in {scheme} verkopen voor {fixedPrice.price}, één keer per dag per persoon.
             Join = {sender} wil meedoen aan {scheme}.
             Leave = {sender} doet niet meer mee aan {scheme}.
             Admit = Laat de winkel {shop} toe tot {scheme}.
@@ -98,6 +99,8 @@ final class EntitlementDutch {
             DailyLimit = Dit is meer dan de pas vandaag kan betalen.
             TooLate = Een verkoop moet binnen {days} dagen worden ingevoerd.
             TooSoon = Er is net al betaald. Kijk of dat gelukt is.
+            OneAtATime = Dit is persoonlijk: één betaling is voor precies {amount}.
+            OncePerDay = Deze persoon heeft dit aanbod die dag al gebruikt.
             LimitReached = Eén persoon kan niet zoveel van dit product krijgen.
             SoldOut = Van dit product is in de regeling niet genoeg over.
             NoPayment = Deze betaling is onbekend.
@@ -111,6 +114,7 @@ final class EntitlementDutch {
             WrongSettlement = Dit kan niet met een uitbetaling die {settlement} is.
             EntryUsed = Deze boeking van de bank is al gebruikt.
 
+            ProductOf = De limieten, prijs en verkoop van {product.name} in {scheme}.
             PlanOf = Voorwaarden en totalen van een regeling
             Spendable = Wat nog besteed kan worden
             ShopOf = Een winkel in een gemeente
@@ -247,6 +251,8 @@ final class EntitlementDutch {
             ground = grond
             holds = tegoed
             id = kenmerk
+            fixedPrice = vaste prijs
+            dailyUses = gebruik per dag
             instruction = opdracht
             issue = toekennen
             issueCard = pas uitgeven
@@ -297,6 +303,7 @@ final class EntitlementDutch {
             pinKey = sleutel voor de pincode
             plans = regelingen
             price = prijs
+            prices = prijzen
             product = product
             products = producten
             putOnPaper = op papier gezet
@@ -323,6 +330,7 @@ final class EntitlementDutch {
             schemeSet = regeling ingesteld
             serial = volgnummer
             setLimits = limieten instellen
+            setPrice = prijs instellen
             setScheme = regeling instellen
             setState = status wijzigen
             settle = afhandelen

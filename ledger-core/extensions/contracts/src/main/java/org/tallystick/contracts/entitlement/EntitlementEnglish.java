@@ -7,6 +7,7 @@ final class EntitlementEnglish {
             SetState = Make {scheme} {state}.
             Pause = Pause {scheme}.
             SetLimits = Limit {product.name} in {scheme} to {limits.all}, and {limits.each} a person.
+            SetPrice = Let {fixedPrice.shop} sell {product.name} in {scheme} for {fixedPrice.price}, once a day to each person.
             Join = {sender} wants to take part in {scheme}.
             Leave = {sender} stops taking part in {scheme}.
             Admit = Admit the shop {shop} to {scheme}.
@@ -96,6 +97,8 @@ final class EntitlementEnglish {
             DailyLimit = This is more than the card can pay today.
             TooLate = A sale must be entered within {days} days.
             TooSoon = There was a payment a moment ago. Look whether it succeeded.
+            OneAtATime = This is personal: one payment is for exactly {amount}.
+            OncePerDay = This person has already used this offer that day.
             LimitReached = One person cannot have this much of this product.
             SoldOut = Not enough of this product is left in the scheme.
             NoPayment = This payment is unknown.
@@ -109,6 +112,7 @@ final class EntitlementEnglish {
             WrongSettlement = This is not possible for a payout that is {settlement}.
             EntryUsed = This entry of the bank has been used already.
 
+            ProductOf = The limits, price and sales of {product.name} in {scheme}.
             PlanOf = Terms and totals of a scheme
             Spendable = What can still be spent
             ShopOf = A shop in a town

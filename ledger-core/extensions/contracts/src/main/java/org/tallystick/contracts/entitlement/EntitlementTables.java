@@ -32,6 +32,8 @@ import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.SchemeRecords.AccountInUse;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admission;
 import org.tallystick.contracts.entitlement.SchemeRecords.Budget;
+import org.tallystick.contracts.entitlement.SchemeRecords.DailyUse;
+import org.tallystick.contracts.entitlement.SchemeRecords.FixedPrice;
 import org.tallystick.contracts.entitlement.SchemeRecords.Limits;
 import org.tallystick.contracts.entitlement.SchemeRecords.Mandate;
 import org.tallystick.contracts.entitlement.SchemeRecords.NoScheme;
@@ -71,6 +73,8 @@ import org.tallystick.model.Amount;
  * @param periods each town's periods of payouts
  * @param payouts what each payee gets in a period
  * @param entries the marks of the bank entries that were used, and for whom
+ * @param prices of the fixed-price products, under the key without a right
+ * @param dailyUses the days on which a right bought a fixed-price product; only the keys matter
  */
 record EntitlementTables(
         StateMap<Scheme, Plan> plans,
@@ -92,7 +96,9 @@ record EntitlementTables(
         StateMap<Payee, Boolean> offsets,
         StateMap<PeriodId, Period> periods,
         StateMap<PayoutId, Payout> payouts,
-        StateMap<EntryId, Payee> entries) {
+        StateMap<EntryId, Payee> entries,
+        StateMap<Sold, FixedPrice> prices,
+        StateMap<DailyUse, Boolean> dailyUses) {
 
     /** The kind of entity that an account represents. */
     enum Usage {
@@ -203,6 +209,14 @@ record EntitlementTables(
                 Sold key = new Sold(sale.scheme(), sale.product(), buyer);
                 sold.put(context, key, new Sum(sum(context, sold, key).minus(cents)));
             }
+            if (cents.equals(sale.amount())
+                    && dailyUses.get(context, dailyUseOf(sale)).isPresent()) {
+                dailyUses.remove(context, dailyUseOf(sale));
+            }
         }
+    }
+
+    static DailyUse dailyUseOf(Sale sale) {
+        return new DailyUse(new Sold(sale.scheme(), sale.product(), Optional.of(sale.right())), sale.day());
     }
 }

@@ -229,6 +229,12 @@ public final class PaymentRecords {
     /** The previous payment from this right was too recent. */
     public record TooSoon() implements Reason {}
 
+    /** A payment in a scheme of uses, or for a fixed-price product, is for exactly one unit, which is this amount. */
+    public record OneAtATime(Quantity amount) implements Reason {}
+
+    /** The right has already bought this fixed-price product on the day of the sale. */
+    public record OncePerDay() implements Reason {}
+
     /** The product's per-person limit would be exceeded. */
     public record LimitReached() implements Reason {}
 

@@ -21,6 +21,8 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.DailyLimit;
 import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
+import org.tallystick.contracts.entitlement.PaymentRecords.OncePerDay;
+import org.tallystick.contracts.entitlement.PaymentRecords.OneAtATime;
 import org.tallystick.contracts.entitlement.PaymentRecords.OtherAmount;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
@@ -40,6 +42,9 @@ import org.tallystick.contracts.entitlement.RightRecords.NotEnoughLeft;
 import org.tallystick.contracts.entitlement.RightRecords.Pin;
 import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admission;
+import org.tallystick.contracts.entitlement.SchemeRecords.DailyUse;
+import org.tallystick.contracts.entitlement.SchemeRecords.FixedPrice;
+import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
 import org.tallystick.contracts.entitlement.SchemeRecords.NotAdmitted;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
@@ -48,6 +53,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.contracts.entitlement.SchemeRecords.Shop;
 import org.tallystick.contracts.entitlement.SchemeRecords.ShopId;
+import org.tallystick.contracts.entitlement.SchemeRecords.Sold;
 import org.tallystick.contracts.entitlement.SchemeRecords.Suspended;
 import org.tallystick.contracts.entitlement.SchemeRecords.Town;
 import org.tallystick.model.AccountId;
@@ -85,7 +91,12 @@ record PointOfSaleRules(EntitlementTables tables, BookingRules bookings, int lat
         Plan plan = tables.plan(context, right.scheme());
         List<Product> offered = requireTakingPart(context, new Payee(right.scheme(), context.sender()))
                 .products();
-        require(offered.isEmpty() || offered.contains(call.product()), new NotAdmitted());
+        Optional<FixedPrice> fixedPrice =
+                tables.prices().get(context, new Sold(right.scheme(), call.product(), Optional.empty()));
+        boolean isOffered = fixedPrice.isPresent()
+                ? fixedPrice.get().shop().equals(context.sender())
+                : offered.isEmpty() || offered.contains(call.product());
+        require(isOffered, new NotAdmitted());
 
         Basis basis = basisOf(card.medium(), pass.mode());
         requireConsent(call, basis, context);
@@ -94,6 +105,7 @@ record PointOfSaleRules(EntitlementTables tables, BookingRules bookings, int lat
         requireSelling(context, plan, context.timestamp(), at.isAfter(context.timestamp()) ? context.timestamp() : at);
         require(!right.blocked(), new Blocked());
         Amount cents = spendableCents(plan, call.amount());
+        requireOneUnit(plan.terms().rules(), fixedPrice, cents);
         // The submission time of a deferred sale says nothing about when it took place.
         boolean isHeld = pass.mode() != Mode.UP_TO
                 && checkVelocity(context, card.right(), right, plan.terms().rules());
@@ -115,8 +127,22 @@ record PointOfSaleRules(EntitlementTables tables, BookingRules bookings, int lat
                 context.dateOf(at),
                 due,
                 bookings.isLimited(context, right.scheme(), call.product()));
+        if (fixedPrice.isPresent()) {
+            DailyUse use = EntitlementTables.dailyUseOf(sale);
+            require(tables.dailyUses().get(context, use).isEmpty(), new OncePerDay());
+            tables.dailyUses().put(context, use, true);
+        }
         Booking unlessHeld = isReservation ? Booking.RESERVED : Booking.PAID;
         return bookings.open(context, call.id(), sale, isHeld ? Booking.HELD : unlessHeld);
+    }
+
+    /** Visits and offers are personal, so one scan cannot admit a group. */
+    private static void requireOneUnit(Rules rules, Optional<FixedPrice> fixedPrice, Amount cents)
+            throws ContractRevert {
+        if (fixedPrice.isPresent() || rules.measure() == Measure.USES) {
+            Amount unit = fixedPrice.map(FixedPrice::price).orElse(rules.price());
+            require(cents.equals(unit), new OneAtATime(rules.quantity(unit)));
+        }
     }
 
     /** A point of sale that retries a sale learns its status. */

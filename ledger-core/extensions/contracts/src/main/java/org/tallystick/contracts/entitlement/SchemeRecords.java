@@ -215,6 +215,18 @@ public final class SchemeRecords {
     /** The key of a product's sales total: for one right, or overall if the right is absent. */
     public record Sold(Scheme scheme, Product product, Optional<AccountId> right) {}
 
+    /** The only shop that sells a product, and the price of the one unit that each sale is for. */
+    public record FixedPrice(AccountId shop, @Unit(CENTS) Amount price) {}
+
+    /** The key of a right's use of a fixed-price product on one day, in the ledger's time zone. */
+    public record DailyUse(Sold sold, LocalDate day) {}
+
+    /** A product's limits, its fixed price if it has one, and its sales to all rights. */
+    public record ProductTerms(
+            Limits limits,
+            Optional<FixedPrice> fixedPrice,
+            @Unit(CENTS) Amount sold) {}
+
     /** A sum in cents. */
     public record Sum(@Unit(CENTS) Amount cents) {}
 
@@ -277,6 +289,12 @@ public final class SchemeRecords {
     /** Limits a product's sales, which are counted from when its first limit is set. Requires an issuer. */
     public record SetLimits(Scheme scheme, Product product, Limits limits) implements Call<Void> {}
 
+    /**
+     * Makes a product a personal offer of one participating shop: each sale is for exactly this price, and a right can buy it
+     * once a day. Requires an issuer, and {@link SetLimits} first. The price is final, since the limits are in cents.
+     */
+    public record SetPrice(Scheme scheme, Product product, FixedPrice fixedPrice) implements Call<Void> {}
+
     /** Applies for the sender to participate as a shop, or reverses its {@link Leave}. */
     public record Join(Scheme scheme) implements Call<Void> {}
 
@@ -302,6 +320,9 @@ public final class SchemeRecords {
 
     /** State, terms and totals of a scheme. */
     public record PlanOf(Scheme scheme) implements Query<Optional<Plan>> {}
+
+    /** Queries a product that has limits. */
+    public record ProductOf(Scheme scheme, Product product) implements Query<Optional<ProductTerms>> {}
 
     /** Returns the total that a scheme's beneficiaries can still spend, excluding expired amounts. */
     public record Spendable(Scheme scheme, Instant now) implements Query<Sum> {}

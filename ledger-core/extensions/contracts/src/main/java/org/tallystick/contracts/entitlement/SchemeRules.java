@@ -15,10 +15,14 @@ import org.tallystick.contracts.entitlement.SchemeRecords.ImpossibleTerms;
 import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
 import org.tallystick.contracts.entitlement.SchemeRecords.Pause;
 import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.contracts.entitlement.SchemeRecords.ProductOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.ProductTerms;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.SchemeSet;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetLimits;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetPrice;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetScheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
 import org.tallystick.contracts.entitlement.SchemeRecords.Sold;
@@ -27,6 +31,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.State;
 import org.tallystick.contracts.entitlement.SchemeRecords.Sum;
 import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
 import org.tallystick.contracts.entitlement.SchemeRecords.TermsFixed;
+import org.tallystick.contracts.entitlement.SchemeRecords.WrongMeasure;
 import org.tallystick.contracts.entitlement.SchemeRecords.WrongState;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -128,6 +133,28 @@ record SchemeRules(EntitlementTables tables, Authority authority) {
         Sold product = new Sold(call.scheme(), call.product(), Optional.empty());
         replace(context, "limits", tables.limits().stateKey(product));
         tables.limits().put(context, product, call.limits());
+    }
+
+    void setPrice(SetPrice call, CallContext context) throws ContractRevert {
+        authority.issuer(context, call.scheme().name(), Amount.ZERO);
+        Rules rules = tables.plan(context, call.scheme()).terms().rules();
+        Sold product = new Sold(call.scheme(), call.product(), Optional.empty());
+        require(rules.measure() == Measure.MONEY, new WrongMeasure(rules.measure()));
+        require(tables.prices().get(context, product).isEmpty(), new TermsFixed());
+        require(
+                tables.limits().get(context, product).isPresent()
+                        && !call.product().equals(Product.ANY)
+                        && call.fixedPrice().price().compareTo(rules.smallest()) >= 0,
+                new ImpossibleTerms());
+        tables.prices().put(context, product, call.fixedPrice());
+    }
+
+    Optional<ProductTerms> productOf(ProductOf query, StateReader state) {
+        Sold key = new Sold(query.scheme(), query.product(), Optional.empty());
+        return tables.limits()
+                .get(state, key)
+                .map(limits -> new ProductTerms(
+                        limits, tables.prices().get(state, key), EntitlementTables.sum(state, tables.sold(), key)));
     }
 
     Sum spendable(Spendable query, StateReader state) {

@@ -37,12 +37,14 @@ import org.tallystick.contracts.entitlement.RightRecords.TopUp;
 import org.tallystick.contracts.entitlement.RightRecords.UnblockRight;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
 import org.tallystick.contracts.entitlement.SchemeRecords.Dismiss;
+import org.tallystick.contracts.entitlement.SchemeRecords.FixedPrice;
 import org.tallystick.contracts.entitlement.SchemeRecords.Limits;
 import org.tallystick.contracts.entitlement.SchemeRecords.Mandate;
 import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.contracts.entitlement.SchemeRecords.Reinstate;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetLimits;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetPrice;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetScheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
@@ -61,6 +63,7 @@ class AuthorityTest extends EntitlementFixture {
                 new SetScheme(SCHEME, terms),
                 new SetState(SCHEME, State.ACTIVE),
                 new SetLimits(SCHEME, BICYCLE, new Limits(Amount.ZERO, Amount.ZERO)),
+                new SetPrice(SCHEME, BICYCLE, new FixedPrice(shop, Amount.of(450))),
                 new Admit(SCHEME, thirdParty, List.of()),
                 new Dismiss(SCHEME, shop),
                 new Reinstate(DELFT, shop),

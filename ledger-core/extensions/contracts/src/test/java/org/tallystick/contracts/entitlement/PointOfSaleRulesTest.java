@@ -20,10 +20,14 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.Cancel;
 import org.tallystick.contracts.entitlement.PaymentRecords.Confirm;
 import org.tallystick.contracts.entitlement.PaymentRecords.DailyLimit;
+import org.tallystick.contracts.entitlement.PaymentRecords.LimitReached;
 import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
+import org.tallystick.contracts.entitlement.PaymentRecords.OncePerDay;
+import org.tallystick.contracts.entitlement.PaymentRecords.OneAtATime;
 import org.tallystick.contracts.entitlement.PaymentRecords.OtherAmount;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PaymentRecords.PinCheck;
 import org.tallystick.contracts.entitlement.PaymentRecords.PinNeeded;
 import org.tallystick.contracts.entitlement.PaymentRecords.ScanOf;
@@ -36,14 +40,23 @@ import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.NoRight;
 import org.tallystick.contracts.entitlement.RightRecords.NotEnoughLeft;
+import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
+import org.tallystick.contracts.entitlement.SchemeRecords.FixedPrice;
+import org.tallystick.contracts.entitlement.SchemeRecords.ImpossibleTerms;
+import org.tallystick.contracts.entitlement.SchemeRecords.Limits;
 import org.tallystick.contracts.entitlement.SchemeRecords.NotAdmitted;
 import org.tallystick.contracts.entitlement.SchemeRecords.OutsideTerm;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.contracts.entitlement.SchemeRecords.ProductOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetLimits;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetPrice;
+import org.tallystick.contracts.entitlement.SchemeRecords.TermsFixed;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 
 class PointOfSaleRulesTest extends EntitlementFixture {
@@ -188,13 +201,46 @@ class PointOfSaleRulesTest extends EntitlementFixture {
     void aShopsSalesAreNumberedWithoutGapsOverAllSchemes() throws Exception {
         Scheme pool = new Scheme("delft/pool");
         start(pool, termsWith(Rules.uses(450)));
-        Pay swim = Pay.of(pass(beneficiary("swimmer", pool, Quantity.uses(3)), Mode.EXACT, Quantity.uses(2)));
+        Pay swim = Pay.of(pass(beneficiary("swimmer", pool, Quantity.uses(3)), Mode.EXACT, Quantity.uses(1)));
         assertThat(payment(pay(100)).sale().serial()).isEqualTo(1);
         assertReverts(new NotEnoughLeft(), () -> pay(30_000));
         pay(phone, admitted("other shop"), Mode.EXACT, Product.ANY, 100);
         harness.call(shop, swim);
         assertThat(payment(swim.id()).sale().serial()).isEqualTo(2);
-        assertThat(harness.query(new BalanceOf(new Payee(pool, shop)))).isEqualTo(balance(900, 0, 0, 0));
+        assertThat(harness.query(new BalanceOf(new Payee(pool, shop)))).isEqualTo(balance(450, 0, 0, 0));
+    }
+
+    @Test
+    void oneScanTakesOneUse() throws Exception {
+        Scheme pool = new Scheme("delft/pool");
+        start(pool, termsWith(Rules.uses(450)));
+        Pay group = Pay.of(pass(beneficiary("swimmer", pool, Quantity.uses(9)), Mode.EXACT, Quantity.uses(5)));
+
+        assertReverts(new OneAtATime(Quantity.uses(1)), () -> harness.call(shop, group));
+    }
+
+    @Test
+    void aFixedPriceProductIsSoldByOneShopAtItsPriceOnceADayWithinItsLimit() throws Exception {
+        Product swim = new Product("swim");
+        SetPrice price = new SetPrice(SCHEME, swim, new FixedPrice(shop, Amount.of(450)));
+        assertReverts(new ImpossibleTerms(), () -> order(price));
+        order(new SetLimits(SCHEME, swim, new Limits(Amount.of(9_000), Amount.of(900))));
+        order(price);
+        order(new Admit(SCHEME, shop, List.of(BICYCLE)));
+
+        assertReverts(new TermsFixed(), () -> order(price));
+        assertReverts(new NotAdmitted(), () -> pay(phone, admitted("other shop"), Mode.EXACT, swim, 450));
+        assertReverts(new OneAtATime(cents(450)), () -> pay(phone, shop, Mode.EXACT, swim, 900));
+        PaymentId mistake = pay(phone, shop, Mode.EXACT, swim, 450);
+        assertReverts(new OncePerDay(), () -> pay(phone, shop, Mode.EXACT, swim, 450));
+        harness.call(shop, new Refund(mistake, cents(450)));
+        pay(phone, shop, Mode.EXACT, swim, 450);
+        harness.advance(Duration.ofDays(1));
+        pay(phone, shop, Mode.EXACT, swim, 450);
+        harness.advance(Duration.ofDays(1));
+        assertReverts(new LimitReached(), () -> pay(phone, shop, Mode.EXACT, swim, 450));
+        assertThat(harness.query(new ProductOf(SCHEME, swim)).orElseThrow().sold())
+                .isEqualTo(Amount.of(900));
     }
 
     @Test

@@ -23,6 +23,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.PassOffers.PassOffer;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.CodeStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
@@ -32,8 +33,11 @@ import org.tallystick.examples.municipality.demo.DemoPeople.DemoFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
+import org.tallystick.examples.municipality.schemes.SchemesPart.AddPassOffer;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ListPassOffers;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListedScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.PassProvider;
 import org.tallystick.examples.municipality.shops.ShopOperations;
 import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.MyShop;
@@ -60,7 +64,7 @@ public final class BenefitsDemoData {
         LocalDate firstDay =
                 Town.day(Instant.ofEpochMilli(town.ledger().genesis().timestamp()));
         this.families = IntStream.range(0, FAMILIES)
-                .mapToObj(number -> DemoPeople.family(number, firstDay))
+                .mapToObj(number -> DemoPeople.withParent(number, firstDay))
                 .toList();
     }
 
@@ -94,10 +98,11 @@ public final class BenefitsDemoData {
 
     private void generateHistory() {
         endOpenOrders(town.officer(0));
-        List<Scheme> schemes = Stream.of(DemoPeople.KINDPAKKET, DemoPeople.STADJERSPAS, DemoPeople.SCHOOL_COSTS)
+        List<Scheme> schemes = Stream.of(DemoPeople.KINDPAKKET, DemoPeople.CITY_PASS, DemoPeople.SCHOOL_COSTS)
                 .map(this::scheme)
                 .toList();
         ConcurrentUsers.runAll(SHOPS, number -> admit(number, schemes.get(takesVisits(number) ? 1 : 0)));
+        town.officer(0).call(new ListPassOffers()).forEach(this::addOffers);
         FamiliesDesk.upload(town, DemoPeople.list(families), schemes.toArray(Scheme[]::new));
         Postroom.printDue(town);
         for (int week = WEEKS - weeksBehind(); week < WEEKS; week++) {
@@ -134,8 +139,19 @@ public final class BenefitsDemoData {
                         .scheme());
     }
 
+    /** Adds the offers that a provider does not have yet. */
+    private void addOffers(PassProvider provider) {
+        Scheme pass = provider.scheme();
+        List<AddPassOffer> offers = provider.name().equals(DemoPeople.shop(1).name())
+                ? List.of(
+                        new AddPassOffer(pass, provider.shop(), "Vrij zwemmen", 450, 12, Optional.empty()),
+                        new AddPassOffer(pass, provider.shop(), "Zwemles", 1_200, 5, Optional.of(40)))
+                : List.of(new AddPassOffer(pass, provider.shop(), "Voorstelling", 1_500, 3, Optional.of(60)));
+        offers.stream().skip(provider.offers().size()).forEach(town::carryOut);
+    }
+
     private static boolean takesVisits(int shop) {
-        return DemoPeople.STADJERSPAS.trades().contains(DemoPeople.shop(shop).trade());
+        return DemoPeople.CITY_PASS.trades().contains(DemoPeople.shop(shop).trade());
     }
 
     private PrintedCode shopCode(int number) {
@@ -179,12 +195,23 @@ public final class BenefitsDemoData {
         ConcurrentUsers.runAll(4 + week, lane -> {
             Phone phone = phoneOf(1 + lane);
             int shop = (lane + week) % SHOPS;
-            Offer offer = takesVisits(shop) ? DemoPeople.STADJERSPAS : DemoPeople.KINDPAKKET;
-            Quantity amount =
-                    takesVisits(shop) ? Quantity.uses(1) : Quantity.cents(1_995 + 650L * ((lane + 3 * week) % 9));
-            OwnRight right = firstRight(phone, offer);
-            tills.get(shop).pay(new PayingPhone(town, phone.keyOf(right.id())), right.scheme(), amount);
+            OwnRight right = firstRight(phone, takesVisits(shop) ? DemoPeople.CITY_PASS : DemoPeople.KINDPAKKET);
+            PayingPhone paying = new PayingPhone(town, phone.keyOf(right.id()));
+            if (takesVisits(shop)) {
+                tills.get(shop).sell(paying, right.scheme(), firstOffer(shop));
+            } else {
+                tills.get(shop).pay(paying, right.scheme(), Quantity.cents(1_995 + 650L * ((lane + 3 * week) % 9)));
+            }
         });
+    }
+
+    private PassOffer firstOffer(int shop) {
+        return town.client(shopCode(shop).key("")).call(new ListPassOffers()).stream()
+                .filter(provider -> provider.name().equals(DemoPeople.shop(shop).name()))
+                .findFirst()
+                .orElseThrow()
+                .offers()
+                .get(0);
     }
 
     private static OwnRight firstRight(Phone phone, Offer offer) {

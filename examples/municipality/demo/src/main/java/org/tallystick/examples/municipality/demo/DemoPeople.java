@@ -28,6 +28,18 @@ public final class DemoPeople {
     public static final Offer STADJERSPAS =
             atTills("Stadjerspas", Form.USES, Quantity.uses(12), Trade.SPORT, Trade.CULTURE);
 
+    /** A personal pass for all ages, with €90 to spend on offers. */
+    public static final Offer CITY_PASS = new Offer(
+            "Stadjerspas",
+            Form.PASS,
+            Quantity.cents(9_000),
+            Quantity.cents(9_000),
+            0,
+            120,
+            120,
+            120,
+            STADJERSPAS.trades());
+
     /** School costs reimbursed by bill: €50, or €125 from age twelve; halved at an income of 120%. */
     public static final Offer SCHOOL_COSTS = new Offer(
             "Schoolkosten", Form.BILLS, Quantity.cents(5_000), Quantity.cents(12_500), 4, 17, 110, 120, List.of());
@@ -96,7 +108,7 @@ public final class DemoPeople {
                 offer,
                 first,
                 last,
-                3L * families * each,
+                (offer.form() == Form.PASS ? 4L : 3L) * families * each,
                 SchemeDesk.PRICE,
                 /* admitKnown= */ false,
                 /* guardsRepeats= */ false);
@@ -146,6 +158,18 @@ public final class DemoPeople {
                 name,
                 Shopkeepers.iban(Long.toString(4_170_000_100L + number)),
                 TRADES.get(number % SHOPS.size()));
+    }
+
+    /** Returns a copy of a {@link #family} in which the parent is listed too, for a pass. */
+    public static DemoFamily withParent(int number, LocalDate today) {
+        DemoFamily family = family(number, today);
+        int age = 35 + number % 15;
+        DemoChild parent = new DemoChild(
+                family.name(), parentBsn(number), today.minusYears(age).minusDays(100), age);
+        List<DemoChild> all =
+                Stream.concat(family.children().stream(), Stream.of(parent)).toList();
+        return new DemoFamily(
+                family.number(), family.name(), family.street(), family.house(), family.iban(), family.income(), all);
     }
 
     /** Builds the list as a spreadsheet would export it, with some duplicate rows and one row without a person. */

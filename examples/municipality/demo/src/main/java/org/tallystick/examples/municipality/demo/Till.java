@@ -19,6 +19,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.Signer;
+import org.tallystick.examples.municipality.PassOffers.PassOffer;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.till.CheckoutOperations.AskHolder;
 import org.tallystick.examples.municipality.till.CheckoutOperations.AwaitHolder;
@@ -64,12 +65,23 @@ public final class Till {
         return book(sale(consent(phone, scheme, amount)));
     }
 
+    /** Like {@link #pay}, for one of the shop's offers to the holders of a city pass. */
+    public BookedSale sell(PayingPhone phone, Scheme scheme, PassOffer offer) {
+        Quantity price = Quantity.cents(offer.cents());
+        Signed<Pass> pass = consent(phone, scheme, price, Optional.of(offer.product()));
+        return book(new Pay(pass, Optional.empty(), offer.product(), price, Optional.empty()));
+    }
+
     /** Runs {@link #pay} up to obtaining the beneficiary's pass. */
     public Signed<Pass> consent(PayingPhone phone, Scheme scheme, Quantity amount) {
+        return consent(phone, scheme, amount, Optional.empty());
+    }
+
+    private Signed<Pass> consent(PayingPhone phone, Scheme scheme, Quantity amount, Optional<Product> offer) {
         for (int scan = 1; ; scan++) {
             try {
                 PhoneView shown = phone.show();
-                client.call(new AskHolder(shown.code(), scheme, amount));
+                client.call(new AskHolder(shown.code(), scheme, amount, offer));
                 phone.agree(shown, phone.awaitPaymentRequest(shown), amount);
                 return awaitResponse(shown.code()).orElseThrow(() -> Operation.rejection("HolderDeclined"));
             } catch (OperationRejectedException e) {

@@ -206,8 +206,8 @@ class AuditIT {
         Till till = new Till(town, Shopkeepers.admitted(town, details, paid), Trade.SPORT);
         AccountId pool = till.client().account();
         PrintedCode coupon =
-                PaperDesk.coupons(town, swimmer, 1, Quantity.uses(2)).get(0);
-        PaymentId sale = till.book(PaperDesk.couponSale(town, coupon, pool, Trade.SPORT, Quantity.uses(2)))
+                PaperDesk.coupons(town, swimmer, 1, Quantity.uses(1)).get(0);
+        PaymentId sale = till.book(PaperDesk.couponSale(town, coupon, pool, Trade.SPORT, Quantity.uses(1)))
                 .payment();
         Treasury treasury = new Treasury(town);
         PayoutId first = new PayoutId(treasury.closePeriod(paid), new Payee(paid, pool));
@@ -215,7 +215,7 @@ class AuditIT {
         treasury.settle(Optional.empty(), Settlement.RETURNED, first);
         Shopkeepers.change(town, pool, details.withIban(Shopkeepers.iban("5550003333")));
         long second = treasury.payOut(new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS), paid);
-        till.refund(sale, Quantity.uses(2));
+        till.refund(sale, Quantity.uses(1));
         assertThat(AuditDesk.rulesAbout(town, pool))
                 .containsExactly(
                         FindingRule.PAID_AGAIN,

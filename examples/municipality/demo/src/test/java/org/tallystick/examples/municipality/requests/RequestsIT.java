@@ -106,7 +106,7 @@ class RequestsIT {
         assertThat(phone.client().call(withBill)).isEqualTo(claim);
         ClaimView withoutBill = phone.client().call(honest);
         assertThat(withoutBill.advice() + " " + withoutBill.booking().orElseThrow())
-                .isIn("PAID_AUTOMATICALLY PAID", "SPOT_CHECK CLAIMED");
+                .isEqualTo("PAID_AUTOMATICALLY PAID");
     }
 
     @Test

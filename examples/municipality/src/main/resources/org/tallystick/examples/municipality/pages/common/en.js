@@ -66,4 +66,5 @@ export default {
   'reason.NoRight': 'This credit is not known. Check the code, or ask the town.',
   'reason.NoPhoto': 'This file is not a picture. Choose a photo or a screenshot of the QR code.',
   'reason.NoQrCodeInPhoto': 'No QR code can be read in this picture. Take it from nearer, straight and in good light.',
+  'form.PASS': 'A personal pass with offers',
 };

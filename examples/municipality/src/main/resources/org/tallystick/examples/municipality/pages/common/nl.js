@@ -67,4 +67,5 @@ export default {
   'reason.NoRight': 'Dit tegoed is niet bekend. Controleer de code, of vraag het de gemeente.',
   'reason.NoPhoto': 'Dit bestand is geen afbeelding. Kies een foto of schermafbeelding van de QR-code.',
   'reason.NoQrCodeInPhoto': 'Op deze foto is geen QR-code te lezen. Maak de foto van dichtbij, recht en in goed licht.',
+  'form.PASS': 'Een persoonlijke pas met aanbod',
 };

@@ -4,7 +4,17 @@ import { clientFor, isUnreachable, read, storageKey } from '../kit/kit.js';
 
 /** @typedef {{name: string}} SchemeName */
 /** @typedef {{measure: 'MONEY' | 'USES', units: number}} Quantity */
-/** @typedef {'BUDGET' | 'USES' | 'BILLS' | 'ON_REQUEST'} Form */
+/** @typedef {'BUDGET' | 'USES' | 'BILLS' | 'ON_REQUEST' | 'PASS'} Form */
+/** @typedef {{product: {name: string}, title: string, cents: number, timesEach: number, timesLeft: number}} PassOffer */
+/**
+ * @typedef {object} PassProvider
+ * @property {SchemeName} scheme
+ * @property {string} passTitle
+ * @property {string} shop
+ * @property {string} name
+ * @property {Address} address
+ * @property {PassOffer[]} offers
+ */
 /** @typedef {'CLOTHES' | 'TOYS' | 'BICYCLES' | 'SPORT' | 'CULTURE' | 'SCHOOL'} Trade */
 /** @typedef {{street: string, number: string, postcode: string, place: string}} Address */
 

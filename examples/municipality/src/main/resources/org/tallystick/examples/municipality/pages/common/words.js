@@ -7,7 +7,10 @@ import { t } from './texts.js';
 export const TRADES = ['CLOTHES', 'TOYS', 'BICYCLES', 'SPORT', 'CULTURE', 'SCHOOL'];
 
 /** @type {Form[]} */
-export const FORMS = ['BUDGET', 'USES', 'BILLS', 'ON_REQUEST'];
+export const FORMS = ['BUDGET', 'PASS', 'USES', 'BILLS', 'ON_REQUEST'];
+
+/** @type {Form[]} those that are spent at a till */
+export const TILL_FORMS = ['BUDGET', 'PASS', 'USES'];
 
 /**
  * @param {Trade} trade

@@ -2,6 +2,7 @@
 // leaves it, so shops cannot link entitlements. The recovery code gives no key: it can only replace the phone.
 /** @import { Client, SignedStatement } from '../../tallystick.js' */
 /** @import { Offer, Quantity, SchemeName } from '../common/town.js' */
+import { TILL_FORMS } from '../common/words.js';
 import { Key } from '../../tallystick.js';
 import {
   connectWith,
@@ -294,5 +295,5 @@ export function isUsable(right) {
  * @returns {boolean}
  */
 export function isForShops({ offer }) {
-  return offer.form === 'BUDGET' || offer.form === 'USES';
+  return TILL_FORMS.includes(offer.form);
 }

@@ -19,6 +19,7 @@ import {
   spread,
 } from '../kit/kit.js';
 import { deviceLines } from '../kit/devices.js';
+import { spotCheckForm } from '../requests/bill-form.js';
 import { claimLine } from '../requests/lines.js';
 import { relayDeed } from './phone.js';
 import { t } from './texts.js';
@@ -73,6 +74,7 @@ function claimsCard(claims) {
   /** @param {ClaimView} claim */
   const line = (claim) => [
     claimLine(claim),
+    claim.spotCheck?.stage === 'BILL_REQUESTED' && spotCheckForm(claim.id),
     claim.booking === 'CLAIMED' &&
       deedButton(t('spent.withdraw'), claim.right, { _type: 'Withdraw', payment: claim.payment }),
   ];

@@ -3,6 +3,7 @@
 /** @import { Quantity, SchemeName } from '../common/town.js' */
 /** @import { TillRight } from './new-paper.js' */
 /** @import { Paper } from './paper-list.js' */
+import { TILL_FORMS } from '../common/words.js';
 import { listSchemes } from '../common/town.js';
 import {
   buttons,
@@ -64,7 +65,7 @@ export async function drawMemberPaper({ family, right }) {
  * @returns {Promise<TillRight[]>}
  */
 async function rightsForTills({ rights }) {
-  const schemes = (await listSchemes()).filter(({ offer }) => offer.form === 'BUDGET' || offer.form === 'USES');
+  const schemes = (await listSchemes()).filter(({ offer }) => TILL_FORMS.includes(offer.form));
   return rights
     .filter(({ blocked, hasEnded }) => !blocked && !hasEnded)
     .flatMap(({ id, free, scheme }) =>

@@ -9,6 +9,7 @@ import {
   parseCents,
   pastDayField,
   refuse,
+  saveAndRedraw,
   selectField,
 } from '../kit/kit.js';
 import { t } from './texts.js';
@@ -40,6 +41,18 @@ export function billForm(needsPhoto, send) {
     label: t('request.send'),
     run: async ({ expense, amount, date }, { photo }) =>
       send({ salt, expense, date, cents: parseCents(amount) }, photo ? await fileToBase64(await shrink(photo)) : ''),
+  });
+}
+
+/**
+ * The form with which a parent answers a spot check.
+ * @param {string} id of the request
+ * @returns {HTMLElement}
+ */
+export function spotCheckForm(id) {
+  return form(inputField(t('bill.photo'), 'photo', { type: 'file', accept: 'image/*' }), {
+    label: t('spotCheck.send'),
+    run: async (_, { photo }) => saveAndRedraw('SendBill', { id, photo: await fileToBase64(await shrink(photo)) }),
   });
 }
 

@@ -22,7 +22,7 @@ import { complaintSubject } from './lines.js';
 import { t } from './texts.js';
 
 /** Any other advice is a recommendation to decline. */
-const ADVICE_TO_APPROVE = ['MEETS_RULES', 'SPOT_CHECK', 'PAID_AUTOMATICALLY'];
+const ADVICE_TO_APPROVE = ['MEETS_RULES', 'PAID_AUTOMATICALLY'];
 
 /** @returns {Promise<Child>} */
 export async function drawInbox() {
@@ -30,7 +30,11 @@ export async function drawInbox() {
   if (claims.length === 0 && questions.length === 0) {
     return card(null, t('inbox.empty'));
   }
-  return el('div.halves', questions.map(questionCard), claims.map(claimCard));
+  return el(
+    'div.halves',
+    questions.map(questionCard),
+    claims.map((claim) => (claim.spotCheck ? spotCheckCard(claim) : claimCard(claim))),
+  );
 }
 
 /** @param {ClaimView} claim */
@@ -44,6 +48,23 @@ function claimCard(claim) {
     claim.order
       ? el('p', link(`office/order?id=${claim.order}`, t('inbox.waitsForColleague')))
       : decisionForm(claim.id, advisesApproval, t(`advice.${claim.advice}`)),
+  );
+}
+
+/** @param {ClaimView} claim that was paid, and drawn for a check */
+function spotCheckCard({ id, household, member, expense, cents, date, hasPhoto, order }) {
+  /** @type {FormAction[]} */
+  const outcomes = [true, false].map((isCorrect) => ({
+    label: isCorrect ? t('spotCheck.pass') : t('spotCheck.reclaim'),
+    run: ({ reason }) => saveAndRedraw('CloseSpotCheck', { id, isCorrect, reason }),
+  }));
+  return card(
+    t('spotCheck.title', { expense: t(`expense.${expense}`), cents }),
+    el('p', link(`office/family?id=${household}`, member), `, ${formatDay(date)}`),
+    hasPhoto ? buttons({ label: t('inbox.showBill'), run: () => billPhoto(id) }) : note('warn', t('spotCheck.noBill')),
+    order
+      ? el('p', link(`office/order?id=${order}`, t('inbox.waitsForColleague')))
+      : form(textArea(t('inbox.reason'), 'reason', { maxLength: 500 }), ...outcomes),
   );
 }
 

@@ -16,11 +16,12 @@ import { t } from './texts.js';
  * @property {string} date
  * @property {number} cents
  * @property {boolean} hasPhoto
- * @property {'MEETS_RULES' | 'PAID_AUTOMATICALLY' | 'SPOT_CHECK' | 'NOT_COVERED' | 'OUTSIDE_YEAR' | 'SAME_PHOTO'} advice
+ * @property {'MEETS_RULES' | 'PAID_AUTOMATICALLY' | 'NOT_COVERED' | 'OUTSIDE_YEAR' | 'SAME_PHOTO'} advice
  * @property {object} [payment]
  * @property {'CLAIMED' | 'PAID' | 'CANCELLED'} [booking]
  * @property {string} [ruling]
  * @property {string} [order]
+ * @property {{stage: 'BILL_REQUESTED' | 'BILL_RECEIVED' | 'PASSED' | 'RECLAIMED', reason?: string}} [spotCheck]
  */
 
 /**
@@ -56,7 +57,14 @@ export function claimLine(claim) {
 }
 
 /** @param {ClaimView} claim */
-function outcome({ booking, ruling, advice }) {
+function outcome({ booking, ruling, advice, spotCheck }) {
+  const objection = el('small', t('claim.objection', { objections: town.objections }));
+  if (spotCheck) {
+    const explanation = el('p', t(`spotCheck.${spotCheck.stage}`, { reason: spotCheck.reason ?? '' }));
+    return spotCheck.stage === 'RECLAIMED'
+      ? [badge('bad', t('spotCheck.reclaimed')), explanation, objection]
+      : [badge('good', t('claim.approved')), explanation];
+  }
   const reason = ruling && el('p', t('claim.ruling', { reason: ruling }));
   if (booking === 'PAID') {
     return [badge('good', t('claim.approved')), reason || el('p', t(`advice.${advice}`))];
@@ -64,7 +72,6 @@ function outcome({ booking, ruling, advice }) {
   if (booking !== 'CANCELLED') {
     return badge('warn', t('claim.open'));
   }
-  const objection = el('small', t('claim.objection', { objections: town.objections }));
   return reason ? [badge('bad', t('claim.declined')), reason, objection] : badge('warn', t('claim.withdrawn'));
 }
 

@@ -19,7 +19,6 @@ export default {
   'advice.PAID_AUTOMATICALLY':
     'Een computer heeft dit besloten: de kosten horen bij de regeling en er was genoeg tegoed. Bewaar de ' +
     'rekening 12 maanden.',
-  'advice.SPOT_CHECK': 'Deze aanvraag zat in een steekproef. De kosten horen bij de regeling.',
   'advice.NOT_COVERED': 'Wij betalen alleen de ouderbijdrage, schoolreizen en kleding die moet van school.',
   'advice.OUTSIDE_YEAR': 'De rekening is niet van dit schooljaar.',
   'advice.SAME_PHOTO': 'Deze rekening hebben wij al eerder gekregen.',
@@ -109,4 +108,22 @@ export default {
   'reason.OtherRequest': 'De aanvraag is onderweg veranderd. Verstuur hem opnieuw.',
   'reason.AlreadyEntered': 'Deze rekening is al ingevoerd. Kijk bij Aanvragen.',
   'reason.TooManyRequests': 'U hebt er heel veel gestuurd. Wacht op ons antwoord, of bel ons.',
+  'spotCheck.BILL_REQUESTED':
+    'Wij hebben dit betaald, en het zit in een steekproef. Stuur ons een foto van de rekening, of kom ermee naar de balie.',
+  'spotCheck.BILL_RECEIVED': 'Wij hebben dit betaald, en controleren de rekening.',
+  'spotCheck.PASSED': 'Wij hebben dit gecontroleerd. {reason}',
+  'spotCheck.RECLAIMED': 'Na een steekproef moet u dit terugbetalen. {reason}',
+  'spotCheck.reclaimed': 'Teruggevorderd',
+  'spotCheck.send': 'Stuur de rekening',
+  'spotCheck.title': 'Steekproef: {expense}, {cents:money}',
+  'spotCheck.noBill': 'Het gezin is om de rekening gevraagd, en heeft die niet gestuurd.',
+  'spotCheck.pass': 'In orde',
+  'spotCheck.reclaim': 'Terugvorderen',
+  'task.SpotChecks': '{count} steekproeven',
+  'task.SpotChecks.one': 'Eén steekproef',
+  'orderKind.close-spot-check': 'Steekproef afsluiten',
+  'operation.CloseSpotCheck': 'Afsluiten van een steekproef voorbereid',
+  'note.SpotCheckPassed': 'Keurt de aanvraag van {cents:money} voor {name} goed: {reason}',
+  'note.SpotCheckReclaimed': 'Vordert {cents:money} terug die voor {name} is betaald: {reason}',
+  'reason.BillUsedBefore': 'Deze foto hebben wij al eerder gehad. Stuur de rekening van deze aanvraag.',
 };

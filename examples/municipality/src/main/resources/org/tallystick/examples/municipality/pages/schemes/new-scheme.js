@@ -1,7 +1,7 @@
 // The form for a new scheme, with a live one-sentence preview of the resulting rules.
 /** @import { Child } from '../../parts.js' */
 /** @import { Form, Offer, Quantity } from '../common/town.js' */
-import { FORMS, TRADES, formName, tradeName } from '../common/words.js';
+import { FORMS, TILL_FORMS, TRADES, formName, tradeName } from '../common/words.js';
 import {
   DAY,
   checkbox,
@@ -44,7 +44,7 @@ export function drawNewScheme() {
 
   function update() {
     const chosen = filledIn().form;
-    const isForShops = chosen === 'BUDGET' || chosen === 'USES';
+    const isForShops = TILL_FORMS.some((kind) => kind === chosen);
     price.hidden = chosen !== 'USES';
     trades.hidden = !isForShops;
     trades.toggleAttribute('disabled', !isForShops); // so that its checkboxes are ignored

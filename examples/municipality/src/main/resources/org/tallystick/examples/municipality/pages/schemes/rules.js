@@ -43,6 +43,8 @@ function describePurpose(offer) {
       return t('rules.costsWithBill');
     case 'ON_REQUEST':
       return t('rules.costsWithoutBill');
+    case 'PASS':
+      return t('rules.offers', { trades: formatList(offer.trades.map(tradeName)) || NOT_FILLED_IN });
     default:
       return formatList(offer.trades.map(tradeName)) || NOT_FILLED_IN;
   }

@@ -16,6 +16,7 @@ import {
   saveAndRedraw,
 } from '../kit/kit.js';
 import { schemeCard } from './overview.js';
+import { passOfferCards } from './pass-offers.js';
 import { t } from './texts.js';
 
 /**
@@ -28,7 +29,8 @@ export async function drawScheme({ name }) {
     extension(listed),
     listed.state === 'ACTIVE' ? stop(listed) : resumeOrEnd(listed),
   ];
-  return el('div.scheme-tiles', schemeCard(listed), changes);
+  const offers = listed.offer.form === 'PASS' && !listed.hasEnded && (await passOfferCards(listed.scheme));
+  return el('div.scheme-tiles', schemeCard(listed), offers, changes);
 }
 
 /** @param {ListedScheme} listed */

@@ -1,5 +1,5 @@
 // Submits this point of sale's sales to the ledger.
-/** @import { Quantity } from '../common/town.js' */
+/** @import { PassOffer, Quantity } from '../common/town.js' */
 /** @import { Outcome, Sale } from './outbox.js' */
 /** @import { Pay, UsableCard } from './types.js' */
 import { SECOND, ownAccount, pause, read, refresh, session, storageKey } from '../kit/kit.js';
@@ -40,14 +40,15 @@ export function offlineScanner() {
  * Puts a sale into the outbox.
  * @param {Pick<Pay, 'pass' | 'pin'>} consent
  * @param {Quantity} amount
- * @param {Pick<UsableCard, 'title' | 'price'>} scheme
+ * @param {Pick<UsableCard, 'title' | 'price'> & {offer?: PassOffer}} scheme with the offer, for a city pass
  * @param {{soldAt?: number, code?: string}} [paper] the time and the coupon of a sale from a paper list
  * @returns {Sale}
  */
-export function saveSale(consent, amount, { title, price }, { soldAt = Date.now(), code } = {}) {
+export function saveSale(consent, amount, { title, price, offer }, { soldAt = Date.now(), code } = {}) {
   const at = new Date(soldAt).toISOString();
   const isDated = consent.pass.statement.mode === 'UP_TO';
-  const call = { ...consent, product: { name: currentShop().business.trade }, amount, ...(isDated && { soldAt: at }) };
+  const product = offer?.product ?? { name: currentShop().business.trade };
+  const call = { ...consent, product, amount, ...(isDated && { soldAt: at }) };
   return outbox().add({ call, at, title, cents: amount.units * price, code });
 }
 

@@ -4,7 +4,20 @@
 /** @import { PaymentOption } from './lookup.js' */
 /** @import { Sale } from './outbox.js' */
 import { quantityText } from '../common/words.js';
-import { card, el, fill, form, inputField, linkButton, note, output, row, spread } from '../kit/kit.js';
+import {
+  card,
+  el,
+  fill,
+  form,
+  formatMoney,
+  inputField,
+  linkButton,
+  note,
+  output,
+  row,
+  selectField,
+  spread,
+} from '../kit/kit.js';
 import { amountField, parseAmount } from './amounts.js';
 import { outbox, saveSale, sendSale } from './booking.js';
 import { endCheckout, obtainConsent } from './consent.js';
@@ -25,18 +38,21 @@ export function chargeCard(option, { autofocus, onEnd }) {
   const limits = [option.value?.units, option.pass?.statement.amount.units, option.offlineUnits];
   const maximum = { measure, units: Math.min(...limits.map((units) => units ?? Infinity)) };
   const hint = output();
+  const isPersonal = measure === 'USES' || Boolean(option.offers?.length);
 
   /** @param {Record<string, string>} values */
   async function charge(values) {
-    const amount = parseAmount(measure, values.amount);
+    const offer = option.offers?.find(({ product }) => product.name === values.offer);
+    const chosen = { ...option, offer };
+    const amount = offer ? { measure, units: offer.cents } : parseAmount(measure, isPersonal ? '1' : values.amount);
     if (amount.units > maximum.units) {
       return note('bad', t('charge.tooMuch', { most: quantityText(maximum) }));
     }
     if (!option.phoneCode) {
-      return onEnd(await sell(option, amount, values.pin));
+      return onEnd(await sell(chosen, amount, values.pin));
     }
     fill(hint, note('warn', t('charge.confirmOnPhone')));
-    const outcome = await sell(option, amount).catch((error) => {
+    const outcome = await sell(chosen, amount).catch((error) => {
       endCheckout(option);
       return hint.isConnected && explainAtTill(error);
     });
@@ -44,7 +60,10 @@ export function chargeCard(option, { autofocus, onEnd }) {
   }
 
   const title = el('h2', option.title);
-  const fields = [amountField(measure, { autofocus }), option.pinCard && pinField()];
+  const fields = [
+    isPersonal ? personalFields(option) : amountField(measure, { autofocus }),
+    option.pinCard && pinField(),
+  ];
   return card(
     null,
     title,
@@ -53,6 +72,19 @@ export function chargeCard(option, { autofocus, onEnd }) {
     form(fields, { label: t('charge.charge'), run: atTill(charge) }),
     hint,
   );
+}
+
+/**
+ * A visit or an offer is for one person, so there is no amount to enter.
+ * @param {PaymentOption} option
+ * @returns {Child}
+ */
+function personalFields({ offers = [] }) {
+  const choices = offers.map(({ product, title, cents }) => [product.name, `${title}, ${formatMoney(cents)}`]);
+  return [
+    offers.length > 0 && selectField(t('charge.offer'), 'offer', Object.fromEntries(choices)),
+    el('p', t('charge.personal')),
+  ];
 }
 
 /**

@@ -33,7 +33,7 @@ export async function obtainConsent(option, amount, pin) {
   if (option.pinCard) {
     return consentOfPinCard(option.pinCard, amount, pin ?? '');
   }
-  await write('AskHolder', { code: option.phoneCode, scheme: option.scheme, amount });
+  await write('AskHolder', { code: option.phoneCode, scheme: option.scheme, amount, offer: option.offer?.product });
   return { pass: await awaitHolder(option.phoneCode) };
 }
 

@@ -193,4 +193,10 @@ export default {
     'This phone or coupon has been used here, and that sale still waits. Restore the connection first.',
   'reason.BadDays': 'Choose a last day after the first, at most a year later.',
   'reason.NoLongerHeld': 'This payment has been decided already. Load the page again.',
+  'charge.offer': 'Offer',
+  'charge.personal': 'For one person: the one named on the phone or card. Scan each visitor’s own code.',
+  'pay.tooLittleForOffer': 'You have {left} left. That is not enough for this offer.',
+  'reason.OneAtATime': 'A pass is personal. Charge one visit or one offer for each person.',
+  'reason.OncePerDay': 'This person has already used this offer that day. Another visitor needs their own pass.',
+  'reason.NoPassOffers': 'You have no offer on this pass. Ask the town to add one.',
 };

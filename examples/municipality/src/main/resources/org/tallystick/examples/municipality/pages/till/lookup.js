@@ -1,5 +1,6 @@
 // Resolves a customer's code to a payment method: a phone's QR code, digits or offline code, a card or a coupon.
 /** @import { Key } from '../../tallystick.js' */
+/** @import { PassOffer } from '../common/town.js' */
 /** @import { SignedPass, UsableCard } from './types.js' */
 import { ensure, isUnreachable, keyOfCode, normalizeCode, quickly, read, refuse, settings } from '../kit/kit.js';
 import { offlineScanner, outbox } from './booking.js';
@@ -9,7 +10,8 @@ import { COUPON_KIND, PIN_CARD_KIND, keysOfPinCard } from './paper-keys.js';
 /**
  * A card that can pay, with one means to get the beneficiary's consent: the `phoneCode` by which the server finds the phone,
  * the `pass` of an offline code, or the key of a `coupon` or `pinCard`.
- * @typedef {UsableCard & {phoneCode?: string, pass?: SignedPass, coupon?: Key, pinCard?: Key}} PaymentOption
+ * @typedef {UsableCard & {phoneCode?: string, pass?: SignedPass, coupon?: Key, pinCard?: Key,
+ *   offer?: PassOffer}} PaymentOption
  */
 
 const PHONE_CODE = /^(\d{8}|TS1[\dA-F]{32})$/;

@@ -201,4 +201,11 @@ export default {
     'Deze telefoon of bon is hier al gebruikt, en die verkoop wacht nog. Herstel eerst de verbinding.',
   'reason.BadDays': 'Kies een laatste dag na de eerste, hooguit een jaar later.',
   'reason.NoLongerHeld': 'Over deze betaling is al beslist. Laad de pagina opnieuw.',
+  'charge.offer': 'Aanbod',
+  'charge.personal': 'Voor één persoon: degene die op de telefoon of pas staat. Scan van elke bezoeker de eigen code.',
+  'pay.tooLittleForOffer': 'U hebt nog {left}. Dat is niet genoeg voor dit aanbod.',
+  'reason.OneAtATime': 'Een pas is persoonlijk. Reken per persoon één bezoek of één aanbod af.',
+  'reason.OncePerDay':
+    'Deze persoon heeft dit aanbod die dag al gebruikt. Een andere bezoeker heeft een eigen pas nodig.',
+  'reason.NoPassOffers': 'U hebt geen aanbod op deze pas. Vraag de gemeente om aanbod toe te voegen.',
 };

@@ -60,7 +60,11 @@ export class OfflineScanner {
    */
   schemeOf(card) {
     const list = this.#stored().lists.find(({ cards }) => cards.includes(card.slice(0, CARD_ID_DIGITS)));
-    return list && { scheme: list.scheme, title: list.title, measure: list.measure, price: list.price };
+    if (!list) {
+      return undefined;
+    }
+    const { scheme, title, measure, price, offers } = list;
+    return { scheme, title, measure, price, ...(offers && { offers }) };
   }
 
   /**

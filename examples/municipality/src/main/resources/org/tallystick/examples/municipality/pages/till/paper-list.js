@@ -58,7 +58,8 @@ async function enterLine(line, date) {
   const scheme = await schemeOfCoupon(coupon.account);
   const amount = parseAmount(scheme.measure, typed ?? (scheme.measure === 'USES' ? '1' : ''));
   const pass = await signWithCoupon(coupon, amount);
-  const sale = saveSale({ pass }, amount, scheme, { soldAt: timeOfSale(date), code });
+  const offer = scheme.offers?.find(({ cents }) => cents === amount.units);
+  const sale = saveSale({ pass }, amount, { ...scheme, offer }, { soldAt: timeOfSale(date), code });
 
   const outcome = await sendSale(sale);
   if (outcome.status !== 'refused') {
@@ -74,7 +75,7 @@ async function enterLine(line, date) {
 /**
  * Works even for a coupon that cannot be spent now: the ledger validates it as of the sale date.
  * @param {string} account
- * @returns {Promise<Pick<UsableCard, 'title' | 'measure' | 'price'>>}
+ * @returns {Promise<Pick<UsableCard, 'title' | 'measure' | 'price' | 'offers'>>}
  */
 async function schemeOfCoupon(account) {
   return offlineScanner().schemeOf(account) ?? quickly(read('SchemeOfCoupon', { coupon: account }));

@@ -161,7 +161,8 @@ class Checkout {
       showStep(this.#stage, heading, note('warn', t('pay.confirmed')), buttons(takeBack));
     } else {
       const { title } = this.#purseOf(question);
-      showStep(this.#stage, heading, el('p', `${title}, ${this.#payer.name}`), where, this.#answerForm(code, question));
+      const what = el('p', [question.offer, title, this.#payer.name].filter(Boolean).join(', '));
+      showStep(this.#stage, heading, what, where, this.#answerForm(code, question));
     }
   }
 
@@ -178,6 +179,9 @@ class Checkout {
     }
     if (free.units === 0) {
       return form(note('warn', t('pay.nothingLeft')), decline);
+    }
+    if (question.offer) {
+      return form(note('warn', t('pay.tooLittleForOffer', { left: quantityText(free) })), decline);
     }
     /** @param {Record<string, string>} values */
     const payPart = (values) => {

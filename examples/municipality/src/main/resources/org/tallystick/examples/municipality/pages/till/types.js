@@ -1,5 +1,5 @@
 // Types shared by the modules in this folder. The fields are documented on the Java records of the same names.
-/** @import { Address, Quantity, SchemeName } from '../common/town.js' */
+/** @import { Address, PassOffer, Quantity, SchemeName } from '../common/town.js' */
 
 /** @typedef {{source: string, number: number | string}} PaymentId */
 /** @typedef {'RESERVED' | 'HELD' | 'CLAIMED' | 'PAID' | 'CANCELLED'} Booking */
@@ -27,6 +27,7 @@
  * @property {string} card
  * @property {Quantity} amount
  * @property {number} number
+ * @property {string} [offer]
  */
 
 /**
@@ -47,10 +48,11 @@
  * @property {Quantity['measure']} measure
  * @property {number} price
  * @property {Quantity} [value]
+ * @property {PassOffer[]} [offers]
  * @property {number} [offlineUnits] the offline limit; absent if the server has responded
  */
 
-/** @typedef {Pick<UsableCard, 'scheme' | 'title' | 'measure' | 'price'> & {cards: string[]}} CardList */
+/** @typedef {Pick<UsableCard, 'scheme' | 'title' | 'measure' | 'price' | 'offers'> & {cards: string[]}} CardList */
 
 /**
  * @typedef {object} SaleLine
