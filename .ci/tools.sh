@@ -171,6 +171,7 @@ acceptance_tools() {
         esbuild:esbuild curl:curl jq:jq openssl:openssl xxd:xxd initdb:postgresql \
         pgbouncer:pgbouncer nginx:nginx-light node:nodejs promtool:prometheus systemd-analyze:systemd \
         zbarimg:zbar-tools pdftoppm:poppler-utils ip:iproute2 nft:nftables zip:zip unzip:unzip \
+        /usr/lib/python3/dist-packages/aiosmtpd:python3-aiosmtpd \
         spin:spin gcc:gcc /usr/include/netinet:libc6-dev \
         go:golang-go /usr/share/gocode/src/golang.org/x/mod:golang-golang-x-mod-dev
     java_25

@@ -26,6 +26,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Issue;
 import org.tallystick.contracts.entitlement.RightRecords.Possession;
 import org.tallystick.contracts.entitlement.SchemeRecords.Limits;
 import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetPrice;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
 import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
 import org.tallystick.model.AccountId;
@@ -138,6 +139,8 @@ final class EntitlementCallGenerator {
             return name.equals("period") ? scene.payout.period() : random.nextLong();
         } else if (type == Deed.class) {
             return record(aim, false);
+        } else if (type == Product.class && aim == SetPrice.class) {
+            return EntitlementSimulation.OFFER;
         } else if (type == Terms.class) {
             return grown(books.plans().get(scene.scheme).terms());
         }

@@ -20,11 +20,26 @@ import org.tallystick.testkit.RunLength;
 class EntitlementPlayTest {
     private static final int MOVES = 800;
 
+    /** A short run uses further seeds only until every call has succeeded once. */
+    private static final int MAX_SEEDS = 8;
+
     @Test
     @LongRun
     void theBooksAgreeWithTheBankAndNobodyGainsAloneWhateverIsSent() throws Exception {
+        List<String> possible = new ArrayList<>();
+        new Entitlement()
+                .codec()
+                .schema()
+                .calls()
+                .forEach(call -> possible.add(call.type().name()));
+        Stream.of(Deed.class.getPermittedSubclasses()).forEach(deed -> possible.add(deed.getSimpleName()));
+        for (Enum<?>[] values : List.<Enum<?>[]>of(Basis.values(), Booking.values(), Settlement.values())) {
+            Stream.of(values).forEach(value -> possible.add(value.name()));
+        }
         Set<String> reached = new TreeSet<>();
-        for (int seed = 1; seed <= RunLength.of(1, 8); seed++) {
+        for (int seed = 1;
+                seed <= RunLength.of(1, MAX_SEEDS) || (seed <= MAX_SEEDS && !reached.containsAll(possible));
+                seed++) {
             EntitlementSimulation play = new EntitlementSimulation(seed);
             for (int move = 0; move < MOVES; move++) {
                 try {
@@ -37,16 +52,6 @@ class EntitlementPlayTest {
             reached.addAll(play.reached);
         }
 
-        List<String> possible = new ArrayList<>();
-        new Entitlement()
-                .codec()
-                .schema()
-                .calls()
-                .forEach(call -> possible.add(call.type().name()));
-        Stream.of(Deed.class.getPermittedSubclasses()).forEach(deed -> possible.add(deed.getSimpleName()));
-        for (Enum<?>[] values : List.<Enum<?>[]>of(Basis.values(), Booking.values(), Settlement.values())) {
-            Stream.of(values).forEach(value -> possible.add(value.name()));
-        }
         possible.removeAll(reached);
         assertThat(possible).as("what has never succeeded").isEmpty();
     }

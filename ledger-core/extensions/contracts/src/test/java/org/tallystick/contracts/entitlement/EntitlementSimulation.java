@@ -51,6 +51,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
 import org.tallystick.contracts.entitlement.SchemeRecords.Dismiss;
 import org.tallystick.contracts.entitlement.SchemeRecords.Join;
 import org.tallystick.contracts.entitlement.SchemeRecords.Leave;
+import org.tallystick.contracts.entitlement.SchemeRecords.Limits;
 import org.tallystick.contracts.entitlement.SchemeRecords.Pause;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.contracts.entitlement.SchemeRecords.Product;
@@ -69,6 +70,9 @@ import org.tallystick.testkit.ContractTestHarness;
 
 /** One seeded play in which everybody sends whatever the schema allows. The books are audited after each call that succeeds. */
 final class EntitlementSimulation {
+    /** A product that has limits from the start, so that it can get a price. */
+    static final Product OFFER = new Product("offer");
+
     /** Calls that stop something are made less often than others, so that the town stays alive. */
     private static final List<Class<?>> RARE = List.of(
             Pause.class,
@@ -136,6 +140,7 @@ final class EntitlementSimulation {
                             Amount.of(30_000),
                             RelatedCallValues.rulesOf(scheme))));
             order(new SetState(scheme, State.ACTIVE));
+            order(new SetLimits(scheme, OFFER, new Limits(Amount.of(200_000), Amount.of(10_000))));
             for (AccountId shop : cast.shops) {
                 order(new Admit(scheme, shop, List.of()));
             }

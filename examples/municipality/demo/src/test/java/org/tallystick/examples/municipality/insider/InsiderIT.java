@@ -17,4 +17,7 @@ class InsiderIT {
 
     @Nested
     class SpotChecks extends SpotCheckCases {}
+
+    @Nested
+    class CityPass extends CityPassCases {}
 }

@@ -1,4 +1,47 @@
 package org.tallystick.examples.municipality.insider;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Secrets;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.Phone;
+import org.tallystick.examples.municipality.demo.Residents;
+import org.tallystick.examples.municipality.demo.Residents.Resident;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.requests.CostClaim.Advice;
+import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
+import org.tallystick.examples.municipality.requests.CostClaim.Expense;
+import org.tallystick.examples.municipality.requests.RequestOperations.ClaimView;
+import org.tallystick.model.Bytes;
+
 /** A parent who tries to find out which claims escape a spot check. */
-abstract class SpotCheckCases {}
+abstract class SpotCheckCases {
+    private static final int FAMILIES = 4;
+    private static final int PROBES = 9;
+
+    /** {@code SpotChecksTest} follows a claim that is drawn. */
+    @Test
+    void everyClaimIsPaidBeforeAnybodyKnowsWhetherItIsChecked() {
+        DemoTown town = InsiderTown.get();
+        Scheme scheme =
+                SchemeDesk.create(town, SchemeDesk.offer("Steekproef", Form.ON_REQUEST, Quantity.cents(12_500)));
+        for (int family = 0; family < FAMILIES; family++) {
+            Resident resident = Residents.household(town, scheme);
+            Phone phone = Phone.activate(town, resident.letter());
+            for (int probe = 0; probe <= PROBES; probe++) {
+                long cents = probe < PROBES ? 2 : 12_500 - 2 * PROBES;
+                ClaimTerms terms = new ClaimTerms(Secrets.random(), Expense.TRIP, town.today(), cents);
+
+                ClaimView claim = phone.client().call(phone.claimOf(resident.right(scheme), terms, Bytes.EMPTY));
+
+                assertThat(claim.advice()).isEqualTo(Advice.PAID_AUTOMATICALLY);
+                assertThat(claim.booking()).contains(Booking.PAID);
+            }
+        }
+    }
+}
