@@ -42,9 +42,11 @@ class GuidesIT extends Terminal {
             "governance.md: Propose and vote", "epoch 3",
             "governance.md: Delay execution with a timelock", "epoch 4");
 
-    /** {@code RunATownIT} runs an application. The first section has a network of its own. */
-    private static final Set<String> OTHER_NETWORKS =
-            Set.of("cli.md: Run an application", "cli.md: Run a standalone node with the CLI");
+    /** {@code RunATownIT} runs an application, and {@code NetworkSetupTest} another engine. Each needs a network of its own. */
+    private static final Set<String> OTHER_NETWORKS = Set.of(
+            "cli.md: Run an application",
+            "cli.md: Use another consensus engine",
+            "cli.md: Run a standalone node with the CLI");
 
     private final Map<String, String> values = new HashMap<>(Map.of("SHOP", "1".repeat(64), "OTHER", "2".repeat(64)));
     private final Set<String> running = new LinkedHashSet<>();
