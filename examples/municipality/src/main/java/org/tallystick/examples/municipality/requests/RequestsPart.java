@@ -98,6 +98,7 @@ public final class RequestsPart {
                         new RequestList(claims.of(query.id()), questions.of(query.id(), question -> true, true)));
         application.read(MyRequests.class, senders, (query, request) -> own(town, request));
         application.every(SWEEP_INTERVAL, orders::closeSettled);
+        application.every(SWEEP_INTERVAL, spotChecks::requestBills);
     }
 
     private static RequestList own(Town town, Request request) {

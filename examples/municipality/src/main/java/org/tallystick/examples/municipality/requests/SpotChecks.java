@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.DossierContract.WhileCurrent;
+import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Notification;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Draft;
@@ -22,6 +24,8 @@ import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Households;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.requests.CostClaim.CheckStage;
@@ -40,6 +44,12 @@ import org.tallystick.model.Hash;
 final class SpotChecks {
     private static final int CLAIMS_PER_CHECK = 10;
     private static final int MAX_REASON_LENGTH = 500;
+
+    private static final Notification BILL_NEEDED = Notification.of(
+            "resident",
+            new Notification.Text("We have a question for you", "We need a document from you. Your page says which."),
+            new Notification.Text(
+                    "Wij hebben een vraag voor u", "Wij hebben een document van u nodig. Op uw pagina staat welk."));
 
     private final Town town;
     private final Claims claims;
@@ -77,6 +87,25 @@ final class SpotChecks {
         return open(max).stream()
                 .map(claim -> claims.view(claim, Optional.ofNullable(orders.get(claim.id()))))
                 .toList();
+    }
+
+    /** Mails the parents who are asked for a bill. Their page shows the request in any case. */
+    void requestBills(Clerk clerk) {
+        Clerk.forEach(
+                open(Dossiers.MAX_PAGE),
+                claim -> town.dossiers().find(claim.value().household(), Household.class).stream()
+                        .filter(any -> claim.value().photo().isEmpty())
+                        .flatMap(Households::addressees)
+                        .filter(parent ->
+                                parent.rights().contains(claim.value().bill().right()))
+                        .flatMap(parent -> town.households().mailRecipientsOf(parent).stream())
+                        .forEach(recipient -> town.kit()
+                                .notifications()
+                                .send(
+                                        clerk,
+                                        recipient,
+                                        "spot check " + claim.id().toHex(),
+                                        BILL_NEEDED)));
     }
 
     /** Accepts one photo only, since each new version would invalidate a pending order. */
