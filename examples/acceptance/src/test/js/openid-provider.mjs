@@ -12,8 +12,10 @@ import { pathToFileURL } from 'node:url';
 const tools = createRequire(new URL('../../../../../.ci/js/package.json', import.meta.url));
 const { default: Provider } = await import(pathToFileURL(tools.resolve('oidc-provider')).href);
 
-/** @type {Record<string, {name: string, groups: string[]}>} */
-const ACCOUNTS = {
+/** @typedef {Record<string, {name: string, groups?: string[], nin?: string}>} Accounts by subject */
+
+/** @type {Accounts} */
+const STAFF = {
   'subject-of-anna': { name: 'Anna de Vries', groups: ['welfare', 'canteen'] },
   'subject-of-bram': { name: 'Bram Jansen', groups: ['welfare'] },
   'subject-of-cor': { name: 'Cor Smit', groups: ['canteen'] },
@@ -21,8 +23,23 @@ const ACCOUNTS = {
 const LEVELS = ['low', 'substantial'];
 const SCOPE = 'openid profile';
 
-/** @param {{returnTo: string, jwks: object}} client */
-function configuration({ returnTo, jwks }) {
+const ENCRYPTION = { id_token_encrypted_response_alg: 'RSA-OAEP-256', id_token_encrypted_response_enc: 'A256GCM' };
+
+/**
+ * As at a DigiD broker, the subject is opaque, and the number is in a claim of its own with a sector code.
+ * @param {Record<string, string>} residents names by citizen service number
+ * @returns {Accounts}
+ */
+function accountsOf(residents) {
+  const entries = Object.entries(residents);
+  return Object.fromEntries(entries.map(([bsn, name], i) => [`resident-${i}`, { name, nin: `s00000000:${bsn}` }]));
+}
+
+/**
+ * @param {{returnTo: string, jwks: object}} client
+ * @param {Accounts} accounts
+ */
+function configuration({ returnTo, jwks }, accounts) {
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
   const client = {
     client_id: 'town',
@@ -32,6 +49,7 @@ function configuration({ returnTo, jwks }) {
     token_endpoint_auth_signing_alg: 'PS256',
     id_token_signed_response_alg: 'PS256',
     jwks,
+    ...(accounts === STAFF ? {} : ENCRYPTION),
   };
   /** @type {(context: {body: string}, form: string) => void} */
   const logoutSource = (context, form) => {
@@ -42,18 +60,23 @@ function configuration({ returnTo, jwks }) {
     jwks: { keys: [privateKey.export({ format: 'jwk' })] },
     cookies: { keys: ['only for tests'] },
     acrValues: LEVELS,
-    claims: { openid: ['sub', 'acr'], profile: ['name', 'groups'] },
+    claims: { openid: ['sub', 'acr', 'nin'], profile: ['name', 'groups'] },
     pkce: { required: () => true },
-    features: { devInteractions: { enabled: false }, rpInitiatedLogout: { logoutSource } },
+    features: {
+      devInteractions: { enabled: false },
+      encryption: { enabled: true },
+      rpInitiatedLogout: { logoutSource },
+    },
     findAccount: (/** @type {unknown} */ _, /** @type {string} */ sub) => ({
       accountId: sub,
-      claims: () => ({ sub, ...ACCOUNTS[sub] }),
+      claims: () => ({ sub, ...accounts[sub] }),
     }),
   };
 }
 
-function loginPage() {
-  const links = Object.entries(ACCOUNTS).flatMap(([account, { name }]) =>
+/** @param {Accounts} accounts */
+function loginPage(accounts) {
+  const links = Object.entries(accounts).flatMap(([account, { name }]) =>
     LEVELS.map((acr) => `<p><a href="?account=${account}&acr=${acr}">${name}, ${acr}</a>`),
   );
   return `<h1>Provider</h1>${links.join('')}<p><a href="?cancel">Cancel</a>`;
@@ -61,10 +84,11 @@ function loginPage() {
 
 /**
  * @param {any} provider
+ * @param {Accounts} accounts
  * @param {IncomingMessage} request
  * @param {ServerResponse} response
  */
-async function interact(provider, request, response) {
+async function interact(provider, accounts, request, response) {
   const choice = new URL(request.url ?? '', provider.issuer).searchParams;
   const accountId = choice.get('account');
   if (choice.has('cancel')) {
@@ -75,7 +99,7 @@ async function interact(provider, request, response) {
     const result = { login: { accountId, acr: choice.get('acr') }, consent: { grantId: await grant.save() } };
     await provider.interactionFinished(request, response, result);
   } else {
-    response.writeHead(200, { 'content-type': 'text/html' }).end(loginPage());
+    response.writeHead(200, { 'content-type': 'text/html' }).end(loginPage(accounts));
   }
 }
 
@@ -86,9 +110,11 @@ console.log(issuer);
 
 const input = createInterface({ input: process.stdin }).on('close', () => process.exit());
 const [registration] = await once(input, 'line');
-const provider = new Provider(issuer, configuration(JSON.parse(registration)));
+const { residents, ...client } = JSON.parse(registration);
+const accounts = Object.keys(residents).length > 0 ? accountsOf(residents) : STAFF;
+const provider = new Provider(issuer, configuration(client, accounts));
 const reply = provider.callback();
 server.on('request', (request, response) =>
-  request.url?.startsWith('/interaction/') ? interact(provider, request, response) : reply(request, response),
+  request.url?.startsWith('/interaction/') ? interact(provider, accounts, request, response) : reply(request, response),
 );
 console.log('ready');

@@ -2,11 +2,13 @@ package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.Gson;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
 
 /** The npm package {@code oidc-provider} in a process of its own, with one client. */
 final class OpenIdProcess implements AutoCloseable {
@@ -17,6 +19,11 @@ final class OpenIdProcess implements AutoCloseable {
     private final Process process;
 
     OpenIdProcess(String returnTo, String publicKeys) throws IOException {
+        this(returnTo, publicKeys, Map.of());
+    }
+
+    /** @param residents names by citizen service number; if there are any, it is a broker for them instead of for staff */
+    OpenIdProcess(String returnTo, String publicKeys, Map<String, String> residents) throws IOException {
         process = new ProcessBuilder(Programs.find("node").toString(), "src/test/js/openid-provider.mjs")
                 .redirectError(LOG.toFile())
                 .start();
@@ -26,7 +33,8 @@ final class OpenIdProcess implements AutoCloseable {
                 .as("the provider needs `.ci/javascript install`; see %s", LOG)
                 .isNotNull();
         Writer input = process.outputWriter(StandardCharsets.UTF_8);
-        input.write("{\"returnTo\": \"" + returnTo + "\", \"jwks\": " + publicKeys + "}\n");
+        input.write("{\"returnTo\": \"" + returnTo + "\", \"jwks\": " + publicKeys + ", \"residents\": "
+                + new Gson().toJson(residents) + "}\n");
         input.flush();
         assertThat(output.lines().anyMatch("ready"::equals)).as("see %s", LOG).isTrue();
     }

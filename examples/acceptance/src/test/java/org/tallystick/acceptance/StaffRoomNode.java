@@ -64,7 +64,7 @@ final class StaffRoomNode implements AutoCloseable {
         this.address = "http://" + listen + "/assen/";
     }
 
-    private static String newRsaKey() throws GeneralSecurityException {
+    static String newRsaKey() throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);
         byte[] encoded = generator.generateKeyPair().getPrivate().getEncoded();

@@ -99,8 +99,7 @@ public final class ResidentSignIn {
                 throw values.wrong(key, "made-up lets anyone act as any resident, so it needs made-up staff too");
             }
             return Optional.of(values.read(PERSONS.key(), DemoResidentBroker::new));
-        } else if (values.text(key)
-                .equals(values.text(SignInOptions.PROVIDER.provider().key()))) {
+        } else if (issuerOf(values, BROKER).equalsIgnoreCase(issuerOf(values, SignInOptions.PROVIDER))) {
             throw values.wrong(
                     key, "the administrators of the staff's provider could act as residents; use an identity broker");
         }
@@ -108,6 +107,10 @@ public final class ResidentSignIn {
         return Optional.of(BROKER.builder(values)
                 .subjectOnly(ProviderOptions.required(values, BSN_CLAIM))
                 .build());
+    }
+
+    private static String issuerOf(Values values, ProviderOptions options) {
+        return values.text(options.provider().key()).replaceFirst("/$", "");
     }
 
     private static Duration duration(Values values, Option option) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +30,7 @@ class SignInOptionsTest {
     @TempDir
     private Path directory;
 
-    private final SignInOptions options = new SignInOptions(new NodeApplication.Values() {
+    private final NodeApplication.Values values = new NodeApplication.Values() {
         @Override
         public String text(String key) {
             return given.get(key);
@@ -58,11 +59,14 @@ class SignInOptionsTest {
         public Signer signer(String name) {
             return PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]);
         }
-    });
+    };
+
+    private final SignInOptions options = new SignInOptions(values);
 
     @BeforeEach
     void giveGoodValues() throws IOException {
         SignInOptions.ALL.forEach(option -> given.put(option.key(), option.preset()));
+        ResidentSignIn.OPTIONS.forEach(option -> given.put(option.key(), option.preset()));
         AtomicFiles.restrictToOwner(Files.writeString(directory.resolve("secret"), "very secret\n"));
         given.put("sign-in.provider", "https://login.example.org");
         given.put("sign-in.client-id", "town");
@@ -81,6 +85,37 @@ class SignInOptionsTest {
     void aSecretThatIsOpenToEveryUserIsRejected() throws IOException {
         Files.setPosixFilePermissions(directory.resolve("secret"), PosixFilePermissions.fromString("r--r--r--"));
         assertThatThrownBy(options::signIn).hasMessageContainingAll("sign-in.client-secret-file: ", "chmod 600");
+    }
+
+    @Test
+    void residentsNeedABrokerOfTheirOwnAndALevel() {
+        assertThat(ResidentSignIn.brokerOf(values)).isEmpty();
+
+        given.put("resident-sign-in.client-id", "town");
+        given.put("resident-sign-in.client-secret-file", "secret");
+        for (String same : List.of("https://login.example.org", "https://LOGIN.example.org/")) {
+            given.put("resident-sign-in.provider", same);
+            assertThatThrownBy(() -> ResidentSignIn.brokerOf(values)).hasMessageContaining("staff's provider");
+        }
+
+        given.put("resident-sign-in.provider", "https://broker.example.org");
+        assertThatThrownBy(() -> ResidentSignIn.brokerOf(values)).hasMessageStartingWith("resident-sign-in.levels: ");
+
+        given.put("resident-sign-in.levels", "substantial");
+        assertThat(ResidentSignIn.brokerOf(values)).containsInstanceOf(OpenIdProvider.class);
+    }
+
+    @Test
+    void demoResidentsNeedDemoStaff() {
+        given.put("resident-sign-in.provider", "made-up");
+        assertThatThrownBy(() -> ResidentSignIn.brokerOf(values)).hasMessageContaining("needs made-up staff");
+
+        given.put("sign-in.provider", "made-up");
+        given.put("resident-sign-in.made-up-persons", "Sanne=999990019");
+        assertThat(ResidentSignIn.brokerOf(values)).containsInstanceOf(DemoResidentBroker.class);
+
+        given.put("resident-sign-in.made-up-persons", "Sanne=999990018");
+        assertThatThrownBy(() -> ResidentSignIn.brokerOf(values)).hasMessageContaining("valid numbers");
     }
 
     @Test

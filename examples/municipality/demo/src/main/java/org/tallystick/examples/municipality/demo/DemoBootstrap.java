@@ -17,6 +17,7 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.DossierContract;
@@ -168,6 +169,10 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
                 member.secondCustodian(),
                 "application.resident-sign-in.provider",
                 "made-up",
+                "application.resident-sign-in.made-up-persons",
+                Stream.of(DemoResident.values())
+                        .map(resident -> resident.fullName() + "=" + resident.bsn())
+                        .collect(Collectors.joining("; ")),
                 "application.sign-in.provider",
                 "made-up",
                 "application.sign-in.made-up-persons",

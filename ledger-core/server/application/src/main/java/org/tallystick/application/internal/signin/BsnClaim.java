@@ -25,6 +25,6 @@ public final class BsnClaim {
         for (int i = 0; i < DIGITS - 1; i++) {
             sum += (DIGITS - i) * (bsn.charAt(i) - '0');
         }
-        return sum > 0 && sum % MODULUS == 0 ? Optional.of(bsn) : Optional.empty();
+        return Long.parseLong(bsn) > 0 && sum % MODULUS == 0 ? Optional.of(bsn) : Optional.empty();
     }
 }
