@@ -5,10 +5,10 @@ import { browserObstacle } from '../browser.js';
 import { ensure, explain } from '../errors.js';
 import { form, inputField } from '../forms.js';
 import { backAddress, journey, responseIn, updateJourney } from '../sign-in/tab.js';
-import { t as common } from '../sign-in/texts.js';
 import { find, row, spread } from '../widgets.js';
 import { RESIDENT_SIGN_IN_PAGE, beginResidentSignIn, currentSession, finishResidentSignIn } from './session.js';
 import { t } from './texts.js';
+import { t as common } from '../sign-in/texts.js';
 
 /** @import { Child } from '../../../parts.js' */
 /** @import { Problem } from '../errors.js' */
