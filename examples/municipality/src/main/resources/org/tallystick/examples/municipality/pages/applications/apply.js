@@ -23,7 +23,7 @@ import {
 import { residentClient, residentSignInCard } from '../kit/resident.js';
 import { isOnThisPhone, requestPhone } from '../holder/phone.js';
 import { byScheme, outcomeList, schemeRule } from './decision.js';
-import { evidencePicker, incomeFields, optionalText, ticked, typedIncome } from './fields.js';
+import { evidencePicker, incomeFields, optionalText, tickedSchemes, typedIncome } from './fields.js';
 import { t } from './texts.js';
 
 /**
@@ -93,7 +93,7 @@ function requestForm(client) {
     /** @param {Record<string, string>} values */
     const run = async (values) => {
       const application = {
-        schemes: ticked(values, 'scheme').map((name) => ({ name })),
+        schemes: tickedSchemes(values),
         income,
         iban: values.iban ?? '',
         remark: values.remark,

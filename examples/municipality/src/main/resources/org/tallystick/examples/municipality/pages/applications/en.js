@@ -191,6 +191,7 @@ export default {
     'address first.',
   'reason.AlreadyApplied': 'An application is already waiting for a decision.',
   'reason.TooManyApplications': 'You have applied very often this year. Call us, and we will help you.',
+  'reason.TooManySchemes': 'Tick at most 8 schemes. You can apply for the others afterwards.',
   'reason.NoSchemeChosen': 'Tick at least one scheme.',
   'reason.ApplicantIbanInvalid': 'Enter a valid IBAN of a European bank. We need it to pay back costs.',
   'reason.EvidenceNeeded': 'Add at least one photo or PDF.',

@@ -22,6 +22,9 @@ import { t } from './texts.js';
 /** As `ApplicationOperations.MAX_FILES`. */
 const MAX_FILES = 5;
 
+/** As `ApplicationOperations.MAX_SCHEMES`. */
+const MAX_SCHEMES = 8;
+
 /** In Base64, more would exceed the size of a request. */
 const MAX_TOTAL_BYTES = 3_000_000;
 
@@ -70,6 +73,16 @@ export function ticked(values, prefix) {
   return Object.entries(values)
     .filter(([name]) => name.startsWith(`${prefix}-`))
     .map(([, value]) => value);
+}
+
+/**
+ * @param {Record<string, string>} values of a form whose boxes are named `scheme-NUMBER`
+ * @returns {{name: string}[]}
+ */
+export function tickedSchemes(values) {
+  const names = ticked(values, 'scheme');
+  ensure(names.length <= MAX_SCHEMES, 'TooManySchemes');
+  return names.map((name) => ({ name }));
 }
 
 /**

@@ -19,7 +19,7 @@ import {
   timeColumn,
   write,
 } from '../kit/kit.js';
-import { evidencePicker, incomeFields, optionalText, ticked, typedIncome } from './fields.js';
+import { evidencePicker, incomeFields, optionalText, tickedSchemes, typedIncome } from './fields.js';
 import { t } from './texts.js';
 
 /** @typedef {{id: string, name: string, at: string, status: ApplicationStatus, awaitsApproval: boolean}} ListedApplication */
@@ -80,7 +80,7 @@ export async function drawPaperApplication() {
   /** @param {Record<string, string>} values */
   const run = async (values) => {
     const application = {
-      schemes: ticked(values, 'scheme').map((name) => ({ name })),
+      schemes: tickedSchemes(values),
       income: typedIncome(values),
       iban: values.iban,
       remark: values.remark,

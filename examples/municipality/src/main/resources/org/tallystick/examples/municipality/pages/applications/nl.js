@@ -196,6 +196,7 @@ export default {
     'door.',
   'reason.AlreadyApplied': 'Er wacht al een aanvraag op een besluit.',
   'reason.TooManyApplications': 'U hebt dit jaar heel vaak aangevraagd. Bel ons, dan helpen wij u.',
+  'reason.TooManySchemes': 'Vink hoogstens 8 regelingen aan. De andere kunt u daarna aanvragen.',
   'reason.NoSchemeChosen': 'Vink minstens één regeling aan.',
   'reason.ApplicantIbanInvalid':
     'Vul een geldig IBAN van een Europese bank in. Dat hebben wij nodig om kosten terug te betalen.',

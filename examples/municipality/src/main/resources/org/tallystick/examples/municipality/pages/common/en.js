@@ -7,6 +7,7 @@ export default {
   'frame.needHelp': 'Need help? Call or visit us: {help}.',
   'welcome.title': 'Welcome',
   'welcome.question': 'What do you want to do?',
+  'welcome.home': 'Sign in or apply',
   'welcome.useCredit': 'Use my credit',
   'welcome.openTill': 'Open the till',
   'welcome.office': 'I work for the town',

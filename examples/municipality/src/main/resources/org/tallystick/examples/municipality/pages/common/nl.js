@@ -8,6 +8,7 @@ export default {
   'frame.needHelp': 'Hulp nodig? Bel of kom langs: {help}.',
   'welcome.title': 'Welkom',
   'welcome.question': 'Wat wilt u doen?',
+  'welcome.home': 'Inloggen of aanvragen',
   'welcome.useCredit': 'Mijn tegoed gebruiken',
   'welcome.openTill': 'De kassa openen',
   'welcome.office': 'Ik werk bij de gemeente',

@@ -1,4 +1,5 @@
 export default {
+  'holder.name': 'My credit',
   'activation.code': 'Code from your letter, or your recovery code',
   'activation.intro': 'Did you get a letter from us? Enter its code. You need no password or e-mail.',
   'activation.start': 'Start',

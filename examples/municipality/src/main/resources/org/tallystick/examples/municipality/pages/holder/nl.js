@@ -1,4 +1,5 @@
 export default {
+  'holder.name': 'Mijn tegoed',
   'activation.code': 'Code uit uw brief, of uw herstelcode',
   'activation.intro': 'Hebt u een brief van ons gekregen? Vul de code in. U hebt geen wachtwoord of e-mail nodig.',
   'activation.start': 'Begin',

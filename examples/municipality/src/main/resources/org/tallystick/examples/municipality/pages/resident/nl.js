@@ -1,7 +1,7 @@
 export default {
   name: 'Mijn gemeente',
   'welcome.title': 'Welkom',
-  'welcome.intro': 'Bekijk wat uw huishouden kan krijgen, vraag aan, betaal en vraag bewijzen op.',
+  'welcome.intro': 'Bekijk wat uw huishouden kan krijgen, vraag aan, betaal en vraag een verklaring op.',
   'home.tab': 'Start',
   'home.title': 'Uw overzicht',
   'home.budgets': 'Dit hebt u nog',

@@ -7,8 +7,8 @@ import { card, el, link, linkButton, row } from '../kit/kit.js';
 export const narrow = true;
 
 function benefitsEntries() {
-  const useCredit = linkButton('holder', t('welcome.useCredit'), { primary: true });
-  const buttons = row(useCredit, linkButton('till', t('welcome.openTill')));
+  const home = linkButton('resident', t('welcome.home'), { primary: true });
+  const buttons = row(home, linkButton('holder', t('welcome.useCredit')), linkButton('till', t('welcome.openTill')));
   return card(t('welcome.question'), buttons, el('p', link('office', t('welcome.office'))));
 }
 
