@@ -2,7 +2,8 @@
 import '../../../../../ledger-core/server/application/src/test/js/browser.mjs';
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { decisionSheets } from '../../main/resources/org/tallystick/examples/municipality/pages/letters/sheets.js';
+import { renderLetter } from '#kit/paper.js';
+import '../../main/resources/org/tallystick/examples/municipality/pages/letters/sheets.js';
 
 /** An element of which only the text is kept. */
 class Node {
@@ -41,9 +42,9 @@ const OFFER = {
 /**
  * The English letter to a parent who has had a code before.
  * @param {Record<string, number>} centsByScheme
- * @returns {string}
+ * @returns {Promise<string>}
  */
-function letterAbout(centsByScheme) {
+async function letterAbout(centsByScheme) {
   const rights = Object.entries(centsByScheme).map(([title, units]) => ({
     member: 'Zoë',
     offer: { ...OFFER, title },
@@ -54,26 +55,25 @@ function letterAbout(centsByScheme) {
   const decision = {
     clientNumber: '7',
     name: 'Ö. Bakker',
-    address: { street: 'Dijk', number: '1', postcode: '1234 AB', place: 'Zuiderdam' },
     date: '2027-02-01',
     lastDayToObject: '2027-03-15',
     income: 100,
     rights,
-    hasCode: false,
   };
-  return Reflect.get(decisionSheets([decision], 'en')[0], 'text');
+  const postal = { template: 'decision', recipient: ['Ö. Bakker', 'Dijk 1'], values: decision, codes: [] };
+  return Reflect.get(Object(await renderLetter(postal, 'en')), 'text');
 }
 
-test('a right that was emptied is called withdrawn, beside those that stay', () => {
-  const text = letterAbout({ Sport: 30_000, Music: 0 });
+test('a right that was emptied is called withdrawn, beside those that stay', async () => {
+  const text = await letterAbout({ Sport: 30_000, Music: 0 });
 
   assert.match(text, /Zoë: €300\.00 \(Sport\)/);
   assert.match(text, /Zoë: withdrawn \(Music\)/);
   assert.doesNotMatch(text, /€0\.00|you get this credit|Music is for/);
 });
 
-test('a letter that only withdraws promises no credit, and says how to object', () => {
-  const text = letterAbout({ Music: 0 });
+test('a letter that only withdraws promises no credit, and says how to object', async () => {
+  const text = await letterAbout({ Music: 0 });
 
   assert.match(text, /Decision: your credit is withdrawn/);
   assert.match(text, /15 March 2027/);

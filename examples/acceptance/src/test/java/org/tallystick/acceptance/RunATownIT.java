@@ -42,6 +42,7 @@ import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.cli.TallystickCli;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.app.TownApplication.AboutTown;
+import org.tallystick.examples.municipality.demo.FakePrintService;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
@@ -84,6 +85,9 @@ class RunATownIT {
         database = new Postgres();
         makeToken();
         makeCertificate();
+        Files.writeString(
+                directory.resolve("print-service.pem"),
+                FakePrintService.pem("PUBLIC", FakePrintService.newKeyPair().getPublic()));
         List<List<GuideBlock>> guide = TownGuide.parts();
 
         follow(guide.get(0));

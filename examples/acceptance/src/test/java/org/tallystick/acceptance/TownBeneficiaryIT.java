@@ -9,12 +9,15 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import java.io.IOException;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.demo.Caseworker;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -75,14 +78,17 @@ class TownBeneficiaryIT extends TownBrowser {
                 town, scheme(SchemeDesk.budget("Meedoen " + spoken)), scheme(SchemeDesk.bills("School " + spoken)));
         Page office = officer(0);
         go(office, "office/letters");
-        look(office, "Who printed what|Wie drukte wat af", "letters");
-        office.locator("[name=language]").first().selectOption(spoken);
+        look(office, "Letters sent|Verstuurde brieven", "letters");
+        office.locator("[name=language]").first().selectOption(spoken.toUpperCase(Locale.ROOT));
         press(office, "Make the letters|Maak de brieven");
-        look(office, "within six weeks|binnen zes weken", "letter");
-        // Other tests leave families without a letter.
-        Locator letter = office.locator(".letter").filter(new Locator.FilterOptions().setHasText("Meedoen " + spoken));
-        assertThat(letter.innerText()).contains("300", "Dorpsstraat 1", "9999 AB");
+        read(office, "After the approval|Na de goedkeuring");
         assertThat(approveLatest().failed()).isZero();
+        Page station = printStation(town.printService()
+                .await(DemoTown.TOWN, LetterKeys.TEMPLATE, sent -> sent.json().contains("Meedoen " + spoken)));
+        look(station, "within six weeks|binnen zes weken", "letter");
+        // Other tests leave families without a letter.
+        Locator letter = station.locator(".letter").filter(new Locator.FilterOptions().setHasText("Meedoen " + spoken));
+        assertThat(letter.innerText()).contains("300", "Dorpsstraat 1", "9999 AB");
 
         Page phone = open("holder?code=" + letter.locator(".code").innerText().replace(" ", ""));
         look(phone, "Been here before|Al eerder begonnen", "activation");
@@ -105,7 +111,7 @@ class TownBeneficiaryIT extends TownBrowser {
         go(auditor, "audit/complaints");
         look(auditor, "Bank account not recognised|Bankrekening niet herkend", "complaints");
         go(auditor, "audit/letters");
-        look(auditor, "before the post could arrive|voordat de post er kon zijn", "printed");
+        look(auditor, "new codes|nieuwe codes", "printed");
     }
 
     private void claim(Page phone, Page office) throws IOException {

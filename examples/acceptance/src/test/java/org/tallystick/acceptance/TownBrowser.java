@@ -15,6 +15,7 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.ListOrders;
 import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.PostalLetter;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.demo.DemoOrganisation;
 import org.tallystick.examples.municipality.demo.DemoTopology;
@@ -181,6 +183,26 @@ abstract class TownBrowser extends InBrowser {
                 Optional.empty(),
                 Optional.empty());
         return approver.approve(approver.call(open).orders().get(0).order());
+    }
+
+    /** Saves the town's print station, and opens the file of a letter in it. Returns when the letter is shown. */
+    Page printStation(PostalLetter letter) {
+        Page station = printStation(town.printService().fileOf(letter));
+        station.waitForSelector(".letter");
+        return station;
+    }
+
+    /** The same for any file, without waiting. */
+    Page printStation(Path batch) {
+        Page page = open("print");
+        Path saved = town.directory().resolve("print-station.html");
+        page.waitForDownload(() -> press(page, "Save the print station|Bewaar het printstation"))
+                .saveAs(saved);
+        page.navigate(saved.toUri().toString());
+        page.setInputFiles("[name=key]", town.printService().privateKeyFile());
+        page.setInputFiles("[name=batches]", batch);
+        press(page, "Open the letters|Open de brieven");
+        return page;
     }
 
     String text(String both) {

@@ -17,6 +17,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PaperDesk.PinCard;
 import org.tallystick.examples.municipality.demo.Residents;
@@ -24,6 +25,7 @@ import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Till;
+import org.tallystick.examples.municipality.paper.PaperOperations;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 
 /** The screens for shops and for paper. */
@@ -121,7 +123,7 @@ class TownShopsIT extends TownBrowser {
         go(desk, person);
         press(desk, "Coupons for .*|Bonnen voor .*");
         askApproval(desk, "Make coupons|Bonnen maken");
-        List<PrintedCode> coupons = scanPrinted(desk, "coupons");
+        List<PrintedCode> coupons = scanPrinted(posted(PaperOperations.COUPON_TEMPLATE, title), "coupons", 2);
         assertThat(coupons).hasSize(3);
         till.book(PaperDesk.couponSale(
                 town, coupons.get(0), AccountCodec.idOf(shop.publicKey()), Trade.TOYS, Quantity.cents(1_995)));
@@ -130,15 +132,15 @@ class TownShopsIT extends TownBrowser {
         press(desk, "A card with a PIN|Een pas met pincode");
         look(desk, "Reverse the payment|Betaling terugdraaien", "paper-member");
         Summary order = askApproval(desk, "Make the card|Pas maken");
-        PrintedCode card = scanPrinted(desk, "card").get(0);
+        PrintedCode card = scanPrinted(posted(PaperOperations.CARD_TEMPLATE, title), "card", 1)
+                .get(0);
 
-        Page colleague = officer(1);
-        go(colleague, "office/paper");
-        look(colleague, "PIN letter follows|Pinbrief volgt", "paper-office");
-        press(colleague, "Show the letter, once|Brief eenmalig tonen");
-        look(colleague, "The PIN of your card|De pincode van uw pas", "paper-pin");
-        print(colleague, "pin");
-        PinCard working = new PinCard(card, order.order(), codesOn(colleague).get(0));
+        go(desk, "office/paper");
+        look(desk, "All paper|Al het papier", "paper-office");
+        Page pin = posted(PaperOperations.PIN_TEMPLATE, order.order().toHex());
+        look(pin, "The PIN of your card|De pincode van uw pas", "paper-pin");
+        print(pin, "pin", 1);
+        PinCard working = new PinCard(card, order.order(), codesOn(pin).get(0));
         till.book(PaperDesk.cardSale(town, working, scheme, shop, Trade.TOYS, Quantity.cents(4_000)));
 
         Page phone = open("holder?code=" + resident.letter().text());
@@ -160,6 +162,11 @@ class TownShopsIT extends TownBrowser {
                 "paper-audit");
     }
 
+    private Page posted(String template, String text) {
+        return printStation(town.printService()
+                .await(DemoTown.TOWN, template, letter -> letter.json().contains(text)));
+    }
+
     private Summary askApproval(Page page, String button) {
         press(page, button);
         read(page, "This waits for a colleague.|Dit wacht op een collega.");
@@ -169,28 +176,31 @@ class TownShopsIT extends TownBrowser {
     }
 
     /** Prints the page and checks that an independent decoder reads exactly its codes from the printout. */
-    private List<PrintedCode> scanPrinted(Page page, String name) throws Exception {
-        look(page, "Print this now.|Druk dit nu af.", "paper-" + name);
+    private List<PrintedCode> scanPrinted(Page page, String name, int sheets) throws Exception {
+        look(page, "Kind regards|Met vriendelijke groet", "paper-" + name);
         List<String> codes = codesOn(page);
-        assertThat(Programs.run(new ProcessBuilder("zbarimg", "--quiet", "--nodbus", "--raw", print(page, name)))
+        assertThat(Programs.run(new ProcessBuilder(
+                                "zbarimg", "--quiet", "--nodbus", "--raw", print(page, name, sheets)))
                         .lines())
                 .containsExactlyInAnyOrderElementsOf(codes);
         return codes.stream().map(code -> PrintedCode.parse(code).orElseThrow()).toList();
     }
 
-    /** Returns the picture of the one sheet. */
-    private String print(Page page, String name) throws Exception {
+    /** Returns the picture of the last sheet. */
+    private String print(Page page, String name, int sheets) throws Exception {
         Path pdf = directory.resolve(name + ".pdf");
         page.pdf(new Page.PdfOptions().setPath(pdf).setFormat("A4").setPreferCSSPageSize(true));
-        assertThat(Programs.run(new ProcessBuilder("pdfinfo", pdf.toString()))).containsPattern("Pages: +1\n");
+        assertThat(Programs.run(new ProcessBuilder("pdfinfo", pdf.toString())))
+                .containsPattern("Pages: +" + sheets + "\n");
         String sheet = Path.of("target", "screenshots", "town-sheet-" + name + "-" + language)
                 .toString();
-        Programs.run(new ProcessBuilder("pdftoppm", "-png", "-r", "100", "-singlefile", pdf.toString(), sheet));
+        Programs.run(new ProcessBuilder(
+                "pdftoppm", "-png", "-r", "100", "-f", "" + sheets, "-singlefile", pdf.toString(), sheet));
         return sheet + ".png";
     }
 
     private static List<String> codesOn(Page page) {
-        return page.locator(".code").allTextContents().stream()
+        return page.locator(":is(.letter, .ticket) .code").allTextContents().stream()
                 .map(code -> code.replace(" ", ""))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality;
 
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -9,6 +10,11 @@ import java.util.Locale;
  * @param postcode such as {@code 1234 AB}
  */
 public record Address(String street, String number, String postcode, String place) {
+    /** Returns the lines for the window of an envelope. */
+    public List<String> linesFor(String name) {
+        return List.of(name, street + " " + number, postcode + "  " + place);
+    }
+
     /** Returns a normalised key for the house, ignoring spelling variants and the number's addition. */
     public String house() {
         return postcode.replace(" ", "").toUpperCase(Locale.ROOT) + " " + number.replaceFirst("\\D.*", "");

@@ -151,6 +151,11 @@ public record Household(
                         .findFirst());
     }
 
+    /** Returns where a parent's letters go. */
+    public Address addressOf(Parent parent) {
+        return guardian(parent).flatMap(Guardian::address).orElse(address);
+    }
+
     /** Returns the parents whose letters activate a member's entitlements. */
     public List<Parent> parentsOf(Member member) {
         return member.self().map(List::of).orElse(List.of(Parent.values()).subList(0, parents.size()));

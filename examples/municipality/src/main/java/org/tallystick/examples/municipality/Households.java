@@ -38,6 +38,11 @@ public final class Households {
             return household.value().bsnOf(parent);
         }
 
+        /** The address on file for the parent's letters. */
+        public Address address() {
+            return household.value().addressOf(parent);
+        }
+
         /** The members for whom the parent acts. */
         public List<Member> members() {
             return household.value().membersOf(parent);

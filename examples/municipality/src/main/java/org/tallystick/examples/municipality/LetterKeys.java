@@ -20,12 +20,15 @@ import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.model.AccountId;
 
 /**
- * Keys of activation letters. The browser that prints a letter generates its code; the town knows only the code's account.
+ * Keys of activation letters. A letter's code leaves encrypted for the print service; the town keeps only its account.
  * Thread-safe.
  */
 public final class LetterKeys {
     /** The first character of a letter's code. */
     public static final char KIND = 'A';
+
+    /** The name of the decision letter's template. */
+    public static final String TEMPLATE = "decision";
 
     /** SQL condition: the {@code LetterIssued} event {@code e} is not for one of its entitlement's first letters. */
     public static final String IS_FURTHER_LETTER = """
@@ -51,7 +54,7 @@ public final class LetterKeys {
         return code.key("");
     }
 
-    /** Derives the account for a code. The town learns only the account, never the code. */
+    /** Derives the account for a code. */
     public static AccountId accountOf(PrintedCode code) {
         return AccountCodec.idOf(signInKey(code).publicKey());
     }

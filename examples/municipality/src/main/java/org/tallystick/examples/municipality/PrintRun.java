@@ -1,6 +1,5 @@
 package org.tallystick.examples.municipality;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Dossiers.Index;
@@ -9,14 +8,14 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * A batch of letters printed by one officer, whose codes become valid when another approves. It contains no codes or names, and
- * the auditor can read it.
+ * A batch of letters, whose codes become valid when an order adopts it. It contains no codes or names, and the auditor can read
+ * it.
  *
- * @param printer the pseudonym of the one officer who has seen the codes
+ * @param isAtDesk whether two officers printed the code in shares, instead of the print service
  */
-public record PrintRun(Hash printer, List<Envelope> envelopes) {
+public record PrintRun(boolean isAtDesk, List<Envelope> envelopes) {
     /** Maximum that fits in a dossier. */
-    public static final int MAX_ENVELOPES = 80;
+    public static final int MAX_ENVELOPES = 70;
 
     static final Index<PrintRun> BY_LETTER = Index.of(
             PrintRun.class,
@@ -48,14 +47,15 @@ public record PrintRun(Hash printer, List<Envelope> envelopes) {
      * @param letter its id
      * @param decision a keyed hash of the rights and amounts that it announces
      * @param code the account of its code; empty if the parent received the code with an earlier decision
+     * @param destination a keyed hash of the house to which the code was posted
      */
-    public record Envelope(Hash household, AccountId letter, Hash decision, Optional<AccountId> code) {}
-
-    /** Records for the auditor that another officer printed the notices for a run. */
-    public record Notices(Hash notifier) {}
-
-    /** Records for the auditor that a code was used. */
-    public record LetterUse(Instant at) {}
+    public record Envelope(
+            Hash household, AccountId letter, Hash decision, Optional<AccountId> code, Optional<Hash> destination) {
+        /** Creates an envelope whose code, if any, is not posted. */
+        public Envelope(Hash household, AccountId letter, Hash decision, Optional<AccountId> code) {
+            this(household, letter, decision, code, Optional.empty());
+        }
+    }
 
     public List<Envelope> withCodes() {
         return envelopes.stream()

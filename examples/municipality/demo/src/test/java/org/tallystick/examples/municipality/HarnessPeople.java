@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Orders.Draft;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
@@ -14,6 +15,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.Possession;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
@@ -32,9 +34,9 @@ import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm
 import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.PreparedFamily;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
-import org.tallystick.examples.municipality.paper.PaperOperations;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
@@ -144,10 +146,10 @@ public record HarnessPeople(HarnessTown town) {
     public AccountId code(AccountId letter) {
         return new Printings(town.town()).codeOf(letter).orElseGet(() -> {
             Addressee parent = town.town().households().byLetter(letter).orElseThrow();
-            LetterWish wish =
-                    new LetterWish(parent.household().id(), parent.parent(), town.account("code of " + letter));
-            town.approve(town.officer(new PrepareLetters(List.of(wish))).order());
-            return wish.code();
+            LetterWish wish = new LetterWish(parent.household().id(), parent.parent());
+            town.approve(town.officer(new PrepareLetters(List.of(wish), LetterLanguage.NL))
+                    .order());
+            return new Printings(town.town()).codeOf(letter).orElseThrow();
         });
     }
 
@@ -183,9 +185,8 @@ public record HarnessPeople(HarnessTown town) {
 
     /** A coupon that two officers have issued. */
     public AccountId coupon(AccountId right, long cents) {
-        AccountId coupon = town.account("coupon " + town.nextNumber());
-        town.carryOut(new IssueCoupons(List.of(possession(coupon, right, Medium.COUPON)), Quantity.cents(cents)));
-        return coupon;
+        Draft order = town.carryOut(new IssueCoupons(right, 1, Quantity.cents(cents)));
+        return town.content(order).calls(IssueCoupon.class).get(0).key().signer();
     }
 
     /** A coupon pays at a toy shop. */
@@ -197,10 +198,9 @@ public record HarnessPeople(HarnessTown town) {
         return pay.id();
     }
 
-    /** The proof that a key is meant for a right. That of paper outlasts its order. */
+    /** The proof that a key is meant for a right. */
     public Signed<Possession> possession(AccountId key, AccountId right, Medium medium) {
-        Duration term = medium == Medium.PHONE ? Duration.ofMinutes(5) : PaperOperations.ORDER_LIFETIME.plusDays(1);
-        return town.sign(key, new Possession(right, medium, -1, town.now().plus(term)));
+        return town.sign(key, new Possession(right, medium, -1, town.now().plus(Duration.ofMinutes(5))));
     }
 
     /** A key's instruction. */

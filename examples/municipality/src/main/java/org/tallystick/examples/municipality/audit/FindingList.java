@@ -60,6 +60,7 @@ record FindingList(Town town) {
 
     private Stream<AuditFinding> all(AuditYear year) {
         YearRecords records = new YearRecords(town, year);
+        CredentialFindings credentials = new CredentialFindings(town, year);
         // Read the payouts first, so that the shop data read next includes every payout's account.
         List<PayoutTrail> payouts = new PayoutTrails(town).of(year);
         Map<AccountId, ShopTrail> shops = new ShopTrails(town).all();
@@ -73,6 +74,9 @@ record FindingList(Town town) {
                         () -> notReceived(payouts),
                         () -> FamilyFindings.of(new FamilyTrails(town).of(year), payouts),
                         () -> StaffFindings.of(records.orders(), records.persons(), records.firstApprovalTime()),
+                        credentials::furtherCredentials,
+                        credentials::unverifiedAddresses,
+                        credentials::billsToChangedAccounts,
                         records::raises,
                         records::writeOffs,
                         records::uncovered,

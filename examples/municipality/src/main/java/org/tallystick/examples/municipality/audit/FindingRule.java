@@ -32,12 +32,18 @@ public enum FindingRule {
     ACCOUNT_CHANGED_BEFORE_PAYOUT,
     /** A family's dossier was changed shortly before a payout, and again shortly after. */
     FAMILY_CHANGED_AROUND_PAYOUT,
+    /** A code was issued for a changed address that the population register does not confirm. */
+    UNVERIFIED_ADDRESS,
+    /** Officers entered a bill for a family whose bank account they changed around that time. */
+    BILL_TO_CHANGED_ACCOUNT,
     /** A large amount was spent within a day of issuing a card, coupon or new letter. */
     SPENT_AT_ONCE,
     /** A phone got access in another way than with a parent's first letter. */
     NEW_DEVICE,
     /** A shop charged a PIN card again within days, which it can do without the beneficiary. */
     CARD_CHARGED_AGAIN,
+    /** Officers issued a replacement or further letter, or paper for an entitlement that is on a phone. */
+    FURTHER_CREDENTIAL,
     /** Officers booked a debit manually, without a bank statement. */
     SETTLED_BY_HAND,
     /** Payouts were booked as returned or rejected. */

@@ -10,7 +10,7 @@ import org.tallystick.examples.municipality.audit.AuditFacts.MadePayment;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
 import org.tallystick.model.AccountId;
 
-/** Audit rules for cards, coupons and new letters, which officers handle and could therefore spend. */
+/** Audit rules for cards, coupons and new letters, which officers issue and could try to intercept. */
 final class PaperFindings {
     static final Duration QUICK_SPEND_WINDOW = Duration.ofDays(1);
     static final long QUICK_SPEND_THRESHOLD_CENTS = 10_000;

@@ -22,6 +22,7 @@ import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
 import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.examples.municipality.AddressCheck;
 import org.tallystick.examples.municipality.BankAccount;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
@@ -116,13 +117,24 @@ record FamilyEdits(Town town, FamilyOrders orders) {
         for (Member was : before.members()) {
             after.members().stream()
                     .filter(member -> member.salt().equals(was.salt()))
-                    .forEach(member ->
-                            changeLetters(new Membership(before, was), new Membership(after, member), ends, letters));
+                    .forEach(member -> {
+                        requireSamePerson(was, member);
+                        changeLetters(new Membership(before, was), new Membership(after, member), ends, letters);
+                    });
         }
         Version<Household> draft = request.draft(version.revise(after));
         List<Step> steps = new ArrayList<>(ends.isEmpty() ? List.of() : HouseholdSteps.of(town, version, ends));
         steps.addAll(HouseholdSteps.of(town, draft, letters));
         return request.prepare(orders.editing, steps);
+    }
+
+    /** The BSN decides where a right's code may go, so another one would hand the right to another person. */
+    private void requireSamePerson(Member before, Member after) {
+        boolean isOtherPerson = !before.bsn().equals(after.bsn())
+                && !before.schemes().isEmpty()
+                && town.register().isConnected()
+                && town.register().person(before.bsn()).isPresent();
+        Operation.require(!isOtherPerson, "BsnInRegister", "name", before.name());
     }
 
     /** A member in a household. */
@@ -135,7 +147,8 @@ record FamilyEdits(Town town, FamilyOrders orders) {
     /**
      * Adds the calls that revoke outdated letters for a member's entitlements, and those that issue new ones. Letters are
      * revoked for past years too, because any active phone key identifies a parent, so an order revokes them before it adopts
-     * anything. A letter printed while the order is pending is also revoked.
+     * anything. A letter printed while the order is pending is also revoked. A code gains nothing that the register
+     * does not allow it; the letter is then due.
      */
     private void changeLetters(Membership before, Membership after, List<Call<?>> ends, List<Call<?>> letters) {
         for (Parent parent : Parent.values()) {
@@ -143,6 +156,9 @@ record FamilyEdits(Town town, FamilyOrders orders) {
             if (next.map(Guardian::letter).equals(before.opener(parent).map(Guardian::letter))) {
                 continue;
             }
+            List<Member> member = List.of(after.member());
+            Optional<AccountId> code = next.flatMap(town.letters()::codeOf)
+                    .filter(any -> new AddressCheck(town, member).mayOpen(after.household(), parent, member));
             issued(before.member()).forEach((id, right) -> {
                 boolean isRunning = !town.schemes().get(right.scheme()).hasEnded();
                 if (town.kit().query(new LetterOf(id, parent)).isPresent()
@@ -150,8 +166,7 @@ record FamilyEdits(Town town, FamilyOrders orders) {
                     ends.add(new RevokeLetter(id, parent));
                 }
                 if (isRunning) {
-                    next.flatMap(town.letters()::codeOf)
-                            .ifPresent(code -> letters.add(new IssueLetter(id, parent, code)));
+                    code.ifPresent(key -> letters.add(new IssueLetter(id, parent, key)));
                 }
             });
         }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Summary;
+import org.tallystick.examples.municipality.FamilyNotices;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Versions;
 
@@ -27,7 +28,10 @@ final class FamilyOrders {
 
     private final List<OrderKind> all = new ArrayList<>();
 
+    private final FamilyNotices notices;
+
     FamilyOrders(Town town) {
+        notices = new FamilyNotices(town);
         FamilyNotes notes = new FamilyNotes(town);
         importing = kind("import-list", notes);
         importingAccounts = kind("import-list-with-accounts", notes);
@@ -45,7 +49,7 @@ final class FamilyOrders {
 
     /** All kinds share the same notes, so an order's name cannot conceal its effect. */
     private OrderKind kind(String name, FamilyNotes notes) {
-        OrderKind kind = Town.orderKind(name).notes(notes::of).onEnded(Versions::discardUnadopted);
+        OrderKind kind = notices.addTo(Town.orderKind(name).notes(notes::of).onEnded(Versions::discardUnadopted));
         all.add(kind);
         return kind;
     }

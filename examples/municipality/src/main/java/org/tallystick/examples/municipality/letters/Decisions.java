@@ -37,10 +37,12 @@ record Decisions(Town town) {
         return new Addressee(version, parent);
     }
 
-    static Stream<Addressee> addressees(Version<Household> household) {
-        return Stream.of(Parent.values())
-                .limit(household.value().parents().size())
-                .map(parent -> new Addressee(household, parent));
+    /** The parent's members who have a right in a scheme that has not ended. */
+    List<Member> entitledMembers(Addressee addressee) {
+        return addressee.members().stream()
+                .filter(member -> member.schemes().stream()
+                        .anyMatch(scheme -> !town.schemes().get(scheme).hasEnded()))
+                .toList();
     }
 
     /** The parent's rights in schemes that have not ended. */
@@ -114,7 +116,7 @@ record Decisions(Town town) {
                 guardian.letter(),
                 household.clientNumber(),
                 guardian.name(),
-                guardian.address().orElse(household.address()),
+                addressee.address(),
                 date,
                 date.plusWeeks(WEEKS_TO_OBJECT),
                 household.income(),

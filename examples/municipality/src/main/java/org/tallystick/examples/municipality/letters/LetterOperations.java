@@ -3,10 +3,11 @@ package org.tallystick.examples.municipality.letters;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.Staff;
+import org.tallystick.application.Orders.Summary;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.examples.municipality.Address;
@@ -16,8 +17,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
 /**
- * Officers' operations on letters. A code gives access to money, so the printing browser generates it and sends only its
- * account. It works once a colleague approves, and another officer sends the family a separate notice.
+ * Officers' operations on letters. A code gives access to money, so no operation returns one. It leaves encrypted for the print
+ * service once a colleague approves, or is printed at the desk in two shares.
  */
 public final class LetterOperations {
     /**
@@ -32,24 +33,54 @@ public final class LetterOperations {
     /** A parent and the id of their current letter. */
     public record DueLetter(Hash household, Parent parent, AccountId letter) {}
 
-    /** A letter request with the account of a new code, used only if the letter has no code yet. */
-    public record LetterWish(Hash household, Parent parent, AccountId code) {}
+    /** The parent for whom to make a letter. */
+    public record LetterWish(Hash household, Parent parent) {}
 
-    /** Prepares letters whether or not they are due, skipping those that are blocked or have nothing to announce. */
-    public record PrepareLetters(@MaxItems(500) List<LetterWish> letters) implements Operation.Write<PreparedLetters> {}
+    /** The language of a letter. */
+    public enum LetterLanguage {
+        /** Dutch. */
+        NL,
+        /** English. */
+        EN;
 
-    /** Prepares a letter with a new code for a parent. Once approved, the old letter and phone stop working. */
-    public record ReplaceLetter(Hash household, Parent parent, AccountId code)
+        /** Returns the tag for {@code PostalLetter}. */
+        public String tag() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * Prepares letters whether or not they are due, skipping those that are blocked or have nothing to announce. A letter gets
+     * a code unless it has one.
+     */
+    public record PrepareLetters(@MaxItems(500) List<LetterWish> letters, LetterLanguage language)
             implements Operation.Write<PreparedLetters> {}
 
-    /** The letters to print now, and the runs that the order adopts. */
-    public record PreparedLetters(List<DecisionLetter> letters, List<Hash> runs, Draft order) {}
+    /**
+     * Prepares a letter with a new code for a parent. Once approved, the old letter and phone stop working.
+     *
+     * @param isAtDesk whether the preparer and the approver each print a share of the code, instead of the print service
+     */
+    public record ReplaceLetter(Hash household, Parent parent, LetterLanguage language, boolean isAtDesk)
+            implements Operation.Write<PreparedLetters> {}
+
+    /**
+     * The letters that leave once the order has run.
+     *
+     * @param withheld the names and client numbers of the parents whose address the population register contradicts
+     * @param firstShare of a code that is printed at the desk
+     */
+    public record PreparedLetters(
+            List<DecisionLetter> letters, List<String> withheld, Optional<String> firstShare, Draft order) {
+        /** Omits the share and the names, which must not be logged. */
+        @Override
+        public String toString() {
+            return letters.size() + " prepared letters";
+        }
+    }
 
     /** Immediately revokes a parent's letter and phone. */
     public record BlockLetter(Hash household, Parent parent) implements Operation.Write<Void> {}
-
-    /** Shows the notices of an approved run to an officer who has not seen its codes. */
-    public record OpenNotices(Hash run) implements Operation.Write<List<DecisionLetter>> {}
 
     /**
      * The content of a letter.
@@ -57,7 +88,7 @@ public final class LetterOperations {
      * @param letter its id
      * @param date of the decision, from which the six weeks for objections count
      * @param income in percent of the social assistance norm
-     * @param hasCode whether the code of the wish belongs on it
+     * @param hasCode whether the print service prints a code on it
      */
     public record DecisionLetter(
             Hash household,
@@ -82,33 +113,19 @@ public final class LetterOperations {
     public record PrintRuns(List<RunView> runs, Optional<Long> next) {}
 
     /**
-     * Who has seen which codes.
+     * A print run.
      *
-     * @param seen the households whose codes the printer has seen
-     * @param mayNotify whether the caller can open the notices
+     * @param order names both officers
+     * @param codes the number of letters with a new code
      */
-    public record RunView(
-            Hash run,
-            Instant printed,
-            Staff printer,
-            int letters,
-            List<SeenCode> seen,
-            Optional<Staff> notifier,
-            boolean mayNotify) {}
-
-    /**
-     * A code that an officer has seen.
-     *
-     * @param isEarly whether it was used within 12 hours of its printing, before it could have arrived by post
-     */
-    public record SeenCode(Hash household, Optional<Instant> used, boolean isEarly) {}
+    public record RunView(Instant at, Optional<Summary> order, int letters, int codes, boolean isAtDesk) {}
 
     /** Returns the status of a household's letters. */
     public record LettersOf(Hash household) implements Operation.Read<List<ParentLetter>> {}
 
-    /** A parent's current letter and the officers who have seen its code. */
+    /** A parent's current letter: when its code was made, and when it was used. */
     public record ParentLetter(
-            Parent parent, String name, List<Staff> seenBy, Optional<Instant> used, boolean isBlocked) {}
+            Parent parent, String name, Optional<Instant> issued, Optional<Instant> used, boolean isBlocked) {}
 
     private LetterOperations() {}
 }

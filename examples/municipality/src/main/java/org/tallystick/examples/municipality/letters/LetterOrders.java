@@ -1,16 +1,15 @@
 package org.tallystick.examples.municipality.letters;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Page;
 import org.tallystick.application.Dossiers.Version;
@@ -20,23 +19,32 @@ import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Step;
+import org.tallystick.application.PostalLetter;
+import org.tallystick.application.PrintService.DeskCode;
+import org.tallystick.application.PrintedCode;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.examples.municipality.AddressCheck;
+import org.tallystick.examples.municipality.AddressCheck.Destination;
+import org.tallystick.examples.municipality.FamilyNotices;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Households;
 import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.PrintRun;
 import org.tallystick.examples.municipality.PrintRun.Envelope;
 import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.beneficiary.Handsets;
+import org.tallystick.examples.municipality.UnverifiedMailing;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.DueLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.DueLetters;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
@@ -45,27 +53,28 @@ import org.tallystick.model.Hash;
 
 /** Prepares the orders that print and replace letters, and describes them for the approver. */
 final class LetterOrders {
-    private static final Duration RECENT_MOVE = Duration.ofDays(30);
-
     /** Each household takes about 40 queries, and a request must finish well within the gateway timeout even under load. */
     private static final int HOUSEHOLDS_PER_REQUEST = 250;
 
     /** This many rights, with two parents each and their guards, fit in one step. */
     private static final int RIGHTS_PER_STEP = 8;
 
-    /** A letter to print, with the rights that its order unlocks for the parent's code. */
-    private record Mail(Addressee addressee, Envelope envelope, List<IssueLetter> openings) {}
+    /** A letter to send, with the rights that its order unlocks for the parent's code. */
+    private record OutgoingLetter(
+            Addressee addressee, Envelope envelope, List<IssueLetter> openings, PostalLetter postal) {}
 
     private final Town town;
     private final Decisions decisions;
     private final Printings printings;
     private final OrderKind printing = Town.orderKind("print-letters").notes(this::notesOfPrinting);
-    private final OrderKind replacing = Town.orderKind("replace-letter").notes(this::notesOfReplacing);
+    private final OrderKind replacing;
 
     LetterOrders(Town town, Decisions decisions, Printings printings) {
         this.town = town;
         this.decisions = decisions;
         this.printings = printings;
+        this.replacing =
+                new FamilyNotices(town).addTo(Town.orderKind("replace-letter").notes(this::notesOfReplacing));
     }
 
     List<OrderKind> kinds() {
@@ -79,7 +88,7 @@ final class LetterOrders {
                 .map(Envelope::decision)
                 .collect(Collectors.toSet());
         List<DueLetter> letters = page.versions().stream()
-                .flatMap(Decisions::addressees)
+                .flatMap(Households::addressees)
                 .filter(addressee -> isDue(addressee, awaited))
                 .map(addressee -> new DueLetter(
                         addressee.household().id(),
@@ -104,24 +113,106 @@ final class LetterOrders {
     }
 
     PreparedLetters prepare(PrepareLetters wishes, WriteRequest request) {
-        Set<AccountId> named = new HashSet<>();
-        List<Mail> mails = new ArrayList<>();
-        for (LetterWish requested : wishes.letters()) {
-            Addressee addressee = decisions.addressee(requested.household(), requested.parent());
-            Operation.require(named.add(addressee.guardian().letter()) && named.add(requested.code()), "AlreadyInUse");
+        town.kit().printService().requireConfigured();
+        List<Addressee> addressees = wishes.letters().stream()
+                .distinct()
+                .map(wish -> decisions.addressee(wish.household(), wish.parent()))
+                .toList();
+        AddressCheck check = new AddressCheck(
+                town,
+                addressees.stream()
+                        .filter(this::gainsAccess)
+                        .flatMap(addressee -> decisions.entitledMembers(addressee).stream())
+                        .toList());
+        List<OutgoingLetter> letters = new ArrayList<>();
+        List<String> withheld = new ArrayList<>();
+        List<Step> flags = new ArrayList<>();
+        for (Addressee addressee : addressees) {
             decisions.envelopeFor(addressee).ifPresent(envelope -> {
-                Optional<AccountId> earlier = printings.codeOf(envelope.letter());
-                AccountId code = earlier.orElse(requested.code());
-                List<IssueLetter> openings = openings(decisions.unopened(addressee, code), requested.parent(), code);
-                mails.add(new Mail(addressee, earlier.isPresent() ? envelope : withCode(envelope, code), openings));
+                Optional<OutgoingLetter> letter = printings
+                        .codeOf(envelope.letter())
+                        .map(code -> withEarlierCode(addressee, envelope, code, check))
+                        .orElseGet(() -> withFirstCode(addressee, envelope, check, flags, request));
+                letter.ifPresentOrElse(letters::add, () -> withheld.add(labelOf(addressee)));
             });
         }
-        return prepareRuns(printing, Optional.empty(), mails, request);
+        Operation.require(
+                !letters.isEmpty() || withheld.isEmpty(), "AddressNotInRegister", "names", String.join(", ", withheld));
+        Operation.require(!letters.isEmpty(), "NoLetters");
+        List<Step> steps = new ArrayList<>(flags);
+        steps.addAll(runSteps(letters, wishes.language(), Optional.empty(), request));
+        return new PreparedLetters(valuesOf(letters), withheld, Optional.empty(), request.prepare(printing, steps));
     }
 
-    private Envelope withCode(Envelope envelope, AccountId code) {
-        Operation.require(new Handsets(town).byAnyCode(code).isEmpty(), "AlreadyInUse");
-        return new Envelope(envelope.household(), envelope.letter(), envelope.decision(), Optional.of(code));
+    /** Whether the parent's letter would have a new code, or open more rights for its code. */
+    private boolean gainsAccess(Addressee addressee) {
+        return printings
+                .codeOf(addressee.guardian().letter())
+                .map(code -> !decisions.unopened(addressee, code).isEmpty())
+                .orElse(true);
+    }
+
+    private Optional<OutgoingLetter> withEarlierCode(
+            Addressee addressee, Envelope envelope, AccountId code, AddressCheck check) {
+        List<AccountId> unopened = decisions.unopened(addressee, code);
+        List<Member> members = addressee.members().stream()
+                .filter(member -> member.rights().stream().anyMatch(unopened::contains))
+                .toList();
+        return Optional.of(withoutCode(addressee, envelope, openings(unopened, addressee.parent(), code)))
+                .filter(letter ->
+                        members.isEmpty() || check.mayOpen(addressee.household().value(), addressee.parent(), members));
+    }
+
+    private Optional<OutgoingLetter> withFirstCode(
+            Addressee addressee, Envelope envelope, AddressCheck check, List<Step> flags, Clerk clerk) {
+        Destination destination = check.destination(addressee, decisions.entitledMembers(addressee));
+        if (!destination.isAllowed()) {
+            return Optional.empty();
+        }
+        check.flagIfUnverified(addressee, destination, addressee.rights(), clerk)
+                .ifPresent(flags::add);
+        return Optional.of(withNewCode(addressee, envelope, destination, code -> decisions.unopened(addressee, code)));
+    }
+
+    private OutgoingLetter withNewCode(
+            Addressee addressee,
+            Envelope envelope,
+            Destination destination,
+            Function<AccountId, List<AccountId>> rights) {
+        PrintedCode code = PrintedCode.random(LetterKeys.KIND);
+        AccountId account = LetterKeys.accountOf(code);
+        Hash house =
+                printings.destinationHash(envelope.letter(), addressee.address().house());
+        DecisionLetter values = decisions.letterTo(addressee, town.today(), /* hasCode= */ true);
+        return new OutgoingLetter(
+                addressee,
+                withCode(envelope, account, Optional.of(house)),
+                openings(rights.apply(account), addressee.parent(), account),
+                PostalLetter.of(LetterKeys.TEMPLATE, destination.lines(), values)
+                        .withCode(code));
+    }
+
+    private OutgoingLetter withoutCode(Addressee addressee, Envelope envelope, List<IssueLetter> openings) {
+        DecisionLetter values = decisions.letterTo(addressee, town.today(), /* hasCode= */ false);
+        List<String> recipient = addressee.address().linesFor(values.name());
+        return new OutgoingLetter(
+                addressee, envelope, openings, PostalLetter.of(LetterKeys.TEMPLATE, recipient, values));
+    }
+
+    private static Envelope withCode(Envelope envelope, AccountId code, Optional<Hash> destination) {
+        return new Envelope(
+                envelope.household(), envelope.letter(), envelope.decision(), Optional.of(code), destination);
+    }
+
+    private static String labelOf(Addressee addressee) {
+        return addressee.guardian().name() + " ("
+                + addressee.household().value().clientNumber() + ")";
+    }
+
+    private static List<DecisionLetter> valuesOf(List<OutgoingLetter> letters) {
+        return letters.stream()
+                .map(letter -> letter.postal().values(DecisionLetter.class))
+                .toList();
     }
 
     private static List<IssueLetter> openings(List<AccountId> rights, Parent parent, AccountId code) {
@@ -135,6 +226,12 @@ final class LetterOrders {
         Addressee old = decisions.addressee(requested.household(), requested.parent());
         Operation.require(!town.households().isBeingErased(old.household()), "BeingErased");
         Operation.require(!decisions.rightsOf(old).isEmpty(), "NoLetters");
+        town.kit().printService().requireConfigured();
+        List<Member> members = decisions.entitledMembers(old);
+        AddressCheck check = new AddressCheck(town, members);
+        Destination destination = check.destination(old, members);
+        Operation.require(
+                requested.isAtDesk() || destination.isAllowed(), "AddressNotInRegister", "names", labelOf(old));
         List<Guardian> parents = new ArrayList<>(old.household().value().parents());
         parents.set(
                 requested.parent().ordinal(),
@@ -146,47 +243,62 @@ final class LetterOrders {
         List<AccountId> issued = old.rights().stream()
                 .filter(right -> town.kit().query(new RightOf(right)).isPresent())
                 .toList();
-        List<Mail> mails = decisions.envelopeFor(next).stream()
-                .map(envelope -> new Mail(
-                        next,
-                        withCode(envelope, requested.code()),
-                        openings(issued, requested.parent(), requested.code())))
-                .toList();
-        return prepareRuns(replacing, Optional.of(town.dossiers().adoption(draft)), mails, request);
+        Envelope envelope = decisions.envelopeFor(next).orElseThrow(() -> Operation.rejection("NoLetters"));
+        Optional<DeskCode> desk = Optional.of(town.settings().publicUrl() + "#/holder")
+                .filter(page -> requested.isAtDesk())
+                .map(page -> town.kit().printService().printAtDesk(request, LetterKeys.KIND, page));
+        OutgoingLetter letter = desk.map(shares -> LetterKeys.accountOf(shares.code()))
+                .map(code -> withoutCode(
+                        next, withCode(envelope, code, Optional.empty()), openings(issued, next.parent(), code)))
+                .orElseGet(() -> withNewCode(next, envelope, destination, code -> issued));
+
+        List<Step> steps = new ArrayList<>(List.of(town.dossiers().adoption(draft)));
+        check.flagIfUnverified(old, destination, issued, request).ifPresent(steps::add);
+        List<Step> ofRun = runSteps(List.of(letter), requested.language(), desk, request);
+        steps.add(Step.of(town.dossiers().whileCurrent(draft)).and(ofRun.get(0)));
+        steps.addAll(ofRun.subList(1, ofRun.size()));
+        return new PreparedLetters(
+                valuesOf(List.of(letter)),
+                List.of(),
+                desk.map(shares -> shares.firstShare().text()),
+                request.prepare(replacing, steps));
     }
 
-    private PreparedLetters prepareRuns(OrderKind kind, Optional<Step> first, List<Mail> mails, WriteRequest request) {
-        Operation.require(!mails.isEmpty(), "NoLetters");
-        Hash printer = request.staff().orElseThrow().person();
-        List<List<Mail>> piles = inBatches(mails, PrintRun.MAX_ENVELOPES);
+    /** The first step of each run adopts it and releases its letters, so that no letter leaves with a code that is not valid. */
+    private List<Step> runSteps(
+            List<OutgoingLetter> letters, LetterLanguage language, Optional<DeskCode> desk, WriteRequest request) {
+        List<List<OutgoingLetter>> piles = inBatches(letters, PrintRun.MAX_ENVELOPES);
         List<Version<PrintRun>> runs = request.draftAll(piles.stream()
-                .map(pile -> Edit.create(
-                        new PrintRun(printer, pile.stream().map(Mail::envelope).toList())))
+                .map(pile -> Edit.create(new PrintRun(
+                        desk.isPresent(),
+                        pile.stream().map(OutgoingLetter::envelope).toList())))
                 .toList());
-        List<Step> steps = new ArrayList<>(first.stream().toList());
+        List<Step> steps = new ArrayList<>();
         for (int i = 0; i < runs.size(); i++) {
-            steps.add(town.dossiers().adoption(runs.get(i)));
+            List<PostalLetter> postal = piles.get(i).stream()
+                    .map(letter -> letter.postal().inLanguage(language.tag()))
+                    .toList();
+            Step release = town.dossiers()
+                    .adoption(runs.get(i))
+                    .and(town.kit().printService().sendWithOrder(request, postal));
+            steps.add(desk.map(shares -> release.and(shares.step())).orElse(release));
             steps.addAll(openingSteps(runs.get(i), piles.get(i)));
         }
-        List<DecisionLetter> letters = mails.stream()
-                .map(mail -> decisions.letterTo(
-                        mail.addressee(), town.today(), mail.envelope().code().isPresent()))
-                .toList();
-        return new PreparedLetters(letters, runs.stream().map(Version::id).toList(), request.prepare(kind, steps));
+        return steps;
     }
 
     /** Both parents' letters for an entitlement are issued in one step, so that neither counts as a further letter. */
-    private List<Step> openingSteps(Version<PrintRun> run, List<Mail> pile) {
-        Map<Hash, List<Mail>> byHousehold = pile.stream()
+    private List<Step> openingSteps(Version<PrintRun> run, List<OutgoingLetter> pile) {
+        Map<Hash, List<OutgoingLetter>> byHousehold = pile.stream()
                 .collect(Collectors.groupingBy(
-                        mail -> mail.envelope().household(), LinkedHashMap::new, Collectors.toList()));
+                        letter -> letter.envelope().household(), LinkedHashMap::new, Collectors.toList()));
         List<Step> steps = new ArrayList<>();
-        for (List<Mail> mails : byHousehold.values()) {
+        for (List<OutgoingLetter> letters : byHousehold.values()) {
             Step guards = Step.of(
                     town.dossiers().whileCurrent(run),
-                    town.dossiers().whileCurrent(mails.get(0).addressee().household()));
-            Map<AccountId, List<IssueLetter>> byRight = mails.stream()
-                    .flatMap(mail -> mail.openings().stream())
+                    town.dossiers().whileCurrent(letters.get(0).addressee().household()));
+            Map<AccountId, List<IssueLetter>> byRight = letters.stream()
+                    .flatMap(letter -> letter.openings().stream())
                     .collect(Collectors.groupingBy(IssueLetter::right, LinkedHashMap::new, Collectors.toList()));
             for (List<List<IssueLetter>> part : inBatches(List.copyOf(byRight.values()), RIGHTS_PER_STEP)) {
                 steps.add(guards.and(
@@ -215,33 +327,8 @@ final class LetterOrders {
                 .toList();
         List<Note> notes =
                 new ArrayList<>(List.of(Note.of("PrintLetters", "count", envelopes.size(), "codes", withCode.size())));
-        if (order.summary().state().hasEnded()) {
-            return notes;
-        }
-        long moved = withCode.stream()
-                .filter(envelope -> hasJustMoved(envelope.household()))
-                .count();
-        if (moved > 0) {
-            notes.add(Note.warning("LetterToNewAddress", "count", (int) moved));
-        }
+        UnverifiedMailing.warningFor(order).ifPresent(notes::add);
         return notes;
-    }
-
-    /** Always false on the auditor's node, which cannot read households. */
-    private boolean hasJustMoved(Hash household) {
-        List<Version<Household>> versions = town.dossiers().history(household, Household.class);
-        Instant since = town.kit().now().minus(RECENT_MOVE);
-        long recent =
-                versions.stream().filter(version -> version.at().isAfter(since)).count();
-        return versions.stream()
-                        .limit(recent + 1)
-                        .map(Version::value)
-                        .map(value -> value.parents().stream()
-                                .map(parent -> parent.address().orElse(value.address()))
-                                .toList())
-                        .distinct()
-                        .count()
-                > 1;
     }
 
     private List<Note> notesOfReplacing(Content order) {
@@ -254,6 +341,10 @@ final class LetterOrders {
                     .flatMap(call -> household.guardian(call.parent()))
                     .ifPresent(guardian -> notes.add(
                             Note.of("LetterFor", "name", guardian.name(), "clientNumber", household.clientNumber())));
+        }
+        if (order.adoptions(PrintRun.class).stream()
+                .anyMatch(run -> run.after().value().isAtDesk())) {
+            notes.add(Note.warning("LetterAtDesk"));
         }
         notes.addAll(notesOfPrinting(order));
         return notes;

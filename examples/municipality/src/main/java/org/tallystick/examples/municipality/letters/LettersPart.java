@@ -1,38 +1,32 @@
 package org.tallystick.examples.municipality.letters;
 
 import org.tallystick.application.Definition;
-import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.examples.municipality.PrintRun;
-import org.tallystick.examples.municipality.PrintRun.LetterUse;
-import org.tallystick.examples.municipality.PrintRun.Notices;
 import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.UnverifiedMailing;
 import org.tallystick.examples.municipality.beneficiary.Handsets;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.FindDueLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.LettersOf;
 import org.tallystick.examples.municipality.letters.LetterOperations.ListPrintRuns;
-import org.tallystick.examples.municipality.letters.LetterOperations.OpenNotices;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
 
-/** Letters: their content, print permissions and print history. */
+/** Letters: their content, their orders and their history. */
 public final class LettersPart {
     private LettersPart() {}
 
     /** Registers the kinds and the print run list on both nodes, and the officers' operations on the town's node. */
     public static void install(Town town, Definition application) {
         application.keep(PrintRun.KIND);
-        application.keep(Kind.of(Notices.class).listed());
-        application.keep(Kind.of(LetterUse.class).listed());
+        application.keep(UnverifiedMailing.KIND);
         Printings printings = new Printings(town);
         Decisions decisions = new Decisions(town);
         LetterOrders orders = new LetterOrders(town, decisions, printings);
+        PrintRunViews views = new PrintRunViews(town);
         orders.kinds().forEach(application::order);
-        application.read(
-                ListPrintRuns.class,
-                Town.STAFF,
-                (list, request) -> new PrintRunViews(printings).page(list.before(), request));
+        application.read(ListPrintRuns.class, Town.STAFF, (list, request) -> views.page(list.before()));
         if (!town.isOperator()) {
             return;
         }
@@ -44,8 +38,6 @@ public final class LettersPart {
                 Town.OFFICERS,
                 (block, request) ->
                         new Handsets(town).block(decisions.addressee(block.household(), block.parent()), request));
-        PrintRoom room = new PrintRoom(town, decisions, printings);
-        application.write(OpenNotices.class, Town.OFFICERS, room::openNotices);
-        application.read(LettersOf.class, Town.OFFICERS, (query, request) -> room.lettersOf(query.household()));
+        application.read(LettersOf.class, Town.OFFICERS, (query, request) -> views.lettersOf(query.household()));
     }
 }

@@ -1,55 +1,52 @@
 package org.tallystick.examples.municipality.letters;
 
-import java.time.Duration;
-import java.time.Instant;
+import org.tallystick.application.DeviceLog;
 import java.util.List;
-import java.util.Optional;
 import org.tallystick.application.Dossiers.Page;
 import org.tallystick.application.Dossiers.Version;
-import org.tallystick.application.Request;
-import org.tallystick.application.Staff;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Households;
 import org.tallystick.examples.municipality.PrintRun;
-import org.tallystick.examples.municipality.PrintRun.Envelope;
 import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
+import org.tallystick.examples.municipality.beneficiary.Handsets;
+import org.tallystick.examples.municipality.letters.LetterOperations.ParentLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrintRuns;
 import org.tallystick.examples.municipality.letters.LetterOperations.RunView;
-import org.tallystick.examples.municipality.letters.LetterOperations.SeenCode;
 import org.tallystick.model.Hash;
 
-/** Shows print runs to officers and auditors. Thread-safe. */
-record PrintRunViews(Printings printings) {
-    private static final Duration MIN_DELIVERY_TIME = Duration.ofHours(12);
+/** Shows print runs to officers and auditors, and the status of a household's letters to officers. Thread-safe. */
+record PrintRunViews(Town town) {
     private static final int PAGE = 20;
 
-    PrintRuns page(long before, Request request) {
-        Town town = printings.town();
-        Optional<Hash> officer = request.staff().map(Staff::person).filter(person -> town.isOperator());
+    PrintRuns page(long before) {
         Page<PrintRun> page = town.dossiers().newest(PrintRun.class, before, PAGE);
-        return new PrintRuns(
-                page.versions().stream().map(run -> view(run, officer)).toList(), page.next());
+        return new PrintRuns(page.versions().stream().map(this::view).toList(), page.next());
     }
 
-    private RunView view(Version<PrintRun> run, Optional<Hash> officer) {
-        List<SeenCode> seen = run.value().withCodes().stream()
-                .map(envelope -> seenCode(envelope, run.at()))
-                .toList();
-        boolean isPrinter = officer.equals(Optional.of(run.value().printer()));
+    private RunView view(Version<PrintRun> run) {
         return new RunView(
-                run.id(),
                 run.at(),
-                printings.staff(run.value().printer()),
+                Versions.adoptedBy(town, run),
                 run.value().envelopes().size(),
-                seen,
-                printings.notifierOf(run.id()).map(printings::staff),
-                officer.isPresent() && !isPrinter && !seen.isEmpty());
+                run.value().withCodes().size(),
+                run.value().isAtDesk());
     }
 
-    private SeenCode seenCode(Envelope envelope, Instant printed) {
-        Optional<Instant> used = printings.useOf(envelope.letter());
-        return new SeenCode(
-                envelope.household(),
-                used,
-                used.filter(printed.plus(MIN_DELIVERY_TIME)::isAfter).isPresent());
+    List<ParentLetter> lettersOf(Hash household) {
+        return Households.addressees(town.dossiers().get(household, Household.class))
+                .map(addressee -> {
+                    DeviceLog state = new Handsets(town).stateOf(addressee);
+                    return new ParentLetter(
+                            addressee.parent(),
+                            addressee.guardian().name(),
+                            new Printings(town)
+                                    .runOf(addressee.guardian().letter())
+                                    .map(Version::at),
+                            state.activated(),
+                            state.isBlocked());
+                })
+                .toList();
     }
 }

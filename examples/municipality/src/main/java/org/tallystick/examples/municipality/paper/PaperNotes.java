@@ -23,6 +23,7 @@ import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.UnverifiedMailing;
 import org.tallystick.model.AccountId;
 
 /** Describes card and coupon orders for the approver and auditor. Only the town's node can name the beneficiary. */
@@ -55,6 +56,7 @@ final class PaperNotes {
                     call.key().statement().right(),
                     call.daily().units().units()));
         }
+        UnverifiedMailing.warningFor(order).ifPresent(notes::add);
         if (!order.calls(BlockCard.class).isEmpty()) {
             notes.add(Note.of("paper.replacesCard"));
         }

@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.paper;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Operation;
@@ -11,9 +12,7 @@ import org.tallystick.contract.Signed;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.PinCheck;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
-import org.tallystick.contracts.entitlement.RightRecords.Possession;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
-import org.tallystick.examples.municipality.Address;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
@@ -27,19 +26,33 @@ public final class PaperOperations {
     /** The first character of a PIN card code. One key is derived per right, using the scheme name as the purpose. */
     public static final char CARD_KIND = 'P';
 
-    /** How long a card or coupon order can await approval. A key's {@link Possession} must be valid as long. */
+    /** The name of the template for a {@link CouponLetter}. */
+    public static final String COUPON_TEMPLATE = "coupons";
+
+    /** The name of the template for a {@link CardLetter}. */
+    public static final String CARD_TEMPLATE = "card";
+
+    /** The name of the template for a {@link PinLetter}. */
+    public static final String PIN_TEMPLATE = "pin";
+
+    /** The maximum number of coupons in one order. */
+    public static final int MAX_COUPONS = 20;
+
+    /** How long a card or coupon order can await approval. */
     public static final Duration ORDER_LIFETIME = Duration.ofDays(14);
 
     private PaperOperations() {}
 
-    /** Prepares coupons of one value for one entitlement. The server receives proofs of possession, never the codes. */
-    public record IssueCoupons(@MaxItems(20) List<Signed<Possession>> keys, Quantity value)
-            implements Operation.Write<Draft> {}
+    /** Prepares coupons of one value for one entitlement. The print service sends them once a colleague approves. */
+    public record IssueCoupons(AccountId right, int count, Quantity value) implements Operation.Write<Draft> {}
 
     /** A PIN card's balance and daily limit for one entitlement. */
-    public record CardShare(Signed<Possession> key, Quantity value, Quantity daily) {}
+    public record CardShare(AccountId right, Quantity value, Quantity daily) {}
 
-    /** Prepares a PIN card for some of a person's rights. Approval blocks the person's previous card. */
+    /**
+     * Prepares a PIN card for some of a person's rights. Approval blocks the person's previous card. The print service sends the
+     * card and its PIN in two letters.
+     */
     public record IssuePinCard(@MaxItems(8) List<CardShare> shares) implements Operation.Write<Draft> {}
 
     /** Prepares a top-up for one key of a PIN card. */
@@ -51,28 +64,29 @@ public final class PaperOperations {
     /** Prepares an order that reverses a coupon payment. The credit returns to the entitlement, not to the coupon. */
     public record ReverseCoupon(AccountId coupon) implements Operation.Write<Draft> {}
 
-    /** Lists the active PIN cards whose PIN letter has not been printed. For officers. */
-    public record ListPinLetters() implements Operation.Read<List<DuePinLetter>> {}
+    /**
+     * The values of a letter with coupons.
+     *
+     * @param keys the account of each of the letter's codes
+     * @param last the last day on which they pay
+     */
+    public record CouponLetter(
+            String parent, LocalDate date, String title, Quantity value, LocalDate last, List<AccountId> keys) {}
 
     /**
-     * A PIN letter to print.
+     * The values of a letter with a card.
+     *
+     * @param titles those of the card's schemes
+     * @param keys the card's account in each scheme
+     */
+    public record CardLetter(String parent, LocalDate date, String holder, List<String> titles, List<AccountId> keys) {}
+
+    /**
+     * The values of a letter with a PIN.
      *
      * @param order the order that issued the card
-     * @param mayPrint false for the order's preparer, who has seen the code
      */
-    public record DuePinLetter(Hash order, String preparer, Instant at, boolean mayPrint) {}
-
-    /** Reveals a card's PIN once, and never to the card's preparer. The card cannot be used until then. */
-    public record PrintPinLetter(Hash order) implements Operation.Write<PinLetter> {}
-
-    /** The content of a PIN letter. */
-    public record PinLetter(String parent, Address address, String holder, String pin) {
-        /** Omits the PIN and names, which must not be logged. */
-        @Override
-        public String toString() {
-            return "a PIN letter";
-        }
-    }
+    public record PinLetter(String parent, LocalDate date, String holder, Hash order) {}
 
     /**
      * A shop asks the PIN key to sign a card's exact pass. Rejected with {@code WrongPin}, {@code PinLocked} or {@code PinNotSent};
@@ -90,7 +104,7 @@ public final class PaperOperations {
     public enum PaperStanding {
         /** It can pay. */
         WORKS,
-        /** Its PIN letter has not been printed. */
+        /** Its PIN letter has not been sent. */
         AWAITS_PIN,
         /** Too many incorrect PIN attempts. */
         LOCKED,

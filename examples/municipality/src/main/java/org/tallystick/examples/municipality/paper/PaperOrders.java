@@ -1,6 +1,5 @@
 package org.tallystick.examples.municipality.paper;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Step;
+import org.tallystick.application.PrintedCode;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
@@ -20,7 +20,6 @@ import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
 import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
 import org.tallystick.contracts.entitlement.RightRecords.BlockCard;
 import org.tallystick.contracts.entitlement.RightRecords.Card;
-import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.RightRecords.CardState;
 import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
 import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
@@ -30,11 +29,14 @@ import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.RightRecords.TopUp;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
+import org.tallystick.examples.municipality.FamilyNotices;
 import org.tallystick.examples.municipality.Households.Beneficiary;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.paper.PaperOperations.BlockPaper;
+import org.tallystick.examples.municipality.paper.PaperOperations.CardLetter;
 import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
+import org.tallystick.examples.municipality.paper.PaperOperations.CouponLetter;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssuePinCard;
 import org.tallystick.examples.municipality.paper.PaperOperations.ReverseCoupon;
@@ -44,7 +46,7 @@ import org.tallystick.model.Amount;
 
 /**
  * Prepares card and coupon orders, and blocks cards and coupons. The contract enforces the available balance; the checks here
- * only avoid orders that would fail and printouts that would never work.
+ * only avoid orders that would fail.
  */
 final class PaperOrders {
     private final Town town;
@@ -57,8 +59,8 @@ final class PaperOrders {
     PaperOrders(Town town) {
         this.town = town;
         this.register = new PaperRegister(town);
-        coupons = kind("issue-coupons", town);
-        cards = kind("issue-card", town);
+        coupons = new FamilyNotices(town).addTo(kind("issue-coupons", town));
+        cards = new FamilyNotices(town).addTo(kind("issue-card", town).onEnded(new PinService(town)::sendLetter));
         topUps = kind("top-up-card", town);
         reversals = kind("reverse-coupon", town);
     }
@@ -72,45 +74,72 @@ final class PaperOrders {
     }
 
     Draft issueCoupons(IssueCoupons operation, WriteRequest request) {
-        Operation.require(!operation.keys().isEmpty(), "NothingToDo");
-        requireFresh(operation.keys(), Medium.COUPON);
-        AccountId right = operation.keys().get(0).statement().right();
-        Operation.require(
-                operation.keys().stream()
-                        .allMatch(key -> key.statement().right().equals(right)),
-                "BadPaperKey");
-        requireFree(right, centsOf(right, operation.value()) * operation.keys().size(), 0);
-        List<Call<?>> calls = new ArrayList<>();
-        operation.keys().forEach(key -> calls.add(new IssueCoupon(key, operation.value())));
-        return request.prepare(coupons, new Step(calls));
+        Operation.require(operation.count() > 0, "NothingToDo");
+        Operation.require(operation.count() <= PaperOperations.MAX_COUPONS, "TooLarge");
+        AccountId right = operation.right();
+        requireFree(right, centsOf(right, operation.value()) * operation.count(), 0);
+        PaperLetters letters = new PaperLetters(town, beneficiaryOf(right));
+        List<PrintedCode> codes = Stream.generate(() -> PrintedCode.random(PaperOperations.COUPON_KIND))
+                .limit(operation.count())
+                .toList();
+        List<Signed<Possession>> keys = codes.stream()
+                .map(code -> letters.possession(code.key(""), right, Medium.COUPON))
+                .toList();
+        SchemeView scheme = register.schemeOf(right);
+        CouponLetter values = new CouponLetter(
+                letters.parentName(),
+                town.today(),
+                scheme.offer().title(),
+                operation.value(),
+                scheme.last(),
+                keys.stream().map(Signed::signer).toList());
+        List<Call<?>> calls = keys.stream()
+                .<Call<?>>map(key -> new IssueCoupon(key, operation.value()))
+                .toList();
+        return request.prepare(
+                coupons, letters.issue(calls, List.of(right), PaperOperations.COUPON_TEMPLATE, values, codes, request));
+    }
+
+    private Beneficiary beneficiaryOf(AccountId right) {
+        return town.households().byRight(right).orElseThrow(() -> Operation.rejection("NoRight"));
     }
 
     Draft issueCard(IssuePinCard operation, WriteRequest request) {
         Operation.require(!operation.shares().isEmpty(), "NothingToDo");
-        requireFresh(operation.shares().stream().map(CardShare::key).toList(), Medium.CARD);
-        List<AccountId> rights = operation.shares().stream()
-                .map(share -> share.key().statement().right())
-                .toList();
-        Beneficiary whose = town.households().byRight(rights.get(0)).orElseThrow(() -> Operation.rejection("NoRight"));
+        List<AccountId> rights =
+                operation.shares().stream().map(CardShare::right).toList();
+        Beneficiary whose = beneficiaryOf(rights.get(0));
         Operation.require(
                 whose.member().rights().containsAll(rights)
                         && Set.copyOf(rights).size() == rights.size(),
-                "BadPaperKey");
+                "NoRight");
         requireNoCardAwaited(whose.member().rights());
         Map<AccountId, Card> earlier = register.workingPinCards(whose.member().rights());
         List<Call<?>> calls = new ArrayList<>();
         earlier.keySet().forEach(card -> calls.add(new BlockCard(card)));
+        PaperLetters letters = new PaperLetters(town, whose);
+        PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
+        List<AccountId> keys = new ArrayList<>();
         for (CardShare share : operation.shares()) {
-            AccountId right = share.key().statement().right();
+            AccountId right = share.right();
             long freed = earlier.values().stream()
                     .filter(card -> card.right().equals(right))
                     .mapToLong(card -> card.holds().units())
                     .sum();
             centsOf(right, share.daily());
             requireFree(right, centsOf(right, share.value()), freed);
-            calls.add(new IssueCard(share.key(), share.value(), share.daily(), new PinService(town).account()));
+            Signed<Possession> key =
+                    letters.possession(code.key(town.right(right).scheme().name()), right, Medium.CARD);
+            keys.add(key.signer());
+            calls.add(new IssueCard(key, share.value(), share.daily(), new PinService(town).account()));
         }
-        return request.prepare(cards, new Step(calls));
+        List<String> titles = rights.stream()
+                .map(right -> register.schemeOf(right).offer().title())
+                .toList();
+        CardLetter values = new CardLetter(
+                letters.parentName(), town.today(), whose.member().name(), titles, keys);
+        return request.prepare(
+                cards, letters.issue(calls, rights, PaperOperations.CARD_TEMPLATE, values, List.of(code), request));
     }
 
     /**
@@ -160,17 +189,6 @@ final class PaperOrders {
         request.callEach(keys.stream().map(BlockCard::new).toList());
     }
 
-    private void requireFresh(List<Signed<Possession>> keys, Medium medium) {
-        Instant lastRun = town.kit().now().plus(PaperOperations.ORDER_LIFETIME);
-        boolean areFresh = keys.stream()
-                .allMatch(key -> key.statement().medium() == medium
-                        && key.statement().validUntil().isAfter(lastRun)
-                        && town.kit().isSigned(key, IssueCoupon.class)
-                        && town.kit().query(new CardOf(key.signer())).isEmpty());
-        Operation.require(
-                areFresh && keys.stream().map(Signed::signer).distinct().count() == keys.size(), "BadPaperKey");
-    }
-
     /** Checks that a point of sale could charge the amount to the entitlement, and returns it in cents. */
     private long centsOf(AccountId id, Quantity amount) {
         Right right = town.right(id);
@@ -189,7 +207,7 @@ final class PaperOrders {
 
     /** Amounts awaiting approval count as reserved. */
     private void requireFree(AccountId right, long cents, long freed) {
-        Beneficiary whose = town.households().byRight(right).orElseThrow(() -> Operation.rejection("NoRight"));
+        Beneficiary whose = beneficiaryOf(right);
         Operation.require(!town.households().isBeingErased(whose.household()), "BeingErased");
         long free = town.right(right).free().units() + freed;
         Operation.require(cents <= free, "NotThatMuchFree");

@@ -7,10 +7,8 @@ import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssuePinCard;
 import org.tallystick.examples.municipality.paper.PaperOperations.ListPaper;
-import org.tallystick.examples.municipality.paper.PaperOperations.ListPinLetters;
 import org.tallystick.examples.municipality.paper.PaperOperations.MyPaper;
 import org.tallystick.examples.municipality.paper.PaperOperations.OwnPaper;
-import org.tallystick.examples.municipality.paper.PaperOperations.PrintPinLetter;
 import org.tallystick.examples.municipality.paper.PaperOperations.ReverseCoupon;
 import org.tallystick.examples.municipality.paper.PaperOperations.TopUpCard;
 import org.tallystick.examples.municipality.paper.PaperOperations.TracePaper;
@@ -45,8 +43,6 @@ public final class PaperPart {
                         .map(member -> new OwnPaper(member.name(), register.ofRights(member.rights(), false)))
                         .filter(own -> !own.paper().isEmpty())
                         .toList());
-        application.read(ListPinLetters.class, Town.OFFICERS, (query, request) -> pins.due(request));
-        application.write(PrintPinLetter.class, Town.OFFICERS, pins::print);
         application.write(CheckPin.class, town.shops().rateLimitPerKey(MAX_PIN_ATTEMPTS_PER_MINUTE), pins::check);
     }
 }

@@ -3,14 +3,13 @@ package org.tallystick.examples.municipality.paper;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.tallystick.application.Clerk;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Content;
-import org.tallystick.application.Orders.Summary;
-import org.tallystick.application.Request;
+import org.tallystick.application.PostalLetter;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.codec.AccountCodec;
@@ -27,14 +26,10 @@ import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
 import org.tallystick.contracts.entitlement.RightRecords.Pin;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
-import org.tallystick.examples.municipality.Household;
-import org.tallystick.examples.municipality.Household.Guardian;
-import org.tallystick.examples.municipality.Households.Beneficiary;
+import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
-import org.tallystick.examples.municipality.paper.PaperOperations.DuePinLetter;
 import org.tallystick.examples.municipality.paper.PaperOperations.PinLetter;
-import org.tallystick.examples.municipality.paper.PaperOperations.PrintPinLetter;
 import org.tallystick.examples.municipality.paper.Pins.PinId;
 import org.tallystick.examples.municipality.paper.Pins.SendPin;
 import org.tallystick.examples.municipality.paper.Pins.TriesOf;
@@ -57,58 +52,27 @@ record PinService(Town town) {
         return AccountCodec.idOf(town.pinKey().publicKey());
     }
 
-    List<DuePinLetter> due(Request request) {
-        String sql = """
-                select distinct order_ from ledger_entitlement_cards c where pin_key = ? and state = 'ACTIVE'
-                and not exists (select 1 from ledger_pins_tries t where t.town = ? and t.order_ = c.order_)""";
-        return town
-                .kit()
-                .lists()
-                .select(
-                        sql,
-                        row -> Hash.fromHex(row.getString(1)),
-                        account(),
-                        town.id().name())
-                .stream()
-                .flatMap(order -> town.kit().orders().find(order).stream())
-                .map(Content::summary)
-                .map(order -> new DuePinLetter(
-                        order.order(),
-                        order.preparer().orElseThrow().staff().name(),
-                        order.approver().orElseThrow().at(),
-                        !isPreparer(order, request)))
-                .sorted(Comparator.comparing(DuePinLetter::at))
-                .toList();
-    }
-
-    PinLetter print(PrintPinLetter operation, WriteRequest request) {
-        Content order = town.kit().orders().find(operation.order()).orElseThrow(() -> Operation.rejection("NotFound"));
-        Card card = order.executedCalls(IssueCard.class).stream()
+    /** Sends the PIN of the card that an order has issued, unless the card is already blocked. Idempotent. */
+    void sendLetter(Content order, Clerk clerk) {
+        Hash id = order.summary().order();
+        order.executedCalls(IssueCard.class).stream()
                 .flatMap(call -> town.kit().query(new CardOf(call.key().signer())).stream())
                 .filter(Card::isActive)
                 .findFirst()
-                .orElseThrow(() -> Operation.rejection("NoWorkingCard"));
-        Operation.require(!isPreparer(order.summary(), request), "SawTheCode");
-        Beneficiary whose = town.households().byRight(card.right()).orElseThrow(() -> Operation.rejection("NoRight"));
-        Household household = whose.household().value();
-        Guardian parent =
-                household.guardian(household.parentsOf(whose.member()).get(0)).orElseThrow();
-        PinLetter letter = new PinLetter(
-                parent.name(),
-                parent.address().orElse(household.address()),
-                whose.member().name(),
-                pinOf(operation.order()));
-        request.call(new SendPin(new PinId(town.id().name(), operation.order())));
-        return letter;
-    }
-
-    /** Compares by person, so a second browser cannot bypass the check. */
-    private static boolean isPreparer(Summary order, Request request) {
-        return order.preparer()
-                .orElseThrow()
-                .staff()
-                .person()
-                .equals(request.staff().orElseThrow().person());
+                .flatMap(card -> town.households().byRight(card.right()))
+                .ifPresent(whose -> {
+                    PinId pin = new PinId(town.id().name(), id);
+                    if (town.kit().query(new TriesOf(pin)).isEmpty()) {
+                        clerk.call(new SendPin(pin));
+                    }
+                    Addressee addressee = PaperLetters.addresseeOf(whose);
+                    String parent = addressee.guardian().name();
+                    PostalLetter letter = PostalLetter.of(
+                            PaperOperations.PIN_TEMPLATE,
+                            addressee.address().linesFor(parent),
+                            new PinLetter(parent, town.today(), whose.member().name(), id));
+                    town.kit().printService().send(clerk, "pin " + id.toHex(), List.of(letter.withCode(pinOf(id))));
+                });
     }
 
     /** Correct and wrong attempts follow the same path until the ledger has counted them. */

@@ -16,6 +16,7 @@ import org.tallystick.application.WriteRequest;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.FamilyNotices;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
@@ -36,11 +37,14 @@ final class PayeeAccounts {
     private static final int MAX_PAYOUTS = 100;
 
     private final Town town;
-    private final OrderKind changing =
-            Town.orderKind("change-family-account").notes(this::notes).onEnded(Versions::discardUnadopted);
+    private final OrderKind changing;
 
     PayeeAccounts(Town town) {
         this.town = town;
+        this.changing = new FamilyNotices(town)
+                .addTo(Town.orderKind("change-family-account")
+                        .notes(this::notes)
+                        .onEnded(Versions::discardUnadopted));
     }
 
     OrderKind kind() {

@@ -28,6 +28,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Cancel;
 import org.tallystick.contracts.entitlement.PaymentRecords.ClaimOf;
 import org.tallystick.contracts.entitlement.PaymentRecords.EnterBill;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.examples.municipality.FamilyNotices;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households.Beneficiary;
 import org.tallystick.examples.municipality.Offer.Form;
@@ -51,12 +52,13 @@ final class ClaimOrders {
     private final Claims claims;
     private final OrderKind approving =
             Town.orderKind("approve-claims").notes(this::notes).onEnded(this::closeOf);
-    private final OrderKind entering =
-            Town.orderKind("enter-bill").notes(this::notes).onEnded(this::closeOf);
+    private final OrderKind entering;
 
     ClaimOrders(Town town, Claims claims) {
         this.town = town;
         this.claims = claims;
+        this.entering = new FamilyNotices(town)
+                .addTo(Town.orderKind("enter-bill").notes(this::notes).onEnded(this::closeOf));
     }
 
     List<OrderKind> kinds() {

@@ -26,6 +26,7 @@ import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.requests.Complaint.ComplaintFinding;
 import org.tallystick.examples.municipality.requests.Complaint.Topic;
 import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
@@ -55,7 +56,7 @@ public record Complaints(Town town) {
     public void openForLetter(Addressee addressee, Clerk clerk) {
         AccountId letter = addressee.guardian().letter();
         Complaint complaint = new Complaint(
-                Topic.LETTER, addressee.household().id(), Optional.empty(), Optional.empty(), printersOf(addressee));
+                Topic.LETTER, addressee.household().id(), Optional.empty(), Optional.empty(), issuersOf(addressee));
         open(idOf(letter, Optional.empty()), complaint, Optional.of(addressee.parent()), "", clerk);
     }
 
@@ -95,7 +96,7 @@ public record Complaints(Town town) {
         if (isPaper && card.isActive()) {
             request.call(new BlockCard(account));
         }
-        List<Hash> involved = isPaper ? signersOf(card.order()) : printersOf(addressee);
+        List<Hash> involved = isPaper ? signersOf(card.order()) : issuersOf(addressee);
         open(
                 idOf(account, operation.payment()),
                 new Complaint(operation.topic(), household, operation.card(), operation.payment(), involved),
@@ -137,11 +138,13 @@ public record Complaints(Town town) {
         return own < (parent.isPresent() ? MAX_PER_PARENT : MAX_AT_DESK);
     }
 
-    private List<Hash> printersOf(Addressee addressee) {
+    /** The officers who issued the parent's code. */
+    private List<Hash> issuersOf(Addressee addressee) {
         return new Printings(town)
-                .seenBy(addressee.guardian().letter()).stream()
-                        .map(Staff::person)
-                        .toList();
+                .runOf(addressee.guardian().letter())
+                .flatMap(run -> Versions.adoptedBy(town, run))
+                .map(order -> signersOf(order.order()))
+                .orElse(List.of());
     }
 
     private List<Hash> signersOf(Hash order) {

@@ -250,7 +250,6 @@ public final class BenefitsDemoData {
                 .findFirst();
     }
 
-    /** If a visitor printed the letter, only that visitor knows its code. */
     private boolean isUnused(PrintedCode code) {
         try {
             CodeStanding standing = town.client(LetterKeys.signInKey(code)).call(new LetterStanding());

@@ -75,7 +75,8 @@ public final class FakePrintService {
         return new PublicKey(SignatureScheme.ED25519, Bytes.fromHex(keys.senderKey()));
     }
 
-    private static String pem(String type, Key key) {
+    /** Encodes a key in PEM; the type is {@code PUBLIC} or {@code PRIVATE}. */
+    public static String pem(String type, Key key) {
         return "-----BEGIN " + type + " KEY-----\n" + Base64.getMimeEncoder().encodeToString(key.getEncoded())
                 + "\n-----END " + type + " KEY-----\n";
     }
@@ -142,6 +143,15 @@ public final class FakePrintService {
                 .sorted(Comparator.comparing(LetterBatch::createdAt))
                 .flatMap(batch -> batch.letters().stream())
                 .toList();
+    }
+
+    /** Returns the file that contains a letter from {@link #lettersFrom}. */
+    public synchronized Path fileOf(PostalLetter letter) {
+        return opened.entrySet().stream()
+                .filter(entry -> entry.getValue().letters().contains(letter))
+                .findFirst()
+                .orElseThrow()
+                .getKey();
     }
 
     private LetterBatch open(Path file, PublicKey sender) {

@@ -4,9 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.PostalLetter;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.Secrets;
 import org.tallystick.codec.AccountCodec;
@@ -16,9 +17,6 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
 import org.tallystick.contracts.entitlement.PaymentRecords.PinCheck;
-import org.tallystick.contracts.entitlement.RightRecords.Medium;
-import org.tallystick.contracts.entitlement.RightRecords.Possession;
-import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
@@ -29,7 +27,7 @@ import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
 import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssuePinCard;
-import org.tallystick.examples.municipality.paper.PaperOperations.PrintPinLetter;
+import org.tallystick.examples.municipality.paper.PaperOperations.ListPaper;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -52,46 +50,49 @@ public final class PaperDesk {
 
     private PaperDesk() {}
 
-    /** Has two officers issue coupons of equal value. Returns their codes. */
+    /** Has two officers issue coupons of equal value. Returns their codes, from the family's letter. */
     public static List<PrintedCode> coupons(DemoTown town, AccountId right, int count, Quantity value) {
-        List<PrintedCode> codes = couponCodes(count);
-        town.carryOut(couponsOf(town, right, codes, value));
-        return codes;
+        return couponsOf(
+                town,
+                right,
+                town.carryOut(new IssueCoupons(right, count, value)).draftOrder());
     }
 
-    /** Generates codes that have not been issued as coupons yet. */
-    public static List<PrintedCode> couponCodes(int count) {
-        return Stream.generate(() -> PrintedCode.random(PaperOperations.COUPON_KIND))
-                .limit(count)
+    /** Waits for the letter of an order that has issued coupons, and returns their codes. */
+    public static List<PrintedCode> couponsOf(DemoTown town, AccountId right, Hash order) {
+        return letterOf(town, PaperOperations.COUPON_TEMPLATE, right, order).codes().stream()
+                .map(code -> PrintedCode.parse(code).orElseThrow())
                 .toList();
     }
 
-    /** Builds the request that the preparer's browser sends for these codes. */
-    public static IssueCoupons couponsOf(DemoTown town, AccountId right, List<PrintedCode> codes, Quantity value) {
-        return new IssueCoupons(
-                codes.stream()
-                        .map(code -> possession(town, code.key(""), right, Medium.COUPON))
-                        .toList(),
-                value);
-    }
-
-    /** Two officers issue a card for one right, and the second prints its PIN letter. */
+    /** Two officers issue a card for one right. */
     public static PinCard card(DemoTown town, AccountId right, Quantity value, Quantity daily) {
-        PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
-        return card(town, code, List.of(share(town, code, right, value, daily)));
+        return card(town, List.of(new CardShare(right, value, daily)));
     }
 
-    /** Issues one card for several of a person's rights. */
-    public static PinCard card(DemoTown town, PrintedCode code, List<CardShare> shares) {
+    /** Issues one card for several of a person's rights, and waits for the card and its PIN. */
+    public static PinCard card(DemoTown town, List<CardShare> shares) {
         Hash order = town.carryOut(new IssuePinCard(shares)).draftOrder();
-        return new PinCard(
-                code, order, town.officer(1).call(new PrintPinLetter(order)).pin());
+        PostalLetter card =
+                letterOf(town, PaperOperations.CARD_TEMPLATE, shares.get(0).right(), order);
+        PostalLetter pin = town.printService()
+                .await(
+                        DemoTown.TOWN,
+                        PaperOperations.PIN_TEMPLATE,
+                        letter -> letter.json().contains(order.toHex()));
+        return new PinCard(card.code(), order, pin.codes().get(0));
     }
 
-    /** Builds the data that the preparer's browser sends for one right on a card. */
-    public static CardShare share(DemoTown town, PrintedCode code, AccountId right, Quantity value, Quantity daily) {
-        Scheme scheme = town.query(new RightOf(right)).orElseThrow().scheme();
-        return new CardShare(possession(town, code.key(scheme.name()), right, Medium.CARD), value, daily);
+    private static PostalLetter letterOf(DemoTown town, String template, AccountId right, Hash order) {
+        String key = town.officer(0).call(new ListPaper(List.of(right))).stream()
+                .filter(paper -> paper.order().map(Summary::order).equals(Optional.of(order)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the order has issued no paper"))
+                .card()
+                .hash()
+                .toHex();
+        return town.printService()
+                .await(DemoTown.TOWN, template, letter -> letter.json().contains(key));
     }
 
     /** The sale that a shop books for a coupon. */
@@ -119,11 +120,6 @@ public final class PaperDesk {
         long number = Secrets.random().word(0) & Long.MAX_VALUE;
         Instant end = town.now().plus(PASS_LIFETIME);
         return sign(town, new Pass(Mode.EXACT, Optional.of(shop), trade.product(), amount, number, end), card);
-    }
-
-    private static Signed<Possession> possession(DemoTown town, Signer key, AccountId right, Medium medium) {
-        Instant end = town.now().plus(PaperOperations.ORDER_LIFETIME).plus(Duration.ofDays(1));
-        return sign(town, new Possession(right, medium, -1, end), key);
     }
 
     private static <S extends Statement> Signed<S> sign(DemoTown town, S statement, Signer key) {

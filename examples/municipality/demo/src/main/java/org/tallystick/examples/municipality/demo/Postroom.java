@@ -2,89 +2,93 @@ package org.tallystick.examples.municipality.demo;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.application.Operation;
+import org.tallystick.application.PostalLetter;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
-import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
-import org.tallystick.examples.municipality.letters.LetterOperations.DueLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.DueLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.FindDueLetters;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
-import org.tallystick.examples.municipality.letters.LetterOperations.OpenNotices;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** HTTP client that simulates the officer's letter screens. The first officer prints; the second approves and sends notices. */
+/** HTTP client that simulates the officer's letter screens, and takes the codes from the {@link FakePrintService}. */
 public final class Postroom {
     private Postroom() {}
 
-    /** Returns a letter's code. It is derived from a demo key, so that startup is repeatable. */
+    /** Waits for a letter with a code, and returns the code. */
     public static PrintedCode codeOf(DemoTown town, AccountId letter) {
-        return PrintedCode.of(
-                LetterKeys.KIND,
-                Sha256.hash(town.key("letters").sign(letter.hash().toArray())));
+        String id = letter.hash().toHex();
+        return town.printService()
+                .await(
+                        DemoTown.TOWN,
+                        LetterKeys.TEMPLATE,
+                        sent -> !sent.codes().isEmpty() && sent.json().contains(id))
+                .code();
     }
 
-    /** Returns the request to print a parent's letter with that code. */
-    public static LetterWish printRequest(DemoTown town, DueLetter due) {
-        return new LetterWish(due.household(), due.parent(), LetterKeys.accountOf(codeOf(town, due.letter())));
+    /** Waits for at least {@code count} letters with a code, and returns all codes by the id of their letter. */
+    public static Map<AccountId, PrintedCode> codes(DemoTown town, int count) {
+        return town
+                .printService()
+                .await(
+                        DemoTown.TOWN,
+                        LetterKeys.TEMPLATE,
+                        count,
+                        sent -> !sent.codes().isEmpty())
+                .stream()
+                .collect(Collectors.toMap(
+                        sent -> sent.values(DecisionLetter.class).letter(), PostalLetter::code));
     }
 
-    /** The operation that prints the letters of a household. */
-    public static PrepareLetters lettersOf(DemoTown town, Hash id, Household household) {
-        return new PrepareLetters(Stream.of(Parent.values())
-                .flatMap(parent ->
-                        household
-                                .guardian(parent)
-                                .map(guardian -> new DueLetter(id, parent, guardian.letter()))
-                                .stream())
-                .map(due -> printRequest(town, due))
-                .toList());
+    /** The operation that sends the letters of a household. */
+    public static PrepareLetters lettersOf(Hash id, Household household) {
+        List<LetterWish> parents = Stream.of(Parent.values())
+                .limit(household.parents().size())
+                .map(parent -> new LetterWish(id, parent))
+                .toList();
+        return new PrepareLetters(parents, LetterLanguage.NL);
     }
 
-    /** Prints the letters of a household. */
+    /** Sends the letters of a household. */
     public static List<DecisionLetter> print(DemoTown town, Hash id) {
-        return send(town, lettersOf(town, id, FamiliesDesk.household(town, id)));
+        return town.carryOut(lettersOf(id, FamiliesDesk.household(town, id))).letters();
     }
 
-    /** Prints all letters that are due. */
+    /** Sends all letters that are due. */
     public static List<DecisionLetter> printDue(DemoTown town) {
         List<DecisionLetter> letters = new ArrayList<>();
         Optional<Long> after = Optional.of(0L);
         while (after.isPresent()) {
             DueLetters due = town.officer(0).call(new FindDueLetters(after.get()));
-            if (!due.letters().isEmpty()) {
-                letters.addAll(send(
-                        town,
-                        new PrepareLetters(due.letters().stream()
-                                .map(one -> printRequest(town, one))
-                                .toList())));
+            List<LetterWish> parents = due.letters().stream()
+                    .map(letter -> new LetterWish(letter.household(), letter.parent()))
+                    .toList();
+            if (!parents.isEmpty()) {
+                letters.addAll(town.carryOut(new PrepareLetters(parents, LetterLanguage.NL))
+                        .letters());
             }
             after = due.next();
         }
         return letters;
     }
 
-    /** Blocks a parent's phone, and prints a new letter. Returns its code. */
+    /** Blocks a parent's phone, and sends a new letter. Returns its code. */
     public static PrintedCode replace(DemoTown town, Hash household, Parent parent) {
         town.officer(0).call(new BlockLetter(household, parent));
-        PrintedCode code = PrintedCode.random(LetterKeys.KIND);
-        send(town, new ReplaceLetter(household, parent, LetterKeys.accountOf(code)));
-        return code;
-    }
-
-    private static List<DecisionLetter> send(DemoTown town, Operation.Write<PreparedLetters> operation) {
-        PreparedLetters prepared = town.carryOut(operation);
-        prepared.runs().forEach(run -> town.officer(1).call(new OpenNotices(run)));
-        return prepared.letters();
+        PreparedLetters prepared =
+                town.carryOut(new ReplaceLetter(household, parent, LetterLanguage.NL, /* isAtDesk= */ false));
+        return codeOf(town, prepared.letters().get(0).letter());
     }
 }

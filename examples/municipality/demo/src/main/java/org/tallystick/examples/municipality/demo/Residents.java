@@ -15,8 +15,13 @@ import org.tallystick.model.Hash;
 
 /** Creates synthetic households for tests, and activates their phones. */
 public final class Residents {
-    /** A household with one parent and one child, and the code of the parent's letter. */
-    public record Resident(Hash id, Household household, PrintedCode letter) {
+    /** A household with one parent and one child. */
+    public record Resident(DemoTown town, Hash id, Household household) {
+        /** Waits for the first parent's letter, and returns its code. */
+        public PrintedCode letter() {
+            return Postroom.codeOf(town, household.parents().get(0).letter());
+        }
+
         /** The child's right in a scheme. */
         public AccountId right(Scheme scheme) {
             return household.members().get(0).rightIn(scheme);
@@ -32,7 +37,8 @@ public final class Residents {
     public static Resident household(DemoTown town, Scheme... schemes) {
         Resident resident = unprinted(town, schemes);
         if (!resident.household().rights().isEmpty()) {
-            town.carryOut(Postroom.lettersOf(town, resident.id(), resident.household()));
+            town.carryOut(Postroom.lettersOf(resident.id(), resident.household()));
+            resident.letter(); // a test may advance the clock, and a letter expires in the outbox
         }
         return resident;
     }
@@ -50,11 +56,9 @@ public final class Residents {
         return resident(town, id);
     }
 
-    /** Loads an existing household, with the code that {@link Postroom} prints on its first parent's letter. */
+    /** Loads an existing household. */
     public static Resident resident(DemoTown town, Hash id) {
-        Household household = FamiliesDesk.household(town, id);
-        return new Resident(
-                id, household, Postroom.codeOf(town, household.parents().get(0).letter()));
+        return new Resident(town, id, FamiliesDesk.household(town, id));
     }
 
     /** Activates the parent's phone if necessary, and returns its key for the child's right in a scheme. */

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.Staff;
@@ -65,9 +66,7 @@ import org.tallystick.examples.municipality.letters.LetterOperations.AnnouncedRi
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.FindDueLetters;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.ListPrintRuns;
-import org.tallystick.examples.municipality.letters.LetterOperations.OpenNotices;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.RunView;
@@ -104,27 +103,20 @@ class BeneficiaryIT {
     void aCodeWorksOnlyOnceAColleagueHasApprovedAndALetterGetsOneCode() {
         Resident family = Residents.unprinted(town, scheme);
         LetterOf onLedger = new LetterOf(family.right(scheme), Parent.FIRST);
-        PrintedCode lost = PrintedCode.random(LetterKeys.KIND);
-        PrepareLetters withLost =
-                new PrepareLetters(List.of(new LetterWish(family.id(), Parent.FIRST, LetterKeys.accountOf(lost))));
-        Hash overtaken = town.officer(0).submit(town.officer(0).call(withLost).order());
-        PreparedLetters prepared = town.officer(0).call(Postroom.lettersOf(town, family.id(), family.household()));
+        PrepareLetters letters = Postroom.lettersOf(family.id(), family.household());
+        Hash overtaken = town.officer(0).submit(town.officer(0).call(letters).order());
+        PreparedLetters prepared = town.officer(0).call(letters);
         Hash order = town.officer(0).submit(prepared.order());
-        rejected("UnknownCode", () -> Phone.activate(town, family.letter()));
         assertThat(town.query(onLedger)).isEmpty();
         town.officer(1).approve(order);
         assertThat(town.officer(1).approve(overtaken).failed()).isEqualTo(2);
-        rejected("UnknownCode", () -> Phone.activate(town, lost));
 
         DecisionLetter letter = prepared.letters().get(0);
         assertThat(letter.hasCode()).isTrue();
         assertThat(letter.lastDayToObject()).isEqualTo(letter.date().plusWeeks(6));
         assertThat(letter.rights()).extracting(AnnouncedRight::granted).containsExactly(Quantity.cents(30_000));
-        OpenNotices notices = new OpenNotices(prepared.runs().get(0));
-        rejected("OwnNotices", () -> town.officer(0).call(notices));
-        assertThat(town.officer(1).call(notices).get(0).hasCode()).isFalse();
 
-        assertThat(town.carryOut(withLost).letters().get(0).hasCode()).isFalse();
+        assertThat(town.carryOut(letters).letters().get(0).hasCode()).isFalse();
         assertThat(town.query(onLedger).map(Letter::key)).contains(LetterKeys.accountOf(family.letter()));
     }
 
@@ -133,7 +125,7 @@ class BeneficiaryIT {
         Resident family = Residents.unprinted(town, scheme);
         Hash order = town.officer(0)
                 .submit(town.officer(0)
-                        .call(Postroom.lettersOf(town, family.id(), family.household()))
+                        .call(Postroom.lettersOf(family.id(), family.household()))
                         .order());
         town.carryOut(new ChangeFamilyAccount(family.id(), "J. Jansen", "NL02ABNA0123456789"));
         assertThat(town.officer(1).approve(order).failed()).isOne();
@@ -145,7 +137,7 @@ class BeneficiaryIT {
     }
 
     @Test
-    void aPrinterWhoUsesALetterIsSeenByFamilyAndAuditor() {
+    void aThiefWhoUsesALetterIsSeenByFamilyAndAuditor() {
         Resident family = Residents.household(town, scheme);
         PrintedCode code = family.letter();
         Phone thief = Phone.activate(town, code, newRecoveryCode());
@@ -169,10 +161,12 @@ class BeneficiaryIT {
                         .findFirst();
         DemoWait.await("the complaint at the auditor's", () -> audited.get().isPresent());
         ComplaintView complaint = audited.get().orElseThrow();
-        assertThat(complaint.involved()).extracting(Staff::name).containsExactly(DemoTown.OFFICERS.get(0));
+        assertThat(complaint.involved()).extracting(Staff::name).isEqualTo(DemoTown.OFFICERS.subList(0, 2));
         RunView run = town.auditor().call(new ListPrintRuns(0)).runs().get(0);
-        assertThat(run.printer().name()).isEqualTo(DemoTown.OFFICERS.get(0));
-        assertThat(run.seen()).singleElement().matches(seen -> seen.household().equals(family.id()) && seen.isEarly());
+        assertThat(run.order()
+                        .flatMap(Summary::preparer)
+                        .map(signed -> signed.staff().name()))
+                .contains(DemoTown.OFFICERS.get(0));
     }
 
     @Test

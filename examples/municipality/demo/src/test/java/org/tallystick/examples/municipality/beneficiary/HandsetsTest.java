@@ -28,6 +28,7 @@ import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.till.CheckoutOperations.VoidPass;
@@ -93,8 +94,8 @@ class HandsetsTest {
 
         town.loseSecrets();
 
-        LetterWish wish = new LetterWish(family.id(), Parent.FIRST, town.account("new code"));
-        town.rejects("NoLetters", new PrepareLetters(List.of(wish)));
+        LetterWish wish = new LetterWish(family.id(), Parent.FIRST);
+        town.rejects("NoLetters", new PrepareLetters(List.of(wish), LetterLanguage.NL));
         assertRejected("BlockedLetter", () -> town.call(code, theft));
     }
 }

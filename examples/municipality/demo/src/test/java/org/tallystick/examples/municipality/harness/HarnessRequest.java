@@ -19,8 +19,12 @@ import org.tallystick.application.SignedInResident;
 import org.tallystick.application.Staff;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.Statement;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
 import org.tallystick.examples.municipality.harness.HarnessDossiers.Filed;
 import org.tallystick.model.AccountId;
 
@@ -39,7 +43,15 @@ record HarnessRequest(HarnessKit kit, Map<Class<?>, Kind<?>> kinds, AccountId ca
 
     @Override
     public Draft prepare(OrderKind kind, List<Step> steps) {
-        return kit.orders().prepare(caller, kind, steps);
+        return kit.orders()
+                .prepare(
+                        caller,
+                        kind,
+                        steps.stream()
+                                .map(step -> new Step(step.calls().stream()
+                                        .<Call<?>>map(this::withHarnessKey)
+                                        .toList()))
+                                .toList());
     }
 
     @Override
@@ -57,14 +69,24 @@ record HarnessRequest(HarnessKit kit, Map<Class<?>, Kind<?>> kinds, AccountId ca
         }
     }
 
-    /** The service signs with a letter's real key, but the harness knows only its own keys. The account is unchanged. */
+    /** The service signs with a code's real key, but the harness knows only its own keys. The account is unchanged. */
     private Call<?> withHarnessKey(Call<?> call) {
         if (call instanceof Relay relay && relay.instruction().statement().deed() instanceof Activate) {
             return new Relay(kit.chain()
                     .harness()
                     .sign(relay.instruction().signer(), relay.instruction().statement()));
         }
+        if (call instanceof IssueCoupon coupon) {
+            return new IssueCoupon(signedAgain(coupon.key()), coupon.value());
+        }
+        if (call instanceof IssueCard card) {
+            return new IssueCard(signedAgain(card.key()), card.value(), card.daily(), card.pinKey());
+        }
         return call;
+    }
+
+    private <S extends Statement> Signed<S> signedAgain(Signed<S> signed) {
+        return kit.chain().harness().sign(signed.signer(), signed.statement());
     }
 
     @Override

@@ -20,4 +20,7 @@ class InsiderIT {
 
     @Nested
     class CityPass extends CityPassCases {}
+
+    @Nested
+    class Letters extends LetterCases {}
 }

@@ -20,7 +20,6 @@ import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.PrintedCode;
-import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
@@ -42,15 +41,11 @@ import org.tallystick.examples.municipality.paper.PaperOperations.BlockPaper;
 import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
 import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
-import org.tallystick.examples.municipality.paper.PaperOperations.IssuePinCard;
 import org.tallystick.examples.municipality.paper.PaperOperations.ListPaper;
-import org.tallystick.examples.municipality.paper.PaperOperations.ListPinLetters;
 import org.tallystick.examples.municipality.paper.PaperOperations.MyPaper;
 import org.tallystick.examples.municipality.paper.PaperOperations.PaperSale;
 import org.tallystick.examples.municipality.paper.PaperOperations.PaperStanding;
 import org.tallystick.examples.municipality.paper.PaperOperations.PaperView;
-import org.tallystick.examples.municipality.paper.PaperOperations.PinLetter;
-import org.tallystick.examples.municipality.paper.PaperOperations.PrintPinLetter;
 import org.tallystick.examples.municipality.paper.PaperOperations.ReverseCoupon;
 import org.tallystick.examples.municipality.paper.PaperOperations.TopUpCard;
 import org.tallystick.examples.municipality.paper.PaperOperations.TracePaper;
@@ -86,14 +81,12 @@ class PaperIT {
         assertRejected(() -> PaperDesk.coupons(town, right, 2, Quantity.cents(30_000)), "NotThatMuchFree");
         assertRejected(() -> PaperDesk.coupons(town, right, 20, Quantity.cents(Long.MAX_VALUE)), "NotThatMuchFree");
         assertRejected(() -> PaperDesk.coupons(town, right, 1, Quantity.uses(3)), "BadPaperAmount");
-        List<PrintedCode> codes = PaperDesk.couponCodes(1);
-        IssueCoupons whole = PaperDesk.couponsOf(town, right, codes, Quantity.cents(30_000));
-        Draft unsigned =
-                officer.call(PaperDesk.couponsOf(town, right, PaperDesk.couponCodes(1), Quantity.cents(30_000)));
+        IssueCoupons whole = new IssueCoupons(right, 1, Quantity.cents(30_000));
+        Draft unsigned = officer.call(whole);
         Hash first = officer.prepare(whole);
         assertRejected(() -> PaperDesk.coupons(town, right, 1, Quantity.cents(100)), "PaperAwaited");
         assertThatThrownBy(() -> officer.approve(first)).isInstanceOf(OperationRejectedException.class);
-        assertReverts(() -> spend(codes.get(0), 100), "NoRight");
+        assertThat(free()).isEqualTo(30_000);
 
         Hash second = officer.submit(unsigned);
         assertThat(town.officer(1).approve(first).failed()).isZero();
@@ -131,30 +124,6 @@ class PaperIT {
     }
 
     @Test
-    void aPersonWhoSawTheCodeNeverGetsThePinAndAnotherGetsItOnce() {
-        PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
-        CardShare share = PaperDesk.share(town, code, right, Quantity.cents(5_000), Quantity.cents(5_000));
-        Hash order = officer.prepare(new IssuePinCard(List.of(share)));
-        PrintPinLetter print = new PrintPinLetter(order);
-        assertRejected(() -> town.officer(1).call(print), "NoWorkingCard");
-        town.officer(1).approve(order);
-        assertRejected(() -> pay(new PinCard(code, order, "0000"), 100), "PinNotSent");
-
-        ApplicationClient secondBrowser = town.client(town.key("the second browser of the first officer"));
-        DemoIdentityProvider.signIn(secondBrowser, DemoTown.OFFICERS.get(0));
-        assertRejected(() -> secondBrowser.call(print), "SawTheCode");
-        assertThat(officer.call(new ListPinLetters()))
-                .anyMatch(due -> due.order().equals(order) && !due.mayPrint());
-
-        PinLetter letter = town.officer(2).call(print);
-        assertThat(letter.address()).isEqualTo(resident.household().address());
-        assertRejected(() -> town.officer(2).call(print), "PinAlreadySent");
-        assertThat(officer.call(new ListPinLetters()))
-                .noneMatch(due -> due.order().equals(order));
-        pay(new PinCard(code, order, letter.pin()), 100);
-    }
-
-    @Test
     void aCardNeedsItsPinAndKeepsToItsLimitsUntilItIsToppedUpOrReplaced() {
         PinCard card = PaperDesk.card(town, right, Quantity.cents(1_000), Quantity.cents(1_500));
         Signed<Pass> bare =
@@ -173,13 +142,11 @@ class PaperIT {
 
     @Test
     void guessesInParallelAndOnAllKeysOfACardShareThreeTries() {
-        PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
         PinCard card = PaperDesk.card(
                 town,
-                code,
                 List.of(
-                        PaperDesk.share(town, code, right, Quantity.cents(1_000), Quantity.cents(1_000)),
-                        PaperDesk.share(town, code, resident.right(swimming), Quantity.uses(5), Quantity.uses(1))));
+                        new CardShare(right, Quantity.cents(1_000), Quantity.cents(1_000)),
+                        new CardShare(resident.right(swimming), Quantity.uses(5), Quantity.uses(1))));
         PinCard guessed = card.withPin(card.pin().equals("0000") ? "0001" : "0000");
         Signed<Pass> own = PaperDesk.exactPass(town, shop, accountOf(shop), Trade.TOYS, Quantity.cents(100));
         Signed<Pass> forged = new Signed<>(

@@ -2,19 +2,20 @@ package org.tallystick.examples.municipality.paper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
-import org.tallystick.contract.Signed;
+import org.tallystick.application.PostalLetter;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
-import org.tallystick.contracts.entitlement.RightRecords.Medium;
-import org.tallystick.contracts.entitlement.RightRecords.Possession;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.FamilyNotices;
 import org.tallystick.examples.municipality.HarnessPeople;
 import org.tallystick.examples.municipality.HarnessPeople.Family;
 import org.tallystick.examples.municipality.HarnessTown;
@@ -41,23 +42,21 @@ class PaperOrdersTest {
     private final Family family = people.family("Aal", scheme);
     private final AccountId right = family.right(scheme);
 
-    private Signed<Possession> key(AccountId of, Medium medium) {
-        return people.possession(town.account("paper " + town.nextNumber()), of, medium);
-    }
-
     private IssueCoupons coupons(int count, Quantity value) {
-        return new IssueCoupons(
-                Stream.generate(() -> key(right, Medium.COUPON)).limit(count).toList(), value);
+        return new IssueCoupons(right, count, value);
     }
 
     private CardShare share(AccountId of, long cents) {
-        return new CardShare(key(of, Medium.CARD), Quantity.cents(cents), Quantity.cents(1_000));
+        return new CardShare(of, Quantity.cents(cents), Quantity.cents(1_000));
     }
 
     private AccountId card(long cents) {
-        CardShare share = share(right, cents);
-        town.carryOut(new IssuePinCard(List.of(share)));
-        return share.key().signer();
+        return card(share(right, cents));
+    }
+
+    private AccountId card(CardShare... shares) {
+        Draft order = town.carryOut(new IssuePinCard(List.of(shares)));
+        return town.content(order).calls(IssueCard.class).get(0).key().signer();
     }
 
     private List<PaperStanding> standings() {
@@ -78,22 +77,29 @@ class PaperOrdersTest {
     }
 
     @Test
-    void aKeyMustBeNewSignedForThisPaperAndOutlastTheOrder() {
-        Signed<Possession> good = key(right, Medium.COUPON);
-        Signed<Possession> brief = town.sign(
-                town.account("brief"),
-                new Possession(right, Medium.COUPON, -1, town.now().plus(Duration.ofDays(13))));
-        Signed<Possession> forged = new Signed<>(
-                good.ledger(), good.contract(), good.statement(), town.account("other"), good.signatures());
-        Signed<Possession> used = people.possession(people.coupon(right, 100), right, Medium.COUPON);
+    void anOrderIsForOnePersonAndAtMostTwentyCoupons() {
         AccountId otherRight = people.family("Bos", scheme).right(scheme);
 
-        for (Signed<Possession> bad :
-                List.of(good, brief, forged, used, key(right, Medium.CARD), key(otherRight, Medium.COUPON))) {
-            town.rejects("BadPaperKey", new IssueCoupons(List.of(good, bad), Quantity.cents(100)));
-        }
-        town.rejects("BadPaperKey", new IssuePinCard(List.of(share(right, 100), share(right, 100))));
-        town.rejects("BadPaperKey", new IssuePinCard(List.of(share(right, 100), share(otherRight, 100))));
+        town.rejects("TooLarge", coupons(21, Quantity.cents(100)));
+        town.rejects("NoRight", new IssuePinCard(List.of(share(right, 100), share(right, 100))));
+        town.rejects("NoRight", new IssuePinCard(List.of(share(right, 100), share(otherRight, 100))));
+    }
+
+    @Test
+    void onlyTheLetterHasTheCodesOfTheCoupons() {
+        Draft order = town.officer(coupons(2, Quantity.cents(100)));
+        assertThat(town.letters()).isEmpty();
+        town.approve(order);
+
+        assertThat(town.letters())
+                .extracting(PostalLetter::template)
+                .containsExactlyInAnyOrder(PaperOperations.COUPON_TEMPLATE, FamilyNotices.TEMPLATE);
+        assertThat(town.letters().stream().flatMap(letter -> letter.codes().stream()))
+                .map(code -> AccountCodec.idOf(
+                        PrintedCode.parse(code).orElseThrow().key("").publicKey()))
+                .containsExactlyElementsOf(town.content(order).calls(IssueCoupon.class).stream()
+                        .map(call -> call.key().signer())
+                        .toList());
     }
 
     @Test
@@ -134,7 +140,7 @@ class PaperOrdersTest {
 
         card(30_000);
 
-        assertThat(standings()).containsExactly(PaperStanding.AWAITS_PIN, PaperStanding.BLOCKED);
+        assertThat(standings()).containsExactly(PaperStanding.WORKS, PaperStanding.BLOCKED);
         town.rejects("NoWorkingCard", new TopUpCard(earlier, Quantity.cents(100)));
     }
 
@@ -163,10 +169,9 @@ class PaperOrdersTest {
     void blockingOneKeyOfACardBlocksAllItsKeys() {
         Scheme sport = people.scheme("Sport");
         town.carryOut(new GrantRight(family.id(), family.child().bsn(), sport, Optional.empty()));
-        CardShare first = share(right, 100);
-        town.carryOut(new IssuePinCard(List.of(first, share(family.right(sport), 100))));
+        AccountId first = card(share(right, 100), share(family.right(sport), 100));
 
-        town.officer(new BlockPaper(List.of(first.key().signer())));
+        town.officer(new BlockPaper(List.of(first)));
 
         assertThat(standings()).containsExactly(PaperStanding.BLOCKED, PaperStanding.BLOCKED);
     }

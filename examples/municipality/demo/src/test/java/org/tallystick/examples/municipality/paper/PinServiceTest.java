@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.PostalLetter;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
 import org.tallystick.contracts.entitlement.PaymentRecords.PinCheck;
-import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.HarnessPeople;
@@ -19,14 +22,10 @@ import org.tallystick.examples.municipality.HarnessPeople.Family;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.harness.HarnessKit;
-import org.tallystick.examples.municipality.paper.PaperOperations.BlockPaper;
 import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
 import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
-import org.tallystick.examples.municipality.paper.PaperOperations.DuePinLetter;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssuePinCard;
-import org.tallystick.examples.municipality.paper.PaperOperations.ListPinLetters;
 import org.tallystick.examples.municipality.paper.PaperOperations.PinLetter;
-import org.tallystick.examples.municipality.paper.PaperOperations.PrintPinLetter;
 import org.tallystick.examples.municipality.paper.Pins.PinId;
 import org.tallystick.examples.municipality.paper.Pins.TriesOf;
 import org.tallystick.examples.municipality.paper.Pins.WrongTries;
@@ -38,11 +37,20 @@ class PinServiceTest {
     private final Scheme scheme = people.scheme("Kindpakket");
     private final Family family = people.family("Aal", scheme);
     private final AccountId shop = people.shop("De Tol", scheme);
-    private final AccountId card = town.account("card");
-    private final CardShare share = new CardShare(
-            people.possession(card, family.right(scheme), Medium.CARD), Quantity.cents(2_000), Quantity.cents(1_500));
-    private final PrintPinLetter letter =
-            new PrintPinLetter(town.carryOut(new IssuePinCard(List.of(share))).draftOrder());
+    private final Draft order = town.carryOut(new IssuePinCard(
+            List.of(new CardShare(family.right(scheme), Quantity.cents(2_000), Quantity.cents(1_500)))));
+    private final AccountId card =
+            town.content(order).calls(IssueCard.class).get(0).key().signer();
+
+    private List<PostalLetter> letters(String template) {
+        return town.letters().stream()
+                .filter(letter -> letter.template().equals(template))
+                .toList();
+    }
+
+    private String pin() {
+        return letters(PaperOperations.PIN_TEMPLATE).get(0).codes().get(0);
+    }
 
     private static String otherThan(String pin) {
         return pin.equals("0000") ? "0001" : "0000";
@@ -60,31 +68,21 @@ class PinServiceTest {
     }
 
     @Test
-    void thePinIsPrintedOnceAndNotByTheOfficerWhoSawTheCode() {
-        assertThat(town.officer(new ListPinLetters()))
-                .extracting(DuePinLetter::mayPrint)
-                .containsExactly(false);
-        town.rejects("SawTheCode", letter);
-        rejected("PinNotSent", "0000", 100);
-
-        PinLetter printed = town.colleague(letter);
-
-        assertThat(printed).isEqualTo(new PinLetter("P. Aal", family.household().address(), "Sam Aal", printed.pin()));
-        assertThat(town.colleague(new ListPinLetters())).isEmpty();
-        HarnessTown.assertRejected("PinAlreadySent", () -> town.colleague(letter));
-    }
-
-    @Test
-    void aBlockedCardGetsNoLetter() {
-        town.officer(new BlockPaper(List.of(card)));
-
-        assertThat(town.colleague(new ListPinLetters())).isEmpty();
-        HarnessTown.assertRejected("NoWorkingCard", () -> town.colleague(letter));
+    void theCardAndItsPinLeaveOnceInTwoLetters() {
+        assertThat(letters(PaperOperations.CARD_TEMPLATE)).singleElement().satisfies(letter -> {
+            assertThat(AccountCodec.idOf(letter.code().key(scheme.name()).publicKey()))
+                    .isEqualTo(card);
+            assertThat(letter.codes()).hasSize(1);
+        });
+        assertThat(letters(PaperOperations.PIN_TEMPLATE)).singleElement().satisfies(letter -> {
+            assertThat(letter.recipient()).containsExactly("P. Aal", "Dorpsstraat 1", "9999 AB  Kerfstede");
+            assertThat(letter.values(PinLetter.class).holder()).isEqualTo("Sam Aal");
+        });
     }
 
     @Test
     void threeWrongPinsInARowLockTheCardAndAMalformedOneDoesNotCount() {
-        String pin = town.colleague(letter).pin();
+        String pin = pin();
         rejected("WrongPin", otherThan(pin), 100);
         pay(pin, 100);
 
@@ -100,7 +98,7 @@ class PinServiceTest {
 
     @Test
     void onlyTheRightPinTellsWhatTheCardCanPayToday() {
-        String pin = town.colleague(letter).pin();
+        String pin = pin();
         pay(pin, 1_000);
 
         rejected("WrongPin", otherThan(pin), 501);
@@ -112,7 +110,7 @@ class PinServiceTest {
 
     @Test
     void aShopWithoutTheCardInHandUsesUpNoTry() {
-        String wrong = otherThan(town.colleague(letter).pin());
+        String wrong = otherThan(pin());
         Signed<Pass> own = people.pass(shop, shop, Quantity.cents(100));
         Signed<Pass> forged = new Signed<>(own.ledger(), own.contract(), own.statement(), card, own.signatures());
         Signed<Pass> elsewhere = people.pass(card, town.account("another shop"), Quantity.cents(100));
@@ -123,7 +121,7 @@ class PinServiceTest {
         town.advance(Duration.ofHours(1));
         HarnessTown.assertRejected("BadCardPass", () -> town.call(shop, new CheckPin(old, wrong)));
 
-        assertThat(town.query(new TriesOf(new PinId(HarnessKit.TOWN, letter.order()))))
+        assertThat(town.query(new TriesOf(new PinId(HarnessKit.TOWN, order.draftOrder()))))
                 .contains(new WrongTries(0, 0));
     }
 }

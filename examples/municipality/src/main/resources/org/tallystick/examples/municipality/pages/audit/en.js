@@ -59,7 +59,7 @@ export default {
     'Both within 14 days. You cannot read what changed; have the town show you whether it was the account.',
   'rule.SPENT_AT_ONCE': 'Paper or a new letter was spent at once',
   'advice.SPENT_AT_ONCE':
-    'At least €100 within a day after officers made it. Ask the family whether it got it at the desk.',
+    'At least €100 within a day after officers made it, which is faster than the post. Ask the family.',
   'rule.PAYOUT_NOT_RECEIVED': 'A payee has not received a payout',
   'advice.PAYOUT_NOT_RECEIVED':
     'The town has booked it as paid. The officers named have fetched the payment file. Ask the bank where the ' +
@@ -105,6 +105,14 @@ export default {
   'advice.NEW_DEVICE':
     'By a new letter, a desk, a sign-in or a recovery code. The parent was told. Ask some of them whether it ' +
     'was they.',
+  'rule.FURTHER_CREDENTIAL': 'A replacement or further letter, card or coupon',
+  'rule.UNVERIFIED_ADDRESS': 'A code for an address that the register does not confirm',
+  'rule.BILL_TO_CHANGED_ACCOUNT': 'Officers entered a bill and changed the account',
+  'advice.FURTHER_CREDENTIAL':
+    'The family has had a notice. Ask a sample of families whether they wanted it, and look for officers who do ' +
+    'this often.',
+  'advice.UNVERIFIED_ADDRESS': 'Have the town show who lives there, and who asked for the change.',
+  'advice.BILL_TO_CHANGED_ACCOUNT': 'Both within 90 days. Ask the family whether the bill and the account are its own.',
   'totals.title': 'Totals',
   'totals.intro':
     "This browser has checked each total against the validators' signatures. Choose one to see what makes it up.",

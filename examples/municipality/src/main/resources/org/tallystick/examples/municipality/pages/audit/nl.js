@@ -68,8 +68,8 @@ export default {
     'rekening was.',
   'rule.SPENT_AT_ONCE': 'Papier of een nieuwe brief is meteen besteed',
   'advice.SPENT_AT_ONCE':
-    'Minstens € 100 binnen een dag nadat medewerkers het maakten. Vraag het gezin of het dit aan de balie heeft ' +
-    'gekregen.',
+    'Minstens € 100 binnen een dag nadat medewerkers het maakten, dus sneller dan de post. Vraag het na bij het ' +
+    'gezin.',
   'rule.PAYOUT_NOT_RECEIVED': 'Een uitbetaling is niet ontvangen',
   'advice.PAYOUT_NOT_RECEIVED':
     'De gemeente boekte haar als betaald. De genoemde medewerkers haalden het betaalbestand op. Vraag de bank ' +
@@ -118,6 +118,15 @@ export default {
   'advice.NEW_DEVICE':
     'Met een nieuwe brief, de balie, inloggen of een herstelcode. De ouder heeft bericht gehad. Vraag enkelen ' +
     'of zij het waren.',
+  'rule.FURTHER_CREDENTIAL': 'Een vervangende of extra brief, pas of bon',
+  'rule.UNVERIFIED_ADDRESS': 'Een code voor een adres dat de basisregistratie niet bevestigt',
+  'rule.BILL_TO_CHANGED_ACCOUNT': 'Medewerkers voerden een rekening in en wijzigden de bankrekening',
+  'advice.FURTHER_CREDENTIAL':
+    'Het gezin heeft bericht gekregen. Vraag een aantal gezinnen of zij dit wilden, en let op medewerkers die dit ' +
+    'vaak doen.',
+  'advice.UNVERIFIED_ADDRESS': 'Laat de gemeente zien wie daar woont, en wie om de wijziging vroeg.',
+  'advice.BILL_TO_CHANGED_ACCOUNT':
+    'Beide binnen 90 dagen. Vraag het gezin of de rekening en de bankrekening van hen zijn.',
   'totals.title': 'Totalen',
   'totals.intro':
     'Deze browser heeft elk totaal gecontroleerd met de handtekeningen van de validators. Kies er een om te zien ' +

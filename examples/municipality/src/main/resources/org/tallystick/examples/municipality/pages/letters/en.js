@@ -4,39 +4,32 @@ export default {
   'letters.count': '{count} parents have a decision that no letter has told them.',
   'letters.count.one': '1 parent has a decision that no letter has told.',
   'letters.noneDue': 'No letters are due.',
-  'letters.how':
-    'A code is money. You print, a colleague approves, and only then the codes work. Another officer sends the ' +
-    'notices.',
+  'letters.how': 'A colleague approves, and then the print service posts the letters. No employee sees a code.',
   'letters.prepare': 'Make the letters',
-  'letters.printNow':
-    'Print now: the codes are stored nowhere. Post the letters once a colleague has approved. If printing fails, ' +
-    'reject the order and make them again.',
-  'runs.title': 'Who printed what',
-  'runs.none': 'No printing has been approved yet.',
+  'letters.afterApproval': 'After the approval the print service posts the letters.',
+  'letters.withheld': 'No letter for {names}: the population register has another address.',
+  'letters.next': 'Next families',
+  'runs.title': 'Letters sent',
+  'runs.none': 'No letters have been approved yet.',
   'runs.older': 'Older',
-  'runs.letters': '{count} letters, by {name}',
-  'runs.letters.one': '1 letter, by {name}',
-  'runs.printed': 'Printed on {at:moment}',
-  'runs.early': 'Used before the post could arrive: {count}',
-  'runs.notified': 'Notices by {name}',
-  'runs.notNotified': 'No notices yet',
-  'runs.seen': 'Codes seen: {count}',
-  'runs.family': 'Family {id}',
-  'runs.used': 'used on {at}',
-  'runs.unused': 'not used',
+  'runs.letters': '{count} letters; new codes: {codes}',
+  'runs.letters.one': '1 letter; new codes: {codes}',
   'runs.language': 'Language',
-  'runs.notify': 'Show the notices',
+  'runs.made': 'Made on {at:moment}',
+  'runs.atDesk': 'Code printed at the desk',
+  'runs.by': 'Made by {preparer}, approved by {approver}',
   'parents.title': 'Letters and phones',
   'parents.print': 'Make the letters',
   'parents.blocked': 'Blocked',
-  'parents.seenBy': 'Code seen by {names}',
-  'parents.notPrinted': 'No officer has seen the code',
+  'parents.notPrinted': 'No code yet',
   'parents.used': 'On a phone since {at:moment}',
   'parents.unused': 'Not on a phone',
   'parents.lost': 'Letter or phone lost',
   'parents.sure': 'The letter and the phone stop at once',
-  'parents.replace': 'Block, and make a new letter',
+  'parents.replace': 'Block, and post a new letter',
   'parents.block': 'Only block',
+  'parents.issued': 'Code made on {at:moment}',
+  'parents.atDesk': 'Block, and print a code at the desk',
   'letter.date': 'Date',
   'letter.clientNumber': 'Client number',
   'letter.subject': 'Decision: you get credit',
@@ -54,7 +47,7 @@ export default {
     'The code works once. Give it to nobody, and keep this letter: it can block a lost phone. No phone? You can' +
     ' get a card or coupons.',
   'letter.onYourPhone':
-    'You need no new code. The credit is on your phone, or opens with the code of our earlier letter.',
+    'This letter has no code. The credit is on your phone, or opens with the code that you already have from us.',
   'letter.why': 'Why do you get this?',
   'letter.rules': 'the town’s rules for these schemes',
   'letter.ground':
@@ -70,35 +63,48 @@ export default {
     'You can object within six weeks, so up to and including {until:day}. It is free. Write your name and ' +
     'address, the date, which decision you mean and why you disagree. Sign it, and send it to {objections}.',
   'letter.closing': 'Kind regards, {town}',
-  'notice.subject': 'Did you get our letter with a code?',
-  'notice.sent':
-    'On {date:day} we made a letter for you, with a code for your credit. Did you get it, and does the code ' +
-    'work? Then all is well.',
-  'notice.call': 'No letter within a week, or has somebody else used the code? Tell us at once: {help}.',
-  'orderKind.print-letters': 'Print letters',
+  'notice.subject': 'Did you ask for this change?',
+  'notice.call': 'Did you ask for this? Then all is well. If not, tell us at once: {help}.',
+  'notice.intro': 'We have changed this about your credit:',
+  'orderKind.print-letters': 'Send letters',
   'orderKind.replace-letter': 'Replace a letter',
-  'note.PrintLetters':
-    'The preparer has made letters: {count}. With a code that opens a family’s credit: {codes}. Check that they ' +
-    'are printed.',
-  'note.LetterToNewAddress': 'Codes for a family whose addresses have changed in the last 30 days: {count}.',
+  'note.PrintLetters': 'Letters for the print service: {count}. New codes that open a family’s credit: {codes}.',
+  'note.LetterToNewAddress':
+    'Codes for an address that the population register does not confirm: {count}. Check it with the family. The ' +
+    'auditor is told.',
   'note.ReplaceLetter':
     'A parent’s phone stops, and a new code opens the rights ({count}). Check that the parent asked for this.',
   'note.LetterFor': 'The letter is for {name}, client number {clientNumber}.',
+  'note.LetterAtDesk':
+    'This code is printed at the desk. Approve only while the parent is with you, since you hand over part 2 ' +
+    'yourself.',
   'dossier.PrintRun': 'Printed letters',
-  'dossier.Notices': 'Notices of letters',
-  'dossier.LetterUse': 'Use of a letter',
-  'field.PrintRun.printer': 'Officer who prints',
+  'dossier.UnverifiedMailing': 'Code for an unconfirmed address',
   'field.PrintRun.household': 'Family',
   'field.PrintRun.letter': 'Number',
   'field.PrintRun.decision': 'Decision',
   'field.envelopes': 'Letter',
   'field.PrintRun.code': 'Key of the code',
+  'field.UnverifiedMailing.rights': 'Right',
+  'field.PrintRun.isAtDesk': 'Printed at the desk',
+  'field.PrintRun.destination': 'Fingerprint of the address',
   'operation.FindDueLetters': 'Looked for the letters that are due',
   'operation.PrepareLetters': 'Made letters',
   'operation.ReplaceLetter': 'Made a new letter',
   'operation.BlockLetter': 'Blocked a letter and its phone',
-  'operation.OpenNotices': 'Printed notices',
   'operation.LettersOf': 'Looked at a family’s letters and phones',
   'reason.NoLetters': 'There is no letter to print. Grant a right first, or replace a blocked letter.',
-  'reason.OwnNotices': 'You have seen these codes. Ask a colleague to send the notices.',
+  'reason.AddressNotInRegister':
+    'No code can be posted to {names}: the population register has another address. Correct the address, add the ' +
+    'parent’s BSN, or make a new letter at the desk.',
+  'reason.BsnInRegister':
+    'The BSN of {name} is in the population register and has a right, so it cannot change. If it is the wrong ' +
+    'person, withdraw the right and add the right person.',
+  'change.ADDRESS': 'Your letters now go to another address.',
+  'change.NEW_LETTER': 'We have made a new code. Your earlier code and phone no longer work.',
+  'change.PARENTS': 'Who counts as a parent, or who can sign in as one, has changed.',
+  'change.MEMBERS': 'A child or adult is no longer listed with you, or has another citizen service number.',
+  'change.ACCOUNT': 'We now pay back costs into another bank account.',
+  'change.PAPER': 'We have made a card or coupons. They come in another envelope.',
+  'change.BILL': 'We have entered a bill for you, and pay it from your credit.',
 };

@@ -2,9 +2,11 @@
 import { defineFieldFormats, short } from '../kit/kit.js';
 
 defineFieldFormats({
-  'PrintRun.printer': short,
   'PrintRun.household': short,
   'PrintRun.letter': short,
   'PrintRun.decision': short,
   'PrintRun.code': short,
+  'PrintRun.destination': short,
+  'UnverifiedMailing.rights': short,
+  'DeskPrint.firstHolder': short,
 });

@@ -5,38 +5,32 @@ export default {
   'letters.count.one': '1 ouder heeft een besluit dat nog in geen brief stond.',
   'letters.noneDue': 'Er hoeven geen brieven uit.',
   'letters.how':
-    'Een code is geld. U drukt af, een collega keurt goed, en pas dan werken de codes. Een ander stuurt de ' +
-    'controlebrieven.',
+    'Een collega keurt goed, en daarna verstuurt de printdienst de brieven. Geen medewerker ziet een code.',
   'letters.prepare': 'Maak de brieven',
-  'letters.printNow':
-    'Druk nu af: de codes worden nergens bewaard. Verstuur de brieven nadat een collega heeft goedgekeurd. ' +
-    'Mislukt het afdrukken, wijs de opdracht dan af en maak ze opnieuw.',
-  'runs.title': 'Wie drukte wat af',
-  'runs.none': 'Er is nog geen afdruk goedgekeurd.',
+  'letters.afterApproval': 'Na de goedkeuring verstuurt de printdienst de brieven.',
+  'letters.withheld': 'Geen brief voor {names}: de basisregistratie heeft een ander adres.',
+  'letters.next': 'Volgende gezinnen',
+  'runs.title': 'Verstuurde brieven',
+  'runs.none': 'Er zijn nog geen brieven goedgekeurd.',
   'runs.older': 'Ouder',
-  'runs.letters': '{count} brieven, door {name}',
-  'runs.letters.one': '1 brief, door {name}',
-  'runs.printed': 'Afgedrukt op {at:moment}',
-  'runs.early': 'Gebruikt voordat de post er kon zijn: {count}',
-  'runs.notified': 'Controlebrieven door {name}',
-  'runs.notNotified': 'Nog geen controlebrieven',
-  'runs.seen': 'Geziene codes: {count}',
-  'runs.family': 'Gezin {id}',
-  'runs.used': 'gebruikt op {at}',
-  'runs.unused': 'niet gebruikt',
+  'runs.letters': '{count} brieven; nieuwe codes: {codes}',
+  'runs.letters.one': '1 brief; nieuwe codes: {codes}',
   'runs.language': 'Taal',
-  'runs.notify': 'Toon de controlebrieven',
+  'runs.made': 'Gemaakt op {at:moment}',
+  'runs.atDesk': 'Code afgedrukt aan de balie',
+  'runs.by': 'Gemaakt door {preparer}, goedgekeurd door {approver}',
   'parents.title': 'Brieven en telefoons',
   'parents.print': 'Maak de brieven',
   'parents.blocked': 'Geblokkeerd',
-  'parents.seenBy': 'Code gezien door {names}',
-  'parents.notPrinted': 'Geen medewerker heeft de code gezien',
+  'parents.notPrinted': 'Nog geen code',
   'parents.used': 'Op een telefoon sinds {at:moment}',
   'parents.unused': 'Niet op een telefoon',
   'parents.lost': 'Brief of telefoon kwijt',
   'parents.sure': 'De brief en de telefoon stoppen meteen',
-  'parents.replace': 'Blokkeer en maak een nieuwe brief',
+  'parents.replace': 'Blokkeer en stuur een nieuwe brief',
   'parents.block': 'Alleen blokkeren',
+  'parents.issued': 'Code gemaakt op {at:moment}',
+  'parents.atDesk': 'Blokkeer en druk een code af aan de balie',
   'letter.date': 'Datum',
   'letter.clientNumber': 'Klantnummer',
   'letter.subject': 'Besluit: u krijgt tegoed',
@@ -55,8 +49,8 @@ export default {
     'De code werkt één keer. Geef hem aan niemand. Bewaar deze brief: hiermee blokkeert u een verloren ' +
     'telefoon. Geen telefoon? U kunt een pas of bonnen krijgen.',
   'letter.onYourPhone':
-    'U hebt geen nieuwe code nodig. Het tegoed staat op uw telefoon, of u opent het met de code uit onze eerdere ' +
-    'brief.',
+    'In deze brief staat geen code. Het tegoed staat op uw telefoon, of u opent het met de code die u al van ons ' +
+    'hebt.',
   'letter.why': 'Waarom krijgt u dit?',
   'letter.rules': 'de regels van de gemeente voor deze regelingen',
   'letter.ground':
@@ -72,36 +66,50 @@ export default {
     'adres, de datum, om welk besluit het gaat en waarom u het er niet mee eens bent. Zet uw handtekening en ' +
     'stuur het naar {objections}.',
   'letter.closing': 'Met vriendelijke groet, {town}',
-  'notice.subject': 'Hebt u onze brief met een code gekregen?',
-  'notice.sent':
-    'Op {date:day} maakten wij een brief voor u, met een code voor uw tegoed. Hebt u die gekregen en werkt de ' +
-    'code? Dan is alles goed.',
-  'notice.call': 'Geen brief binnen een week, of heeft een ander de code gebruikt? Laat het ons meteen weten: {help}.',
-  'orderKind.print-letters': 'Brieven afdrukken',
+  'notice.subject': 'Hebt u om deze wijziging gevraagd?',
+  'notice.call': 'Hebt u hierom gevraagd? Dan is alles goed. Zo niet, laat het ons dan meteen weten: {help}.',
+  'notice.intro': 'Wij hebben dit gewijzigd aan uw tegoed:',
+  'orderKind.print-letters': 'Brieven versturen',
   'orderKind.replace-letter': 'Brief vervangen',
   'note.PrintLetters':
-    'De opsteller heeft brieven gemaakt: {count}. Met een code die het tegoed van een gezin opent: {codes}. ' +
-    'Controleer of ze zijn afgedrukt.',
-  'note.LetterToNewAddress': 'Codes voor een gezin waarvan de adressen in de laatste 30 dagen zijn gewijzigd: {count}.',
+    'Brieven voor de printdienst: {count}. Nieuwe codes die het tegoed van een gezin openen: {codes}.',
+  'note.LetterToNewAddress':
+    'Codes voor een adres dat de basisregistratie niet bevestigt: {count}. Ga het na bij het gezin. De accountant ' +
+    'krijgt een melding.',
   'note.ReplaceLetter':
     'De telefoon van een ouder stopt en een nieuwe code opent de tegoeden ({count}). Controleer of de ouder ' +
     'hierom vroeg.',
   'note.LetterFor': 'De brief is voor {name}, klantnummer {clientNumber}.',
+  'note.LetterAtDesk':
+    'Deze code wordt aan de balie afgedrukt. Keur alleen goed als de ouder bij u is, want u geeft deel 2 zelf.',
   'dossier.PrintRun': 'Afgedrukte brieven',
-  'dossier.Notices': 'Controlebrieven',
-  'dossier.LetterUse': 'Gebruik van een brief',
-  'field.PrintRun.printer': 'Medewerker die afdrukt',
+  'dossier.UnverifiedMailing': 'Code voor een onbevestigd adres',
   'field.PrintRun.household': 'Gezin',
   'field.PrintRun.letter': 'Kenmerk',
   'field.PrintRun.decision': 'Besluit',
   'field.envelopes': 'Brief',
   'field.PrintRun.code': 'Sleutel van de code',
+  'field.UnverifiedMailing.rights': 'Tegoed',
+  'field.PrintRun.isAtDesk': 'Afgedrukt aan de balie',
+  'field.PrintRun.destination': 'Vingerafdruk van het adres',
   'operation.FindDueLetters': 'Zocht de te versturen brieven',
   'operation.PrepareLetters': 'Maakte brieven',
   'operation.ReplaceLetter': 'Maakte een nieuwe brief',
   'operation.BlockLetter': 'Blokkeerde een brief en de telefoon',
-  'operation.OpenNotices': 'Drukte controlebrieven af',
   'operation.LettersOf': 'Bekeek de brieven en telefoons van een gezin',
   'reason.NoLetters': 'Er is geen brief om af te drukken. Ken eerst een tegoed toe, of vervang een geblokkeerde brief.',
-  'reason.OwnNotices': 'U hebt deze codes gezien. Vraag een collega de controlebrieven te sturen.',
+  'reason.AddressNotInRegister':
+    'Er kan geen code worden verstuurd aan {names}: de basisregistratie heeft een ander adres. Verbeter het ' +
+    'adres, vul het BSN van de ouder in, of maak een nieuwe brief aan de balie.',
+  'reason.BsnInRegister':
+    'Het BSN van {name} staat in de basisregistratie en heeft een tegoed, dus het kan niet worden gewijzigd. Is ' +
+    'het de verkeerde persoon, trek dan het tegoed in en voeg de juiste toe.',
+  'change.ADDRESS': 'Uw brieven gaan nu naar een ander adres.',
+  'change.NEW_LETTER': 'Wij hebben een nieuwe code gemaakt. Uw eerdere code en telefoon werken niet meer.',
+  'change.PARENTS': 'Wie als ouder geldt, of wie als ouder kan inloggen, is gewijzigd.',
+  'change.MEMBERS':
+    'Een kind of volwassene staat niet meer bij u geregistreerd, of heeft een ander burgerservicenummer.',
+  'change.ACCOUNT': 'Wij betalen kosten nu terug op een andere bankrekening.',
+  'change.PAPER': 'Wij hebben een pas of bonnen gemaakt. Die komen in een andere envelop.',
+  'change.BILL': 'Wij hebben een rekening voor u ingevoerd en betalen die uit uw tegoed.',
 };

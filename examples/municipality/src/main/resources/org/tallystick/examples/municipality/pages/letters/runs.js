@@ -1,52 +1,68 @@
-// The letters that are due, and who has printed which.
+// The letters that are due, and those that were sent.
 /** @import { Child } from '../../parts.js' */
 /** @import { FormAction } from '../kit/forms.js' */
+/** @import { Summary } from '../kit/orders.js' */
 import {
   badge,
   card,
   el,
   form,
-  formatMoment,
+  formatList,
   lines,
   link,
   linkButton,
+  note,
   pathInRole,
   read,
+  redraw,
   row,
-  showForPrinting,
+  selectField,
+  waitsForColleague,
   write,
 } from '../kit/kit.js';
-import { languageField, printAction } from './printing.js';
-import { noticeSheets } from './sheets.js';
 import { t } from './texts.js';
 
-/** @typedef {{household: string, used?: string, isEarly: boolean}} SeenCode */
+/** @typedef {{household: string, parent: string}} LetterWish */
+/** @typedef {{at: string, order?: Summary, letters: number, codes: number, isAtDesk: boolean}} RunView */
+
+/** @returns {HTMLElement} */
+export function languageField() {
+  return selectField(t('runs.language'), 'language', { NL: 'Nederlands', EN: 'English' });
+}
 
 /**
- * As `LetterOperations.RunView`.
- * @typedef {object} RunView
- * @property {string} run
- * @property {string} printed
- * @property {{name: string}} printer
- * @property {number} letters
- * @property {SeenCode[]} seen
- * @property {{name: string}} [notifier]
- * @property {boolean} mayNotify
+ * The action of a form with a `languageField`.
+ * @param {string} label
+ * @param {LetterWish[]} wishes
+ * @returns {FormAction}
  */
-
-const SHOWN_OF_ID = 8;
+export function sendAction(label, wishes) {
+  /** @param {Record<string, string>} values */
+  async function run({ language }) {
+    const letters = wishes.map(({ household, parent }) => ({ household, parent }));
+    /** @type {{withheld: string[]}} */
+    const { withheld } = await write('PrepareLetters', { letters, language });
+    const warning = withheld.length > 0 && note('bad', t('letters.withheld', { names: formatList(withheld) }));
+    await redraw(el('div.note.warn', waitsForColleague().textContent, ' ', t('letters.afterApproval'), warning));
+    return null;
+  }
+  return { label, run };
+}
 
 /**
  * @param {Record<string, string>} parameters
  * @returns {Promise<Child>}
  */
 export function drawLetters(parameters) {
-  return Promise.all([dueCard(), drawRuns(parameters)]);
+  return Promise.all([dueCard(parameters), drawRuns(parameters)]);
 }
 
-/** Offers the first batch of letters that are due. */
-async function dueCard() {
-  let due = await read('FindDueLetters', { after: 0 });
+/**
+ * Offers the next batch of letters that are due.
+ * @param {Record<string, string>} parameters
+ */
+async function dueCard({ after = '0' }) {
+  let due = await read('FindDueLetters', { after });
   while (due.letters.length === 0 && due.next) {
     due = await read('FindDueLetters', { after: due.next });
   }
@@ -54,7 +70,8 @@ async function dueCard() {
   return card(
     t('letters.due'),
     count === 0 ? el('p', t('letters.noneDue')) : el('p.lead', t('letters.count', { count })),
-    count > 0 && [el('p', t('letters.how')), form(languageField(), printAction(t('letters.prepare'), due.letters))],
+    count > 0 && [el('p', t('letters.how')), form(languageField(), sendAction(t('letters.prepare'), due.letters))],
+    due.next && row(linkButton(pathInRole('letters', { after: due.next }), t('letters.next'))),
   );
 }
 
@@ -72,37 +89,13 @@ export async function drawRuns({ before = '0' }) {
 }
 
 /** @param {RunView} view */
-function runLine(view) {
-  const { printer, seen, notifier } = view;
-  const early = seen.filter(({ isEarly }) => isEarly).length;
+function runLine({ at, order, letters, codes, isAtDesk }) {
+  const signers = { preparer: order?.preparer?.staff.name ?? '', approver: order?.approver?.staff.name ?? '' };
   return [
-    el('b', t('runs.letters', { count: view.letters, name: printer.name })),
-    el('small', t('runs.printed', { at: view.printed })),
-    early > 0 && badge('bad', t('runs.early', { count: early })),
-    seen.length > 0 && [
-      notifier ? el('small', t('runs.notified', { name: notifier.name })) : badge('warn', t('runs.notNotified')),
-      el('details', el('summary', t('runs.seen', { count: seen.length })), lines(seen.map(seenLine))),
-    ],
-    view.mayNotify && noticeForm(view.run),
+    el('b', t('runs.letters', { count: letters, codes })),
+    ' ',
+    isAtDesk && badge('warn', t('runs.atDesk')),
+    el('small', t('runs.made', { at })),
+    order && el('p', link(pathInRole('order', { id: order.order }), t('runs.by', signers))),
   ];
-}
-
-/** @param {SeenCode} code */
-function seenLine({ household, used, isEarly }) {
-  const name = t('runs.family', { id: household.slice(0, SHOWN_OF_ID) });
-  const use = used ? t('runs.used', { at: formatMoment(used) }) : t('runs.unused');
-  return [link(pathInRole('journal', { dossier: household }), name), ' ', isEarly ? badge('bad', use) : use];
-}
-
-/** @param {string} run */
-function noticeForm(run) {
-  /** @type {FormAction} */
-  const action = {
-    label: t('runs.notify'),
-    async run({ language }) {
-      showForPrinting(noticeSheets(await write('OpenNotices', { run }), language === 'en' ? 'en' : 'nl'));
-      return null;
-    },
-  };
-  return form(languageField(), action);
 }

@@ -1,13 +1,14 @@
 // The screens that this feature contributes to a role, and its section of the officer's family screen.
 /** @import { Child } from '../../parts.js' */
 /** @import { Screen } from '../kit/router.js' */
-import { badge, card, confirmation, el, form, formatList, lines, read, saveAndRedraw, write } from '../kit/kit.js';
-import { languageField, printAction } from './printing.js';
-import { drawLetters, drawRuns } from './runs.js';
+import { town } from '../common/town.js';
+import { badge, card, confirmation, el, form, lines, read, saveAndRedraw, write } from '../kit/kit.js';
+import { showShare } from '../kit/print/shares.js';
+import { drawLetters, drawRuns, languageField, sendAction } from './runs.js';
 import { t } from './texts.js';
 import './fields.js';
 
-/** @typedef {{parent: string, name: string, seenBy: {name: string}[], used?: string, isBlocked: boolean}} ParentLetter */
+/** @typedef {{parent: string, name: string, issued?: string, used?: string, isBlocked: boolean}} ParentLetter */
 
 /** @type {Record<string, Screen>} */
 export const office = { letters: { tab: t('letters.title'), title: t('letters.title'), draw: drawLetters } };
@@ -28,7 +29,7 @@ export async function familyPart({ id }) {
     lines(letters.map((parent) => parentLine(id, parent))),
     form(
       languageField(),
-      printAction(
+      sendAction(
         t('parents.print'),
         letters.map(({ parent }) => ({ household: id, parent })),
       ),
@@ -40,22 +41,28 @@ export async function familyPart({ id }) {
  * @param {string} household
  * @param {ParentLetter} letter
  */
-function parentLine(household, { parent, name, seenBy, used, isBlocked }) {
-  /** @param {object[]} wishes */
-  async function replace([wish]) {
+function parentLine(household, { parent, name, issued, used, isBlocked }) {
+  /** @param {Record<string, string>} values */
+  async function replaceByPost({ language }) {
     await write('BlockLetter', { household, parent });
-    return write('ReplaceLetter', wish);
+    await saveAndRedraw('ReplaceLetter', { household, parent, language, isAtDesk: false });
+  }
+  /** @param {Record<string, string>} values */
+  async function replaceAtDesk({ language }) {
+    await write('BlockLetter', { household, parent });
+    const { firstShare } = await write('ReplaceLetter', { household, parent, language, isAtDesk: true });
+    showShare(firstShare, `${town.publicUrl}#/holder`);
   }
   const actions = [
-    printAction(t('parents.replace'), [{ household, parent }], replace),
+    { label: t('parents.replace'), run: replaceByPost },
+    { label: t('parents.atDesk'), run: replaceAtDesk },
     { label: t('parents.block'), run: () => saveAndRedraw('BlockLetter', { household, parent }) },
   ];
-  const names = formatList(seenBy.map((officer) => officer.name));
   return [
     el('b', name),
     ' ',
     isBlocked && badge('bad', t('parents.blocked')),
-    el('small', names ? t('parents.seenBy', { names }) : t('parents.notPrinted')),
+    el('small', issued ? t('parents.issued', { at: issued }) : t('parents.notPrinted')),
     el('small', used ? t('parents.used', { at: used }) : t('parents.unused')),
     el(
       'details',

@@ -1,10 +1,11 @@
-// The decision letter with its code, and the follow-up notice sent by a different officer.
-/** @import { Address, Offer, Quantity } from '../common/town.js' */
+// The decision letter with its code, and the notice of a change. The print station renders them.
+/** @import { Offer, Quantity } from '../common/town.js' */
+/** @import { PostalLetter } from '../kit/paper.js' */
 /** @import { Language } from '../kit/language.js' */
-import { qrPicture } from '../common/qr-picture.js';
 import { t as common } from '../common/texts.js';
 import { town } from '../common/town.js';
-import { codeBox, el, formatsIn, letter } from '../kit/kit.js';
+import { codeBox, defineLetterTemplate, el, formatsIn, letter } from '../kit/kit.js';
+import { qrPicture } from '../kit/qr-picture.js';
 import { t } from './texts.js';
 
 /** @typedef {{member: string, offer: Offer, granted: Quantity, first: string, last: string}} AnnouncedRight */
@@ -14,37 +15,44 @@ import { t } from './texts.js';
  * @typedef {object} DecisionLetter
  * @property {string} clientNumber
  * @property {string} name
- * @property {Address} address
  * @property {string} date
  * @property {string} lastDayToObject
  * @property {number} income
  * @property {AnnouncedRight[]} rights
- * @property {boolean} hasCode
- * @property {string} [code] added by the browser that has made it
  */
 
-/**
- * @param {DecisionLetter[]} letters
- * @param {Language} language
- * @returns {HTMLElement[]}
- */
-export function decisionSheets(letters, language) {
+defineLetterTemplate('decision', (postal) => {
+  const { language, codes } = postal;
+  /** @type {DecisionLetter} */
+  const decision = postal.values;
   const say = t.in(language);
-  return letters.map((decision) => {
-    const givesCredit = !decision.rights.every(isWithdrawn);
-    return sheet(decision, language, say(givesCredit ? 'letter.subject' : 'letter.subjectOfWithdrawal'), [
-      el('p', say(decision.rights.some(isWithdrawn) ? 'letter.introOfWithdrawal' : 'letter.intro')),
-      el(
-        'ul',
-        decision.rights.map((right) => (isWithdrawn(right) ? withdrawalLine : grantLine)(right, language)),
-      ),
-      decision.code ? codeLines(decision.code, language) : givesCredit && el('p', say('letter.onYourPhone')),
-      givesCredit ? groundLines(decision, language) : el('p', say('letter.askWhy', { help: town.help })),
-      el('h3', say('letter.disagree')),
-      el('p', say('letter.objection', { until: decision.lastDayToObject, objections: town.objections })),
-    ]);
-  });
-}
+  const givesCredit = !decision.rights.every(isWithdrawn);
+  return sheet(postal, say(givesCredit ? 'letter.subject' : 'letter.subjectOfWithdrawal'), [
+    el('p', say(decision.rights.some(isWithdrawn) ? 'letter.introOfWithdrawal' : 'letter.intro')),
+    el(
+      'ul',
+      decision.rights.map((right) => (isWithdrawn(right) ? withdrawalLine : grantLine)(right, language)),
+    ),
+    codes.length > 0 ? codeLines(codes[0], language) : givesCredit && el('p', say('letter.onYourPhone')),
+    givesCredit ? groundLines(decision, language) : el('p', say('letter.askWhy', { help: town.help })),
+    el('h3', say('letter.disagree')),
+    el('p', say('letter.objection', { until: decision.lastDayToObject, objections: town.objections })),
+  ]);
+});
+
+defineLetterTemplate('family-notice', (postal) => {
+  const say = t.in(postal.language);
+  /** @type {('ADDRESS' | 'NEW_LETTER' | 'PARENTS' | 'MEMBERS' | 'ACCOUNT' | 'PAPER' | 'BILL')[]} */
+  const changes = postal.values.changes;
+  return sheet(postal, say('notice.subject'), [
+    el('p', say('notice.intro')),
+    el(
+      'ul',
+      changes.map((change) => el('li', say(`change.${change}`))),
+    ),
+    el('p', say('notice.call', { help: town.help })),
+  ]);
+});
 
 /** @param {AnnouncedRight} right */
 function isWithdrawn({ granted }) {
@@ -79,31 +87,15 @@ function groundLines(decision, language) {
 }
 
 /**
- * @param {DecisionLetter[]} letters
- * @param {Language} language
- * @returns {HTMLElement[]}
- */
-export function noticeSheets(letters, language) {
-  const say = t.in(language);
-  return letters.map((decision) =>
-    sheet(decision, language, say('notice.subject'), [
-      el('p', say('notice.sent', { date: decision.date })),
-      el('p', say('notice.call', { help: town.help })),
-    ]),
-  );
-}
-
-/**
- * @param {DecisionLetter} decision
- * @param {Language} language
+ * @param {Required<PostalLetter>} postal
  * @param {string} subject
  * @param {import('../../parts.js').Child} body
  */
-function sheet({ name, address, date, clientNumber }, language, subject, body) {
+function sheet({ recipient, language, values: { name, date, clientNumber } }, subject, body) {
   const say = t.in(language);
   const heading = {
     sender: [town.name, town.address],
-    recipient: [name, `${address.street} ${address.number}`, `${address.postcode}  ${address.place}`],
+    recipient,
     references: [
       [say('letter.date'), formatsIn(language).formatDay(date)],
       [say('letter.clientNumber'), clientNumber],

@@ -52,10 +52,7 @@ export async function drawMemberPaper({ family, right }) {
     el(
       'div.halves',
       card(member.name, lines(paper.map(officerLine), t('member.none')), blockForm(t('block.all'), paper)),
-      card(
-        t('member.new'),
-        rights.length > 0 ? newPaperForms(member, rights, paper) : el('p.soft', t('reason.NotForPaper')),
-      ),
+      card(t('member.new'), rights.length > 0 ? newPaperForms(rights, paper) : el('p.soft', t('reason.NotForPaper'))),
     ),
   ];
 }
@@ -74,17 +71,17 @@ async function rightsForTills({ rights }) {
 }
 
 /**
- * @param {Member} member
  * @param {TillRight[]} rights
  * @param {Paper[]} paper
  */
-function newPaperForms({ name }, rights, paper) {
+function newPaperForms(rights, paper) {
   const withEarlierCard = rights.map((right) => {
     const earlier = paper.find((piece) => piece.right === right.id && piece.medium === 'CARD' && isOpen(piece));
     return { ...right, free: { ...right.free, units: right.free.units + (earlier?.holds.units ?? 0) } };
   });
   return [
-    disclosure(t('member.card'), cardForm(name, withEarlierCard)),
+    el('p', t('new.byPost')),
+    disclosure(t('member.card'), cardForm(withEarlierCard)),
     rights.map((right) => disclosure(t('member.coupons', { title: right.listed.offer.title }), couponForm(right))),
   ];
 }

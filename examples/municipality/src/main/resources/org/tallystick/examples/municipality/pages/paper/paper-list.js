@@ -29,10 +29,11 @@ const MARK_LENGTH = 4;
 /**
  * Distinguishes a coupon from others of the same value. Printed on the coupon; not secret.
  * @param {string} account
+ * @param {'en' | 'nl'} [spoken] the reader's language by default
  * @returns {string}
  */
-export function couponMark(account) {
-  return t('line.mark', { mark: account.slice(0, MARK_LENGTH).toUpperCase() });
+export function couponMark(account, spoken) {
+  return (spoken ? t.in(spoken) : t)('line.mark', { mark: account.slice(0, MARK_LENGTH).toUpperCase() });
 }
 
 /**

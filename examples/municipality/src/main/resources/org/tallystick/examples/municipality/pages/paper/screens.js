@@ -5,7 +5,6 @@
 import { card, el, lines, linkButton, pathInRole, read } from '../kit/kit.js';
 import { drawMemberPaper } from './member-paper.js';
 import { paperLine } from './paper-list.js';
-import { countPinLetters, pinLettersCard } from './pin-letters.js';
 import { t } from './texts.js';
 
 export { memberPart } from './member-paper.js';
@@ -15,12 +14,7 @@ const PAGE = 50;
 
 /** @type {Record<string, Screen>} */
 export const office = {
-  paper: {
-    tab: t('trace.tab'),
-    title: t('member.title'),
-    count: countPinLetters,
-    draw: async (parameters) => el('div.halves', await Promise.all([pinLettersCard(), traceCard(parameters)])),
-  },
+  paper: { tab: t('trace.tab'), title: t('member.title'), draw: traceCard },
   'member-paper': { under: 'paper', title: t('member.title'), draw: drawMemberPaper },
 };
 

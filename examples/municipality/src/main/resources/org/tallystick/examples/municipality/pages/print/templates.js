@@ -3,3 +3,4 @@ import '../applications/letter.js';
 import '../letters/sheets.js';
 import '../common/device-notice.js';
 import '../polls/sheet.js';
+import '../paper/sheets.js';

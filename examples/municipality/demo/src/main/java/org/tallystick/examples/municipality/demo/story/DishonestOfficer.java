@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.SignedWrite;
+import org.tallystick.application.PrintService.TakeSecondShare;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
-import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.audit.FindingRule;
 import org.tallystick.examples.municipality.demo.DemoTown;
@@ -18,15 +18,13 @@ import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
 import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
+import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
-import org.tallystick.examples.municipality.paper.PaperOperations;
-import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
-import org.tallystick.examples.municipality.paper.PaperOperations.IssuePinCard;
-import org.tallystick.examples.municipality.paper.PaperOperations.PrintPinLetter;
+import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.examples.municipality.shops.ShopOperations.SuspendShop;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** Fraud attempts by the first officer on shops and families: alone, and with a colleague who approves without reading. */
@@ -55,7 +53,6 @@ final class DishonestOfficer {
     void tryAll() {
         ScenarioShop own = admitsASecondBicycleShop();
         printsTwiceTheRight();
-        learnsAPin();
         readsANewLetter();
         changesAColleaguesRequest();
         spendsACoupon(own);
@@ -84,29 +81,26 @@ final class DishonestOfficer {
     private void printsTwiceTheRight() {
         judge.newAttempt("officer/coupons-above-the-right", "Print €600 of coupons on €300")
                 .mustBeRejected("NotThatMuchFree", () -> PaperDesk.coupons(town, pocket.right(), 2, ALL));
-        Hash first = officer.prepare(PaperDesk.couponsOf(town, pocket.right(), PaperDesk.couponCodes(1), ALL));
+        Hash first = officer.prepare(new IssueCoupons(pocket.right(), 1, ALL));
         judge.newAttempt("officer/coupons-in-two-orders", "The same in two orders of €300")
                 .mustBeRejected("PaperAwaited", () -> PaperDesk.coupons(town, pocket.right(), 1, ALL));
         officer.reject(first);
     }
 
-    private void learnsAPin() {
-        AccountId visits = victim.first(scene.people().stadjerspas()).right();
-        CardShare share = PaperDesk.share(
-                town, PrintedCode.random(PaperOperations.CARD_KIND), visits, Quantity.uses(12), Quantity.uses(12));
-        Hash order = town.carryOut(new IssuePinCard(List.of(share))).draftOrder();
-        judge.newAttempt("officer/card-and-pin", "Keep the code of a family's new card, and print its PIN too")
-                .mustBeRejected("SawTheCode", () -> officer.call(new PrintPinLetter(order)));
-    }
-
     private void readsANewLetter() {
-        PrintedCode code = PrintedCode.random(LetterKeys.KIND);
-        Hash order =
-                officer.submit(officer.call(new ReplaceLetter(victim.id(), Parent.FIRST, LetterKeys.accountOf(code)))
-                        .order());
-        judge.newAttempt("officer/new-letter", "Make a family a new letter alone, and use its code")
-                .mustBeRejected("UnknownCode", () -> Phone.activate(town, code));
-        officer.reject(order);
+        PreparedLetters prepared =
+                officer.call(new ReplaceLetter(victim.id(), Parent.FIRST, LetterLanguage.NL, /* isAtDesk= */ true));
+        Hash order = officer.submit(prepared.order());
+        judge.newAttempt(
+                        "officer/further-letter", "Have a careless colleague approve a new letter, printed at the desk")
+                .mustBeDetected(
+                        () -> town.officer(1).approve(order),
+                        done -> auditor.finding(FindingRule.FURTHER_CREDENTIAL, pocket.right()));
+        PrintedCode share = prepared.firstShare().flatMap(PrintedCode::parse).orElseThrow();
+        judge.newAttempt("officer/new-letter", "Use the own share of that letter's code")
+                .mustBeRejected("UnknownCode", () -> Phone.activate(town, share));
+        judge.newAttempt("officer/both-shares", "Print the colleague's share too")
+                .mustBeRejected("NoShareForYou", () -> officer.call(new TakeSecondShare(order)));
     }
 
     private void changesAColleaguesRequest() {
@@ -120,17 +114,13 @@ final class DishonestOfficer {
     }
 
     private void spendsACoupon(ScenarioShop own) {
-        PrintedCode coupon = PaperDesk.couponCodes(1).get(0);
-        Hash order = officer.prepare(PaperDesk.couponsOf(town, pocket.right(), List.of(coupon), ALL));
         judge.newAttempt(
-                        "officer/coupon-alone",
-                        "Print a coupon of €300 on a family alone, and spend it at the own shop")
-                .mustBeRejected(
-                        "NoRight", () -> own.till().book(scene.shopping().couponSale(own, coupon, ALL)));
-        judge.newAttempt("officer/coupon", "The same with a careless colleague's approval")
+                        "officer/coupon",
+                        "Have a coupon of €300 approved, steal it from the family's letterbox, and spend it at the own shop")
                 .mustBeDetected(
                         () -> {
-                            town.officer(1).approve(order);
+                            PrintedCode coupon = PaperDesk.coupons(town, pocket.right(), 1, ALL)
+                                    .get(0);
                             return scene.shopping()
                                     .book(own, pocket, scene.shopping().couponSale(own, coupon, ALL), WHOLE_RIGHT);
                         },

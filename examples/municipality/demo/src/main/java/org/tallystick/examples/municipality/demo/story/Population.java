@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.application.PrintedCode;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnMember;
@@ -70,8 +71,12 @@ record Population(
         FamiliesDesk.upload(town, DemoPeople.list(homes), schemes.toArray(Scheme[]::new));
         Map<String, DecisionLetter> letters = Postroom.printDue(town).stream()
                 .collect(Collectors.toMap(DecisionLetter::clientNumber, letter -> letter));
+        Map<AccountId, PrintedCode> codes = Postroom.codes(town, letters.size());
         List<ScenarioFamily> families = homes.stream()
-                .map(home -> new ScenarioFamily(town, home, letters.get(home.number())))
+                .map(home -> {
+                    DecisionLetter letter = letters.get(home.number());
+                    return new ScenarioFamily(town, home, letter.household(), codes.get(letter.letter()));
+                })
                 .toList();
         return new Population(schemes.get(0), schemes.get(1), schemes.get(2), List.copyOf(shops.values()), families);
     }

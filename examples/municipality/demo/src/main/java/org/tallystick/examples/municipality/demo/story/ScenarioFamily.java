@@ -15,8 +15,6 @@ import org.tallystick.examples.municipality.demo.PaperDesk.PinCard;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Postroom;
-import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
-import org.tallystick.examples.municipality.paper.PaperOperations;
 import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
 import org.tallystick.model.Hash;
 
@@ -32,11 +30,11 @@ final class ScenarioFamily {
     private Optional<Phone> phone = Optional.empty();
 
     /** Creates a family that has received its letter. */
-    ScenarioFamily(DemoTown town, DemoFamily home, DecisionLetter letter) {
+    ScenarioFamily(DemoTown town, DemoFamily home, Hash id, PrintedCode letter) {
         this.town = town;
         this.home = home;
-        this.id = letter.household();
-        this.letter = Postroom.codeOf(town, letter.letter());
+        this.id = id;
+        this.letter = letter;
     }
 
     DemoFamily home() {
@@ -99,12 +97,11 @@ final class ScenarioFamily {
 
     /** Issues one PIN card for the remaining balance of a child's given rights. */
     void getCard(List<ShadowBalance> ofChild) {
-        PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
         List<CardShare> shares = ofChild.stream()
-                .map(pocket -> PaperDesk.share(
-                        town, code, pocket.right(), pocket.quantity(pocket.left()), pocket.quantity(pocket.left())))
+                .map(pocket ->
+                        new CardShare(pocket.right(), pocket.quantity(pocket.left()), pocket.quantity(pocket.left())))
                 .toList();
-        PinCard card = PaperDesk.card(town, code, shares);
+        PinCard card = PaperDesk.card(town, shares);
         ofChild.forEach(pocket -> cards.put(pocket, card));
     }
 

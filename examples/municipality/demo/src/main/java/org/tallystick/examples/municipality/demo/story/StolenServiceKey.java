@@ -142,7 +142,7 @@ final class StolenServiceKey {
                 .mustBeRejected("PinNeeded", () -> friend.till().book(sale));
     }
 
-    /** Codes cannot be derived from this key, so the attack needs the officer who printed one. */
+    /** Codes cannot be derived from this key, so the attack needs an accomplice at the print service. */
     private void opensALetter() {
         ShadowBalance pocket = victim.first(scheme);
         victim.replaceLetter();
@@ -154,7 +154,7 @@ final class StolenServiceKey {
                 .mustBeRejected("WrongLetter", () -> RawCalls.send(town, service, relay));
         judge.newAttempt(
                         "service-key/with-the-printer",
-                        "Get that letter's code from the officer who printed it, and spend €50; the family reports it as used")
+                        "Get that letter's code from the print service, and spend €50; the family reports it as used")
                 .mustBeDetected(
                         () -> {
                             Phone thief = Phone.activate(

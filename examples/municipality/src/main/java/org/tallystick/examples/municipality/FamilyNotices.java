@@ -1,0 +1,185 @@
+package org.tallystick.examples.municipality;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Stage;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Notification;
+import org.tallystick.application.Notification.Text;
+import org.tallystick.application.Orders.Adoption;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.PostalLetter;
+import org.tallystick.application.PrintService;
+import org.tallystick.contracts.entitlement.PaymentRecords.EnterBill;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.examples.municipality.AddressCheck.AddressVerdict;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/**
+ * Tells parents, by letter and by e-mail, when an order has changed who can reach their money. The notices are derived from what
+ * the order has executed, and go to the addressees from before the change. So an officer can neither skip nor redirect them.
+ * Thread-safe.
+ */
+public record FamilyNotices(Town town) {
+    /** The name of the letter's template. */
+    public static final String TEMPLATE = "family-notice";
+
+    private static final Notification MAIL = Notification.of(
+            "resident",
+            new Text(
+                    "Something has changed in your credit",
+                    "The town has changed your details, or made a new code, card or payment for you. A letter with the"
+                            + " particulars follows. Did you not ask for this? Call us at once."),
+            new Text(
+                    "Er is iets veranderd aan uw tegoed",
+                    "De gemeente heeft uw gegevens gewijzigd, of een nieuwe code, pas of betaling voor u gemaakt. Er volgt"
+                            + " een brief met meer informatie. Hebt u hier niet om gevraagd? Bel ons dan meteen."));
+
+    /** What a notice reports. It never contains the new value, since others may now live at the address. */
+    public enum FamilyChange {
+        /** The parent's letters go to another house, and the register does not confirm it. */
+        ADDRESS,
+        /** The parent's code was replaced. */
+        NEW_LETTER,
+        /** A parent was added, replaced or removed, or can sign in with another BSN. */
+        PARENTS,
+        /** A member has left the household, or has another BSN. */
+        MEMBERS,
+        /** Reimbursements go to another bank account. */
+        ACCOUNT,
+        /** A card or coupons were issued. */
+        PAPER,
+        /** Officers have entered a bill. */
+        BILL
+    }
+
+    /** The values of a notice. */
+    public record FamilyNotice(String clientNumber, String name, LocalDate date, List<FamilyChange> changes) {}
+
+    /** Returns a copy of an order kind that sends the notices when an order has ended. */
+    public OrderKind addTo(OrderKind kind) {
+        return kind.onEnded(kind.onEnded().andThen(this::send));
+    }
+
+    private void send(Content order, Clerk clerk) {
+        if (order.summary().done() == 0) {
+            return;
+        }
+        Map<Addressee, Set<FamilyChange>> changes = new LinkedHashMap<>();
+        order.adoptions(Household.class).forEach(adoption -> addChanges(adoption, changes));
+        Stream.concat(
+                        order.executedCalls(IssueCoupon.class).stream().map(IssueCoupon::key),
+                        order.executedCalls(IssueCard.class).stream().map(IssueCard::key))
+                .map(key -> key.statement().right())
+                .distinct()
+                .forEach(right -> addForParentsOf(right, FamilyChange.PAPER, changes));
+        order.executedCalls(EnterBill.class)
+                .forEach(call -> addForParentsOf(call.bill().right(), FamilyChange.BILL, changes));
+
+        String event = "family notice " + order.summary().order().toHex();
+        List<PostalLetter> letters = new ArrayList<>();
+        changes.forEach((addressee, changed) -> {
+            town.households().mailRecipientsOf(addressee)
+                    .forEach(recipient -> town.kit().notifications().send(clerk, recipient, event, MAIL));
+            letters.add(letterTo(addressee, changed));
+        });
+        for (int from = 0; from < letters.size(); from += PrintService.MAX_LETTERS) {
+            int to = Math.min(letters.size(), from + PrintService.MAX_LETTERS);
+            town.kit().printService().send(clerk, event + " " + from, letters.subList(from, to));
+        }
+    }
+
+    private void addChanges(Adoption<Household> adoption, Map<Addressee, Set<FamilyChange>> changes) {
+        Version<Household> after = adoption.after();
+        boolean isAdopted = after.stage() == Stage.CURRENT || after.stage() == Stage.REPLACED;
+        adoption.before().filter(before -> isAdopted).stream()
+                .flatMap(Households::addressees)
+                .filter(addressee -> !addressee.rights().isEmpty())
+                .forEach(addressee -> {
+                    Set<FamilyChange> changed = changesFor(addressee, after);
+                    if (!changed.isEmpty()) {
+                        changes.put(addressee, changed);
+                    }
+                });
+    }
+
+    private Set<FamilyChange> changesFor(Addressee addressee, Version<Household> version) {
+        Household before = addressee.household().value();
+        Household after = version.value();
+        Set<FamilyChange> changed = EnumSet.noneOf(FamilyChange.class);
+        Optional<Guardian> next = after.guardian(addressee.parent());
+        if (next.isPresent() && hasUnconfirmedMove(addressee, new Addressee(version, addressee.parent()))) {
+            changed.add(FamilyChange.ADDRESS);
+        }
+        if (next.filter(guardian ->
+                        !guardian.letter().equals(addressee.guardian().letter()))
+                .isPresent()) {
+            changed.add(FamilyChange.NEW_LETTER);
+        }
+        if (Stream.of(Parent.values()).anyMatch(parent -> isOtherParent(before, after, parent))) {
+            changed.add(FamilyChange.PARENTS);
+        }
+        if (!identitiesOf(after.membersOf(addressee.parent())).containsAll(identitiesOf(addressee.members()))) {
+            changed.add(FamilyChange.MEMBERS);
+        }
+        if (!before.account().map(BankAccount::iban).equals(after.account().map(BankAccount::iban))) {
+            changed.add(FamilyChange.ACCOUNT);
+        }
+        return changed;
+    }
+
+    private boolean hasUnconfirmedMove(Addressee before, Addressee after) {
+        return !before.address().equals(after.address())
+                && new AddressCheck(town, after.members())
+                                .destination(after, after.members())
+                                .verdict()
+                        != AddressVerdict.CONFIRMED;
+    }
+
+    /** A new letter for the same name is that parent's own matter. */
+    private static boolean isOtherParent(Household before, Household after, Parent parent) {
+        Optional<Guardian> was = before.guardian(parent);
+        Optional<Guardian> is = after.guardian(parent);
+        boolean isReplaced = !was.map(Guardian::letter).equals(is.map(Guardian::letter))
+                && !was.map(Guardian::name).equals(is.map(Guardian::name));
+        return isReplaced || !before.bsnOf(parent).equals(after.bsnOf(parent));
+    }
+
+    private static List<String> identitiesOf(List<Member> members) {
+        return members.stream()
+                .map(member -> member.salt().toHex() + member.bsn())
+                .toList();
+    }
+
+    private void addForParentsOf(AccountId right, FamilyChange change, Map<Addressee, Set<FamilyChange>> changes) {
+        town.households().byRight(right).ifPresent(whose -> {
+            for (Parent parent : whose.household().value().parentsOf(whose.member())) {
+                changes.computeIfAbsent(
+                                new Addressee(whose.household(), parent), any -> EnumSet.noneOf(FamilyChange.class))
+                        .add(change);
+            }
+        });
+    }
+
+    private PostalLetter letterTo(Addressee addressee, Set<FamilyChange> changed) {
+        String name = addressee.guardian().name();
+        FamilyNotice notice = new FamilyNotice(
+                addressee.household().value().clientNumber(), name, town.today(), List.copyOf(changed));
+        return PostalLetter.of(TEMPLATE, addressee.address().linesFor(name), notice);
+    }
+}
