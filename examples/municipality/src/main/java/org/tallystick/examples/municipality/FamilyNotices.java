@@ -28,7 +28,6 @@ import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Hash;
 
 /**
  * Tells parents, by letter and by e-mail, when an order has changed who can reach their money. The notices are derived from what
@@ -94,7 +93,8 @@ public record FamilyNotices(Town town) {
         String event = "family notice " + order.summary().order().toHex();
         List<PostalLetter> letters = new ArrayList<>();
         changes.forEach((addressee, changed) -> {
-            town.households().mailRecipientsOf(addressee)
+            town.households()
+                    .mailRecipientsOf(addressee)
                     .forEach(recipient -> town.kit().notifications().send(clerk, recipient, event, MAIL));
             letters.add(letterTo(addressee, changed));
         });

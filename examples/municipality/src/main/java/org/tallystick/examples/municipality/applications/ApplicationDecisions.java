@@ -31,6 +31,7 @@ import org.tallystick.examples.municipality.BenefitApplication.ObjectionAnswer;
 import org.tallystick.examples.municipality.BenefitApplication.PersonOutcome;
 import org.tallystick.examples.municipality.BenefitApplication.RefusalGround;
 import org.tallystick.examples.municipality.EvidenceFile;
+import org.tallystick.examples.municipality.FamilyNotices;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
@@ -61,11 +62,12 @@ final class ApplicationDecisions {
         this.grants = new HouseholdGrants(town);
         this.recusals = new Recusals(town);
         this.announcer = announcer;
-        this.granting = Town.orderKind("grant-application")
-                .notes(this::notes)
-                .checkApprover((order, approver) ->
-                        proposalOf(order).ifPresent(version -> recusals.requireNone(version.value(), approver)))
-                .onEnded(this::complete);
+        this.granting = new FamilyNotices(town)
+                .addTo(Town.orderKind("grant-application")
+                        .notes(this::notes)
+                        .checkApprover((order, approver) ->
+                                proposalOf(order).ifPresent(version -> recusals.requireNone(version.value(), approver)))
+                        .onEnded(this::complete));
         this.erasing = Town.orderKind("erase-application").notes(grants::notes);
     }
 

@@ -52,9 +52,9 @@ record Activation(Town town, Handsets handsets) {
         Addressee addressee =
                 new Printings(town).addresseeOf(request.caller()).orElseThrow(() -> Operation.rejection("UnknownCode"));
         DeviceOrigin origin = handsets.isReplacement(addressee) ? DeviceOrigin.NEW_LETTER : DeviceOrigin.LETTER;
-if (new Printings(town).isAtDesk(addressee.guardian().letter())) {
-origin = DeviceOrigin.DESK;
-}
+        if (new Printings(town).isAtDesk(addressee.guardian().letter())) {
+            origin = DeviceOrigin.DESK;
+        }
         activate(addressee, origin, use.phone(), request);
     }
 

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.tallystick.application.DeviceLog;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;

@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.letters;
 
-import org.tallystick.application.DeviceLog;
 import java.util.List;
+import org.tallystick.application.DeviceLog;
 import org.tallystick.application.Dossiers.Page;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.examples.municipality.Household;

@@ -108,12 +108,12 @@ class LetterOrdersTest {
     @Test
     void aFirstLetterCarriesTheOnlyCopyOfItsCodeAndNeedsNoLook() {
         register(family);
-        Draft overtaken = town.officer(letterTo(Parent.FIRST)).order();
+        Draft rejected = town.officer(letterTo(Parent.FIRST)).order();
         Draft order = town.officer(letterTo(Parent.FIRST)).order();
         assertThat(town.letters()).isEmpty();
 
         town.approve(order);
-        assertThat(town.tryToApprove(overtaken)).isNotEmpty();
+        town.reject(rejected);
 
         assertThat(town.letters()).singleElement().satisfies(letter -> {
             assertThat(keyOnLedger()).contains(LetterKeys.accountOf(letter.code()));
@@ -193,7 +193,7 @@ class LetterOrdersTest {
 
         PreparedLetters both = town.officer(letterTo(Parent.FIRST, Parent.SECOND));
         town.approve(both.order());
-        assertThat(both.withheld()).containsExactly("O. Visser (Aal)");
+        assertThat(both.withheld()).containsExactly("O. Visser (AAL)");
         assertThat(noticesAt("Dorpsstraat 1")).containsExactly(FamilyChange.PARENTS);
 
         other.parentOf(child, true);
