@@ -11,6 +11,7 @@ import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.PendingTask;
 import org.tallystick.ballot.Registrar;
 import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Head;
@@ -43,6 +44,19 @@ record PollDrafts(PollStore store, PollOrders orders, RollChecks checks) {
                 .map(draft -> viewOf(draft, waiting))
                 .toList();
         return new PollPage(polls, page.next());
+    }
+
+    /** Lists the latest drafts that are neither proposed nor in an order. */
+    List<PendingTask> pendingTasks() {
+        Map<String, Hash> waiting = orders.waiting();
+        return store.kit().dossiers().newest(PollDraft.class, 0, PAGE).versions().stream()
+                .filter(draft -> !draft.value().isDropped()
+                        && !waiting.containsKey(draft.value().poll()))
+                .filter(draft -> store.head(draft.value().poll()).isEmpty())
+                .map(draft -> PendingTask.of("PollDraft", "polls/poll", draft.at())
+                        .withParameter("id", draft.value().poll())
+                        .withValues("name", draft.value().outline().name()))
+                .toList();
     }
 
     PollView show(String poll) {

@@ -78,6 +78,7 @@ public final class PollsPart {
     private static void installDrafts(PollDrafts drafts, Definition application) {
         application.keep(PollStore.PollDraft.KIND);
         application.keep(VoterRoll.KIND);
+        application.pendingTasks(Town.POLL_OFFICERS, key -> drafts.pendingTasks());
         application.read(ListPolls.class, Town.POLL_OFFICERS, (query, request) -> drafts.list(query));
         application.read(ShowPoll.class, Town.POLL_OFFICERS, (query, request) -> drafts.show(query.poll()));
         application.write(SavePollDraft.class, Town.POLL_OFFICERS, drafts::save);

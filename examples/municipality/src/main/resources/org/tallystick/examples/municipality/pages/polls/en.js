@@ -1,4 +1,6 @@
 export default {
+  'task.PollDraft': 'Finish the draft “{name}”',
+
   'list.title': 'Polls',
   'list.new': 'New poll',
   'list.none': 'There is no poll yet.',

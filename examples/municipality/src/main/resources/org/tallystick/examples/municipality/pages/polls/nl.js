@@ -1,4 +1,6 @@
 export default {
+  'task.PollDraft': 'Maak het concept “{name}” af',
+
   'list.title': 'Peilingen',
   'list.new': 'Nieuwe peiling',
   'list.none': 'Er is nog geen peiling.',
