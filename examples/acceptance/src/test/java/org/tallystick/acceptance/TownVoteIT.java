@@ -126,7 +126,7 @@ class TownVoteIT extends TownBrowser {
         choose(page, "Blanco", "Plan 1", "Plan 2", "Plan 3", "Plan 4", "Plan 5", "Plan 6");
         press(page, SEND);
         look(page, "U hebt er 1 te veel gekozen", "vote-too-many");
-        assertThat(page.locator("fieldset:focus").innerText()).contains("nog niet goed ingevuld");
+        assertThat(page.locator(".error-summary:focus").innerText()).contains("nog niet goed ingevuld");
         assertThat(sentBallots()).isEmpty();
 
         choose(page, "Plan 6");

@@ -54,6 +54,7 @@ class WorkQueueTest {
     void anOrderReplacesItsTaskAndWaitsForAnotherPerson() {
         Scheme scheme = people.scheme("Kind");
         Family family = people.family("Aal", scheme);
+        assertThat(kindsOf(officer)).containsExactly("DueLetters");
         people.pay(people.key(family, scheme), people.shop("Fiets", scheme), 500);
         assertThat(kindsOf(officer)).contains("PeriodToClose");
 

@@ -1,6 +1,8 @@
 package org.tallystick.examples.municipality.letters;
 
+import java.util.Optional;
 import org.tallystick.application.Definition;
+import org.tallystick.application.PendingTask;
 import org.tallystick.examples.municipality.PrintRun;
 import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
@@ -31,6 +33,10 @@ public final class LettersPart {
             return;
         }
         application.read(FindDueLetters.class, Town.OFFICERS, (find, request) -> orders.due(find.after()));
+        DueLetterCounter dueLetters = new DueLetterCounter(orders::due);
+        application.pendingTasks(
+                Town.OFFICERS,
+                key -> PendingTask.ofCount("DueLetters", "office/letters", dueLetters.count(), Optional.empty()));
         application.write(PrepareLetters.class, Town.OFFICERS, orders::prepare);
         application.write(ReplaceLetter.class, Town.OFFICERS, orders::replace);
         application.act(

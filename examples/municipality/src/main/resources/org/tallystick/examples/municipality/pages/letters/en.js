@@ -1,4 +1,7 @@
 export default {
+  'task.DueLetters': 'Send {count:number} letters',
+  'task.DueLetters.one': 'Send {count:number} letter',
+
   'letters.title': 'Letters',
   'letters.due': 'Letters to send',
   'letters.count': '{count} parents have a decision that no letter has told them.',

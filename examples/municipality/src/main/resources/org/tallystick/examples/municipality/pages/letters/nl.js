@@ -1,4 +1,7 @@
 export default {
+  'task.DueLetters': 'Verstuur {count:number} brieven',
+  'task.DueLetters.one': 'Verstuur {count:number} brief',
+
   'letters.title': 'Brieven',
   'letters.due': 'Te versturen brieven',
   'letters.count': '{count} ouders hebben een besluit dat nog in geen brief stond.',
