@@ -7,11 +7,16 @@ import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOperations.ListOrders;
+import org.tallystick.application.PostalLetter;
+import org.tallystick.application.ResidentDevices;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contracts.agreement.CareRecords.CareKey;
 import org.tallystick.contracts.agreement.CareRecords.CaseOf;
@@ -23,6 +28,7 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.care.CareBilling.ReceivedCare;
 import org.tallystick.examples.municipality.care.CareBilling.ReceivedLine;
+import org.tallystick.examples.municipality.care.CareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
 import org.tallystick.examples.municipality.care.CarePart;
@@ -32,8 +38,6 @@ import org.tallystick.examples.municipality.demo.DemoOrganisation;
 import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.DemoWait;
-import org.tallystick.examples.municipality.demo.TermsBuilder;
-import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
 import org.tallystick.model.Bytes;
@@ -66,7 +70,7 @@ class CareLogIT extends TownBrowser {
 
     @Test
     void aWeekOfCareBecomesAnInvoiceAndItsDetailsStayOffChain() throws IOException {
-        agree();
+        desk.agreeWith(insurer);
         for (int mother : List.of(901, 902)) {
             desk.week(
                     CareDesk.mother(mother, DemoTopology.INSURER, born.minusDays(20)), mother % 2, CareDesk.FULL_WEEK);
@@ -95,21 +99,6 @@ class CareLogIT extends TownBrowser {
                 .containsExactly(onLedger.toHex());
     }
 
-    private void agree() {
-        List.of(home, insurer).forEach(TermsDesk::publish);
-        int year = town.today().getYear();
-        List.of(year, year + 1).forEach(each -> TermsDesk.budget(insurer, each, 100_000_000));
-        TermsBuilder terms = new TermsBuilder(
-                TermsDesk.partyOf(insurer), TermsDesk.partyOf(home), born.minusDays(60), born.plusDays(90));
-        TermsDesk.agree(
-                terms.titleAndDescription("Kraamzorg", "")
-                        .rate("Kraamzorg", 6_000)
-                        .care(3)
-                        .build(),
-                insurer,
-                home);
-    }
-
     private static void fill(Page page, String... namesAndValues) {
         for (int at = 0; at < namesAndValues.length; at += 2) {
             first(page.locator("[name=" + namesAndValues[at] + "]")).fill(namesAndValues[at + 1]);
@@ -123,9 +112,28 @@ class CareLogIT extends TownBrowser {
         office.getByLabel(home.member().namesOf(CarePart.CARER).get(0)).check();
         office.selectOption("[name=midwife]", CareDesk.personOf(desk.midwife()).toHex());
         look(office, "Who gives the care", "care-new");
-        press(office, "Open the case and print the letter");
-        look(office, "Uw kraamzorg op uw telefoon", "care-letter");
-        return office.innerText(".code").replace(" ", "");
+        press(office, "Open the case and order the letter");
+        read(office, "A letter waits for a colleague");
+        ApplicationClient colleague = home.staff(CarePart.OFFICE, 1);
+        colleague.approve(colleague
+                .call(new ListOrders(
+                        Optional.of(true),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()))
+                .orders()
+                .get(0)
+                .order());
+        return town.printService()
+                .await(
+                        home.id(),
+                        CareLetter.TEMPLATE,
+                        letter -> letter.recipient().contains(NAME))
+                .code()
+                .text();
     }
 
     private void enterVisit(Page carer, int day, String until) {
@@ -177,7 +185,8 @@ class CareLogIT extends TownBrowser {
     }
 
     private void answer(Page mother) throws IOException {
-        go(mother, "mother/");
+        // Her page has been open since she consented, and is not reloaded.
+        read(mother, REASON);
         look(mother, "Klopt dit?", "care-mother");
         press(mother, "Ja, dit klopt");
         read(mother, "U hebt getekend dat dit klopt");
@@ -189,6 +198,16 @@ class CareLogIT extends TownBrowser {
         inspectAs(mother, "Hours left", "care-answered-en");
         go(mother, "mother/choices");
         inspectAs(mother, "Lost your phone?", "care-choices-en");
+
+        PostalLetter notice = town.printService()
+                .await(
+                        home.id(),
+                        ResidentDevices.NOTICE_TEMPLATE,
+                        letter -> letter.recipient().contains(NAME));
+        go(mother, "mother?code=" + notice.code().text());
+        inspectAs(mother, "A phone can now answer for you", "care-contest-en");
+        press(mother, "That was me");
+        see(mother, "Hours left");
     }
 
     private void inspectAs(Page page, String text, String name) throws IOException {
@@ -197,7 +216,8 @@ class CareLogIT extends TownBrowser {
     }
 
     private void close(Page office) throws IOException {
-        press(office, "Back", "Close the case");
+        go(office, "care/case" + family.substring(family.indexOf('?')));
+        press(office, "Close the case");
         look(office, "It is billed together with others", "care-case");
         go(office, "care/");
         look(office, NAME, "care-cases");
@@ -224,6 +244,7 @@ class CareLogIT extends TownBrowser {
                 .filteredOn(line -> line.insured().equals(POLICY))
                 .extracting(ReceivedLine::quarters, ReceivedLine::extra)
                 .containsExactly(tuple(22, 10));
+        look(staff(insurer, Organisation.MANAGER, 0, "contracts/care-bills"), "1 phone", "care-received");
         // Leave no entry in flight for the next test in this region.
         insurer.catchUpWith(home);
         new BooksDesk(insurer).awaitDelivered();

@@ -192,6 +192,7 @@ public final class TownApplication extends Application {
     protected Optional<Hash> mailRecipient(Kit kit, AccountId caller) {
         Households households = new Households(kit);
         return super.mailRecipient(kit, caller)
+                .or(() -> CarePart.mailRecipient(kit, caller))
                 .or(() -> households
                         .byHandset(caller)
                         .map(parent ->

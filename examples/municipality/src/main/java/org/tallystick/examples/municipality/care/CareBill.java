@@ -7,6 +7,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.care.Indication.EarlierCare;
+import org.tallystick.examples.municipality.care.MotherConsent.UsedLetter;
 import org.tallystick.model.Hash;
 
 /**
@@ -32,6 +33,22 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
     public record SaltedQuarters(Hash salt, int quarters) {}
 
     /**
+     * The keys with which a case was signed, without any dates.
+     *
+     * @param phones the number of phones that have had access; each after the first came from a new letter
+     * @param hasDeskCode whether two employees handed over the code for one of them
+     * @param isRedirected whether the address or policy changed between two letters
+     */
+    public record KeyHistory(int phones, boolean hasDeskCode, boolean isRedirected) {
+        static KeyHistory of(List<UsedLetter> letters) {
+            return new KeyHistory(
+                    letters.size(),
+                    letters.stream().anyMatch(UsedLetter::isFromDesk),
+                    letters.stream().anyMatch(UsedLetter::isRedirected));
+        }
+    }
+
+    /**
      * One case.
      *
      * @param signed what the mother's consent on the ledger commits to
@@ -50,7 +67,8 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
             List<SaltedQuarters> extras,
             List<SaltedQuarters> notices,
             int quarters,
-            int before) {
+            int before,
+            KeyHistory keys) {
         static CareLine of(CareCase care, int before) {
             Indication indication = care.indication();
             EarlierCare earlier = indication.earlier();
@@ -67,7 +85,8 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
                             .map(reminder -> new SaltedQuarters(reminder.salt(), reminder.quarters()))
                             .toList(),
                     care.log().counted(),
-                    before);
+                    before,
+                    KeyHistory.of(care.consent().letters()));
         }
 
         /** Returns the quarter hours that this work statement adds; negative for some corrections. */
@@ -100,6 +119,8 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
         for (CareLine line : lines) {
             out.hash(line.careCase()).hash(line.signed().commitment());
             out.i32(line.indicated()).i32(line.takenOff()).i32(line.quarters()).i32(line.before());
+            KeyHistory keys = line.keys();
+            out.i32(keys.phones()).i32(keys.hasDeskCode() ? 1 : 0).i32(keys.isRedirected() ? 1 : 0);
             for (List<SaltedQuarters> salted : List.of(line.extras(), line.notices())) {
                 out.i32(salted.size());
                 salted.forEach(each -> out.hash(each.salt()).i32(each.quarters()));

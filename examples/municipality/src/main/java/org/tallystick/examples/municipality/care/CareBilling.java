@@ -32,6 +32,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkList;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.care.CareBill.CareLine;
+import org.tallystick.examples.municipality.care.CareBill.KeyHistory;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
 import org.tallystick.examples.municipality.care.CareCases.StoredCase;
 import org.tallystick.examples.municipality.care.CareOperations.Billing;
@@ -79,11 +80,18 @@ public final class CareBilling {
      * @param unsigned the part of the quarters accepted by silence, and so attested only by the care organisation
      */
     public record ReceivedLine(
-            String insured, YearMonth due, int indicated, int extra, int quarters, int unsigned, int before) {}
+            String insured,
+            YearMonth due,
+            int indicated,
+            int extra,
+            int quarters,
+            int unsigned,
+            int before,
+            KeyHistory keys) {}
 
     private record ReadyCase(StoredCase kept, CareLine line, Optional<Hash> last) {
         Signed<CareConsent> consent() {
-            return kept.now().keys().consent().orElseThrow();
+            return kept.now().consent().signed().orElseThrow();
         }
     }
 
@@ -170,7 +178,12 @@ public final class CareBilling {
         HeldCases held = new HeldCases(kit, billed);
         for (StoredCase kept : cases.with(CareCase.BY_PHASE, Phase.CLOSED)) {
             CareCase care = kept.now();
-            if (care.mother().insurer().equals(insurer) && care.keys().consent().isPresent()) {
+            if (care.mother().insurer().equals(insurer)
+                    && care.consent().signed().isPresent()
+                    && care.consent()
+                            .contestableUntil()
+                            .filter(kit.now()::isBefore)
+                            .isEmpty()) {
                 Billing billing = billed.of(care);
                 CaseStanding standing = billed.standingOf(care);
                 CareLine line = CareLine.of(care, billing.quarters());
@@ -285,6 +298,7 @@ public final class CareBilling {
                 line.extra(),
                 line.quarters(),
                 Math.max(0, line.quarters() - signed.quarters()),
-                line.before());
+                line.before(),
+                line.keys());
     }
 }

@@ -13,23 +13,22 @@ import org.tallystick.application.Secrets;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.care.Indication.Assessment;
 import org.tallystick.examples.municipality.care.Indication.ExtraHours;
-import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
-import org.tallystick.examples.municipality.care.MotherKeys.PrintedLetter;
+import org.tallystick.examples.municipality.care.MotherConsent.MoveWish;
+import org.tallystick.examples.municipality.care.MotherConsent.UsedLetter;
 import org.tallystick.examples.municipality.care.RetainedShifts.Shift;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
 /**
  * The dossier of one mother's care week at one organisation. Immutable; methods return an updated copy or reject the operation
- * with a reason. Authorisation is checked in {@code CareSteps} and {@code MotherHandler}.
+ * with a reason. Authorisation is checked in {@code CareSteps} and {@code MotherPhones}.
  */
 public record CareCase(
         CaseIds ids,
         Mother mother,
         CareTeam team,
-        MotherKeys keys,
+        MotherConsent consent,
         Indication indication,
         VisitLog log,
         Course course) {
@@ -39,11 +38,6 @@ public record CareCase(
     /** After this window, only the office can enter a visit. */
     static final Duration CARER_ENTRY_WINDOW = Duration.ofDays(7);
 
-    static final Index<CareCase> BY_KEY = Index.unique(
-            CareCase.class,
-            "key",
-            kept -> Stream.concat(Stream.of(kept.keys().code()), kept.keys().phone().stream())
-                    .toList());
     static final Index<CareCase> BY_ARRIVAL = Index.unique(
             CareCase.class, "arrival", kept -> kept.ids().arrival().stream().toList());
     static final Index<CareCase> BY_INSURED =
@@ -56,13 +50,19 @@ public record CareCase(
             CareCase.class,
             "carer week",
             kept -> CarerSchedule.weeksOf(Shift.allOf(kept.log().claims())));
+    static final Index<CareCase> CONTESTED = Index.of(
+            CareCase.class,
+            "contested",
+            kept -> kept.consent().isContested() && kept.course().phase() != Phase.ON_PAPER
+                    ? List.of(true)
+                    : List.of());
     static final Kind<CareCase> KIND = Kind.of(CareCase.class)
-            .with(BY_KEY)
             .with(BY_ARRIVAL)
             .with(BY_INSURED)
             .with(BY_PHASE)
             .with(OPEN_BY_PERSON)
             .with(BY_CARER_WEEK)
+            .with(CONTESTED)
             .searchedBy(kept -> List.of(kept.mother().name(), kept.mother().insured()));
 
     /**
@@ -108,9 +108,9 @@ public record CareCase(
     /** The phase and any handover. */
     public record Course(Phase phase, Optional<Departure> departure) {}
 
-    static CareCase create(CaseIds ids, Mother mother, CareTeam team, MotherKeys keys, Indication indication) {
+    static CareCase create(CaseIds ids, Mother mother, CareTeam team, Indication indication) {
         Course course = new Course(Phase.OPEN, Optional.empty());
-        return new CareCase(ids, mother, team, keys, indication, VisitLog.EMPTY, course).withTeam(team);
+        return new CareCase(ids, mother, team, MotherConsent.NONE, indication, VisitLog.EMPTY, course).withTeam(team);
     }
 
     boolean isOpen() {
@@ -126,7 +126,7 @@ public record CareCase(
         return LogSummary.of(ids.salt(), ids.secret(), mother, log);
     }
 
-    /** A carer must not be a midwife on the case or have seen any of the mother's codes. */
+    /** A carer must not be a midwife on the case. */
     CareCase withTeam(CareTeam next) {
         List<Hash> carers = Stream.concat(
                         next.carers().stream(), log.lines().stream().map(VisitLine::carer))
@@ -134,31 +134,45 @@ public record CareCase(
         Stream<Hash> midwives = Stream.concat(
                 next.midwife().stream(), indication.extras().stream().map(ExtraHours::midwife));
         Operation.require(midwives.noneMatch(carers::contains), "MidwifeIsCarer");
-        Operation.require(carers.stream().noneMatch(keys::wasPrintedBy), "CarerPrintedLetter");
-        return new CareCase(ids, mother, next, keys, indication, log, course);
+        return new CareCase(ids, mother, next, consent, indication, log, course);
     }
 
-    CareCase withKeys(MotherKeys next) {
-        return new CareCase(ids, mother, team, next, indication, log, course).withTeam(team);
+    /** Without a consent, no response period runs. */
+    CareCase withConsent(MotherConsent next) {
+        return new CareCase(
+                ids, mother, team, next, indication, next.signed().isPresent() ? log : log.withoutTerms(), course);
     }
 
-    /** A new letter deactivates her phone, and so cancels any running response periods. */
-    CareCase withLetter(AccountId code, PrintedLetter letter) {
-        return withKeys(keys.withLetter(code, letter)).withLog(log.withoutTerms());
+    /** A new phone ends the old one, and so cancels any running response periods. */
+    CareCase withLetter(UsedLetter letter) {
+        return withConsent(consent.withLetter(letter, log)).withLog(log.withoutTerms());
+    }
+
+    /** Applies an answer of her phone, which cannot accept what an earlier phone has rejected. */
+    CareCase answered(Hash line, boolean isAccepted) {
+        VisitLog next = log.answered(line, isAccepted);
+        Operation.require(
+                !isAccepted
+                        || !log.overrides(
+                                List.of(log.find(line).orElseThrow()),
+                                consent.bindingRejections(),
+                                indication.allowed()),
+                "RejectedOnOtherPhone");
+        return withLog(next);
     }
 
     /** If the change invalidates her signature, the mother must consent again. */
     CareCase withMother(Mother next) {
-        CareCase changed = new CareCase(ids, next, team, keys, indication, log, course);
+        CareCase changed = new CareCase(ids, next, team, consent, indication, log, course);
         return changed.summary().equals(summary()) ? changed : changed.withoutConsent();
     }
 
     CareCase withoutConsent() {
-        return withKeys(keys.withConsent(Optional.empty())).withLog(log.withoutTerms());
+        return withConsent(consent.lapsed());
     }
 
     CareCase withLog(VisitLog next) {
-        return new CareCase(ids, mother, team, keys, indication, next, course);
+        return new CareCase(ids, mother, team, consent, indication, next, course);
     }
 
     CareCase assessed(Assessment assessment, LocalDate born, LocalDate today) {
@@ -189,7 +203,7 @@ public record CareCase(
         Operation.require(course.departure().isEmpty(), "HandedOver");
         Operation.require(isOpen(), "CaseClosed");
         Operation.require(next.allowed() >= log.claimed(), "BelowGivenHours");
-        return new CareCase(ids, mother, team, keys, next, log, course);
+        return new CareCase(ids, mother, team, consent, next, log, course);
     }
 
     /** Adds a visit or correction. Idempotent. A line entered by the office reopens a closed case. */
@@ -200,7 +214,7 @@ public record CareCase(
             return this;
         }
         Operation.require(isOpen() || (line.byOffice() && course.phase() != Phase.ON_PAPER), "CaseClosed");
-        Operation.require(keys.consent().isPresent(), "NoCareConsent");
+        Operation.require(consent.signed().isPresent(), "NoCareConsent");
         boolean isCorrection = !line.visit().equals(line.id());
         Operation.require(isCorrection ? isOwnVisit(line) : team.carers().contains(line.carer()), "OtherCarer");
         Operation.require(
@@ -245,8 +259,8 @@ public record CareCase(
 
     CareCase reminded(Hash salt, Instant now) {
         Operation.require(isOpen(), "CaseClosed");
-        Operation.require(keys.consent().isPresent(), "NoCareConsent");
-        return withLog(log.reminded(salt, now));
+        Operation.require(consent.signed().isPresent(), "NoCareConsent");
+        return withLog(log.reminded(salt, now, indication.allowed()));
     }
 
     /** Also restores a completed case whose work statement has been credited. */
@@ -260,14 +274,14 @@ public record CareCase(
     /** Closes the case and freezes the hours that the next organisation deducts. */
     CareCase handedOver(String code) {
         Operation.require(course.departure().isEmpty(), "HandedOver");
-        MoveWish wish = keys.move().orElseThrow(() -> Operation.rejection("NoMoveConsent"));
+        MoveWish wish = consent.move().orElseThrow(() -> Operation.rejection("NoMoveConsent"));
         Optional<Departure> departure = Optional.of(new Departure(wish.to(), code, log.counted(), log.end()));
         Phase phase = isOpen() ? closed().course().phase() : course.phase();
-        return new CareCase(ids, mother, team, keys, indication, log, new Course(phase, departure));
+        return new CareCase(ids, mother, team, consent, indication, log, new Course(phase, departure));
     }
 
     CareCase in(Phase phase) {
-        return new CareCase(ids, mother, team, keys, indication, log, new Course(phase, course.departure()));
+        return new CareCase(ids, mother, team, consent, indication, log, new Course(phase, course.departure()));
     }
 
     /** Omits personal data, which must not be logged. */

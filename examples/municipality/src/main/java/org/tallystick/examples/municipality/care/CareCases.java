@@ -2,7 +2,6 @@ package org.tallystick.examples.municipality.care;
 
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,11 +52,15 @@ record CareCases(Kit kit) {
                 .toList();
     }
 
-    /** Searches cases by name or number. An empty query returns those in the open or closed phase. */
+    /** Searches cases by name or number. An empty query returns those in the open or closed phase, and contested ones. */
     List<StoredCase> search(String text, int max) {
         if (text.isBlank()) {
-            return Stream.of(Phase.OPEN, Phase.CLOSED)
-                    .flatMap(phase -> with(CareCase.BY_PHASE, phase).stream())
+            return Stream.of(
+                            with(CareCase.CONTESTED, true),
+                            with(CareCase.BY_PHASE, Phase.OPEN),
+                            with(CareCase.BY_PHASE, Phase.CLOSED))
+                    .flatMap(List::stream)
+                    .distinct()
                     .toList();
         }
         return kit.dossiers().search(CareCase.class, text, max).stream()
@@ -87,12 +90,10 @@ record CareCases(Kit kit) {
     /** Rejects a second case for the same birth, unless the first was handed over. */
     void requireOnlyCase(Mother mother, Optional<Hash> own) {
         for (StoredCase other : with(CareCase.BY_INSURED, mother.insured())) {
-            Mother known = other.now().mother();
             Operation.require(
                     own.equals(Optional.of(other.id()))
                             || other.now().course().departure().isPresent()
-                            || !known.insurer().equals(mother.insurer())
-                            || !Mother.isSameBirth(YearMonth.from(known.due()), YearMonth.from(mother.due())),
+                            || !other.now().mother().hasSameBirth(mother),
                     "CaseExists");
         }
     }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.application.DeviceLog.DeviceView;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders;
 import org.tallystick.application.Staff;
@@ -38,14 +39,32 @@ public final class CareOperations {
     /** An organisation's ledger name and display name. */
     public record CareParty(String id, String name) {}
 
-    /** Opens a case. {@code code} is the account derived from the code in the mother's letter. */
-    public record OpenCareCase(Mother mother, Assessment assessment, CareTeam team, AccountId code)
+    /** Opens a case. {@link SendCareLetter} then gives the mother access. */
+    public record OpenCareCase(Mother mother, Assessment assessment, CareTeam team)
             implements Operation.Write<CaseView> {}
 
     /** Opens a case from the handover identified by a printed code. */
     public record TakeOverCare(
-            @MaxBytes(64) String from, @MaxBytes(64) String handover, CareTeam team, AccountId code)
+            @MaxBytes(64) String from, @MaxBytes(64) String handover, CareTeam team)
             implements Operation.Write<CaseView> {}
+
+    /**
+     * Prepares the order for a letter to the case's address. Once it is used, it ends the previous phone.
+     *
+     * @param language {@code nl} or {@code en}
+     * @param atDesk whether the preparer and the approver each hand over a share of the code instead
+     */
+    public record SendCareLetter(Hash id, @MaxBytes(2) String language, boolean atDesk)
+            implements Operation.Write<CareLetterOrder> {}
+
+    /** The order for a letter, and at a desk the preparer's share of its code. */
+    public record CareLetterOrder(Orders.Draft order, Optional<String> share) {
+        /** Omits the share, which must not be logged. */
+        @Override
+        public String toString() {
+            return "the order for a letter";
+        }
+    }
 
     /** Applies steps atomically. */
     public record ChangeCare(Hash id, @MaxItems(20) List<CareStep> steps) implements Operation.Write<CaseView> {}
@@ -109,12 +128,38 @@ public final class CareOperations {
             CareParty insurer,
             String insured,
             CareTeam team,
-            int letters,
-            boolean hasPhone,
+            MotherAccess access,
             Optional<CareParty> moveTo,
             Optional<String> handover,
             Billing billing,
             Optional<LineFault> held) {}
+
+    /** The state of a mother's letter and phone, as the first of these that applies. */
+    public enum AccessState {
+        /** She has reported a phone as not hers. The case can only be settled on paper. */
+        CONTESTED,
+        /** A letter awaits a colleague's approval. */
+        AWAITS_APPROVAL,
+        /** No letter has been approved. */
+        NO_LETTER,
+        /** The address or policy has changed since the latest letter. */
+        OUTDATED,
+        /** The latest letter has not been used. */
+        SENT,
+        /** She has refused the latest letter, or the office has blocked it or her phone. */
+        BLOCKED,
+        /** Her phone works. */
+        ON_PHONE
+    }
+
+    /**
+     * A mother's access to her case.
+     *
+     * @param letters the number of approved letters
+     * @param notBilledUntil the end of a running period for contesting her new phone
+     */
+    public record MotherAccess(
+            AccessState state, int letters, List<DeviceView> phones, Optional<Instant> notBilledUntil) {}
 
     /**
      * The billing progress of a case.
@@ -127,6 +172,12 @@ public final class CareOperations {
 
     /** Binds the caller's letter to a phone key. Idempotent. Returns no data, because the phone's account appears on the ledger. */
     public record UseCareLetter(AccountId phone) implements Operation.Write<Void> {}
+
+    /**
+     * Reports newer letters and phones as not the mother's, and blocks them. The caller is her present or former phone, or the code
+     * in the notice about a phone. If such a phone exists, the case is no longer billed.
+     */
+    public record ContestCareLetter() implements Operation.Write<Void> {}
 
     /** Returns the case linked to the caller's phone. */
     public record MyCare() implements Operation.Read<MotherView> {}
@@ -152,7 +203,8 @@ public final class CareOperations {
      *
      * @param version of the case, for {@link WatchMyCare}
      * @param colleagues the organisations she can transfer to
-     * @param letters when each letter was printed
+     * @param unusedLetter when a newer letter was made that can end this phone
+     * @param canConsent false after a withdrawal on an earlier phone
      */
     public record MotherView(
             CaseView care,
@@ -165,5 +217,7 @@ public final class CareOperations {
             List<CareParty> colleagues,
             Optional<CareParty> moveTo,
             Optional<String> handover,
-            List<Instant> letters) {}
+            List<DeviceView> phones,
+            Optional<Instant> unusedLetter,
+            boolean canConsent) {}
 }

@@ -3,10 +3,12 @@ package org.tallystick.examples.municipality.care;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.tallystick.application.Access;
 import org.tallystick.application.Definition;
 import org.tallystick.application.Kit;
+import org.tallystick.application.PendingTask;
 import org.tallystick.application.Request;
 import org.tallystick.contracts.agreement.CareRecords;
 import org.tallystick.examples.municipality.Organisation;
@@ -17,11 +19,13 @@ import org.tallystick.examples.municipality.care.CareCases.StoredCase;
 import org.tallystick.examples.municipality.care.CareOperations.CareChoices;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareOperations.ChangeCare;
+import org.tallystick.examples.municipality.care.CareOperations.ContestCareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.EraseCareCase;
 import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
 import org.tallystick.examples.municipality.care.CareOperations.MyCare;
 import org.tallystick.examples.municipality.care.CareOperations.MyCareCases;
 import org.tallystick.examples.municipality.care.CareOperations.OpenCareCase;
+import org.tallystick.examples.municipality.care.CareOperations.SendCareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.ShowCareCase;
 import org.tallystick.examples.municipality.care.CareOperations.SignCareLog;
 import org.tallystick.examples.municipality.care.CareOperations.TakeOverCare;
@@ -29,6 +33,7 @@ import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.WatchMyCare;
 import org.tallystick.examples.municipality.care.CareOperations.WishCareMove;
 import org.tallystick.examples.municipality.care.CareOperations.WithdrawCareConsent;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** The care log. */
@@ -63,21 +68,38 @@ public final class CarePart {
         CareCases cases = new CareCases(kit);
         CareParties parties = new CareParties(kit);
         BilledCare billed = new BilledCare(kit);
-        CareViews views = new CareViews(kit, cases, parties, billed);
+        CareLetters letters = new CareLetters(kit, cases);
+        CareViews views = new CareViews(kit, cases, parties, billed, letters);
         CarerSchedule schedule = new CarerSchedule(kit, cases);
         CaseWatchers watchers = new CaseWatchers();
         application.onClose(watchers);
         application.keep(CareCase.KIND);
+        application.keep(CareLetter.KIND);
         application.keep(RetainedShifts.KIND);
         application.keep(Handover.KIND);
         application.keep(CareBill.KIND);
         application.keep(RefusedCases.KIND);
         application.oversight(OFFICE);
         installStaff(
-                application, new CareSteps(kit, cases, parties, billed, new Handovers(kit), schedule), views, watchers);
-        installMothers(application, new MotherHandler(kit, cases, parties), views, watchers);
+                application,
+                new CareSteps(kit, cases, parties, billed, new Handovers(kit), schedule, letters),
+                views,
+                watchers);
+        installMothers(
+                application, new MotherHandler(kit, new MotherPhones(kit, cases, letters), parties), views, watchers);
 
-        CaseErasures erasures = new CaseErasures(kit, cases, billed, schedule);
+        String page = organisation.publicUrl() + "#/" + MotherNotices.ROUTE;
+        application.order(letters.kind());
+        application.pendingTasks(
+                OFFICES,
+                key -> PendingTask.ofCount(
+                        "ContestedCarePhones",
+                        "care/",
+                        cases.with(CareCase.CONTESTED, true).size(),
+                        Optional.empty()));
+        application.write(SendCareLetter.class, OFFICES, (send, request) -> letters.prepare(send, request, page));
+
+        CaseErasures erasures = new CaseErasures(kit, cases, billed, schedule, letters);
         application.order(erasures.kind());
         application.write(EraseCareCase.class, OFFICES, erasures::prepare);
 
@@ -86,6 +108,14 @@ public final class CarePart {
         application.write(PrepareCareBill.class, Organisation.STAFF, billing::prepare);
         application.read(ReceivedCare.class, Organisation.APPROVERS, (query, request) -> billing.received());
         application.every(ARCHIVE_INTERVAL, billing::archiveBilled);
+    }
+
+    /** Returns the recipient of e-mail for a mother's present phone; empty for any other key. May block. */
+    public static Optional<Hash> mailRecipient(Kit kit, AccountId caller) {
+        CareCases cases = new CareCases(kit);
+        return new MotherPhones(kit, cases, new CareLetters(kit, cases))
+                .find(caller)
+                .map(StoredCase::id);
     }
 
     private static void installStaff(Definition application, CareSteps steps, CareViews views, CaseWatchers watchers) {
@@ -124,7 +154,7 @@ public final class CarePart {
 
     private static void installMothers(
             Definition application, MotherHandler desk, CareViews views, CaseWatchers watchers) {
-        Access known = Access.of(desk::isKnown);
+        Access known = Access.of(desk.phones()::isKnown);
         application.reserveCapacityFor(known);
         Access mothers =
                 known.or(Access.anyone(MAX_UNKNOWN_KEYS_PER_MINUTE)).rateLimitPerKey(MAX_MOTHER_CALLS_PER_MINUTE);
@@ -132,9 +162,15 @@ public final class CarePart {
         application.readLater(WatchMyCare.class, mothers, (watch, request) -> {
             Hash id = desk.ofPhone(request).id();
             return watchers.watch(
-                    id, watch.seen(), () -> desk.cases().get(id).version().number());
+                    id,
+                    watch.seen(),
+                    () -> desk.phones().cases().get(id).version().number());
         });
-        application.act(UseCareLetter.class, mothers, desk::useLetter);
+        application.act(UseCareLetter.class, mothers, desk.phones()::useLetter);
+        application.act(
+                ContestCareLetter.class,
+                mothers,
+                (contest, request) -> desk.phones().contest(request));
         application.write(SignCareLog.class, mothers, (sign, request) -> views.forMother(desk.sign(sign, request)));
         application.write(
                 WithdrawCareConsent.class, mothers, (wish, request) -> views.forMother(desk.withdraw(request)));

@@ -7,7 +7,6 @@ import org.tallystick.contract.Signed;
 import org.tallystick.contracts.agreement.CareRecords.MidwifeWord;
 import org.tallystick.examples.municipality.care.CareCase.CareTeam;
 import org.tallystick.examples.municipality.care.Indication.Assessment;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 
@@ -42,13 +41,13 @@ public sealed interface CareStep {
     /** Sets who can see the case. */
     record SetCareTeam(CareTeam team) implements CareStep, OfficeStep {}
 
-    /** Corrects the mother's details. */
+    /** Corrects the mother's details. Another address, policy or birth blocks her phone, and needs a new letter. */
     record CorrectMother(Mother mother) implements CareStep, OfficeStep {}
 
-    /** Replaces the mother's letter with one whose code has this account, and deactivates her phone. */
-    record PrintCareLetter(AccountId code) implements CareStep, OfficeStep {}
+    /** Blocks the mother's phone and any unused letter, and cancels running response periods. */
+    record BlockCarePhone() implements CareStep, OfficeStep {}
 
-    /** Notifies the mother that open visits will be accepted if she does not respond. */
+    /** Starts a response period for the open visits, and sends the mother a letter and an e-mail about it. */
     record RemindMother() implements CareStep, OfficeStep {}
 
     /** Ends the care week, so that it can be billed. */

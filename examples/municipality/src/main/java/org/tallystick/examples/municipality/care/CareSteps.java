@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
@@ -25,6 +26,7 @@ import org.tallystick.examples.municipality.care.CareOperations.ChangeCare;
 import org.tallystick.examples.municipality.care.CareOperations.OpenCareCase;
 import org.tallystick.examples.municipality.care.CareOperations.TakeOverCare;
 import org.tallystick.examples.municipality.care.CareStep.AssessAgain;
+import org.tallystick.examples.municipality.care.CareStep.BlockCarePhone;
 import org.tallystick.examples.municipality.care.CareStep.CloseCase;
 import org.tallystick.examples.municipality.care.CareStep.CorrectMother;
 import org.tallystick.examples.municipality.care.CareStep.EnterHospitalDay;
@@ -32,11 +34,9 @@ import org.tallystick.examples.municipality.care.CareStep.EnterVisit;
 import org.tallystick.examples.municipality.care.CareStep.GiveExtraHours;
 import org.tallystick.examples.municipality.care.CareStep.HandCaseOver;
 import org.tallystick.examples.municipality.care.CareStep.OfficeStep;
-import org.tallystick.examples.municipality.care.CareStep.PrintCareLetter;
 import org.tallystick.examples.municipality.care.CareStep.RemindMother;
 import org.tallystick.examples.municipality.care.CareStep.SetCareTeam;
 import org.tallystick.examples.municipality.care.Indication.ExtraHours;
-import org.tallystick.examples.municipality.care.MotherKeys.PrintedLetter;
 import org.tallystick.examples.municipality.care.VisitLog.Answer;
 import org.tallystick.examples.municipality.care.VisitLog.Reminder;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
@@ -45,7 +45,13 @@ import org.tallystick.model.Hash;
 
 /** Authorises access to a case and its steps, and files the result. */
 record CareSteps(
-        Kit kit, CareCases cases, CareParties parties, BilledCare billed, Handovers handovers, CarerSchedule schedule) {
+        Kit kit,
+        CareCases cases,
+        CareParties parties,
+        BilledCare billed,
+        Handovers handovers,
+        CarerSchedule schedule,
+        CareLetters letters) {
     private static final int MAX_REASON = 200;
 
     /** The caller and their roles on a case. */
@@ -76,7 +82,7 @@ record CareSteps(
 
     StoredCase open(OpenCareCase open, WriteRequest request) {
         Mother mother = open.mother().cleaned(cases.today());
-        return begin(mother, Indication.of(open.assessment()), open.team(), open.code(), Optional.empty(), request);
+        return begin(mother, Indication.of(open.assessment()), open.team(), Optional.empty(), request);
     }
 
     StoredCase takeOver(TakeOverCare take, WriteRequest request) {
@@ -84,22 +90,15 @@ record CareSteps(
         Optional<Hash> arrival = Optional.of(handover.consent().statement().careCase());
         Operation.require(cases.with(CareCase.BY_ARRIVAL, arrival.get()).isEmpty(), "CaseExists");
         Mother mother = handover.mother().cleaned(cases.today());
-        return begin(mother, handover.indication(), take.team(), take.code(), arrival, request);
+        return begin(mother, handover.indication(), take.team(), arrival, request);
     }
 
     private StoredCase begin(
-            Mother mother,
-            Indication indication,
-            CareTeam team,
-            AccountId code,
-            Optional<Hash> arrival,
-            WriteRequest request) {
+            Mother mother, Indication indication, CareTeam team, Optional<Hash> arrival, WriteRequest request) {
         parties.requireInsurer(mother.insurer());
         parties.requireStaff(team);
         cases.requireOnlyCase(mother, Optional.empty());
-        PrintedLetter letter = new PrintedLetter(request.staff().orElseThrow().person(), kit.now());
-        CareCase care =
-                CareCase.create(CaseIds.random(arrival), mother, team, MotherKeys.first(code, letter), indication);
+        CareCase care = CareCase.create(CaseIds.random(arrival), mother, team, indication);
         return new StoredCase(request.file(Edit.create(care)), care);
     }
 
@@ -114,30 +113,51 @@ record CareSteps(
                 care = withExtra(care, extra, actor, request.caller());
                 calls.add(new FileWord(extra.word()));
             } else {
-                care = step instanceof OfficeStep ? byOffice(kept.id(), care, step, actor) : byTeam(care, step, actor);
+                care = step instanceof OfficeStep ? byOffice(kept.id(), care, step) : byTeam(care, step, actor);
             }
         }
-        if (actor.isOffice()) {
-            noticeOrDecoy(kept.now(), care)
-                    .ifPresent(hash -> calls.add(new FileNotice(new CareKey(kit.organisation(), hash))));
-        }
-        StoredCase saved = schedule.save(kept, care, request, calls.toArray(Call<?>[]::new));
+        boolean isBlocking = change.steps().contains(new BlockCarePhone()) || outdatesLetter(kept, care.mother());
+        CareCase next = isBlocking ? care.withLog(care.log().withoutTerms()) : care;
+        StoredCase saved = schedule.whileChecked(kept, next, () -> {
+            if (change.steps().contains(new RemindMother())) {
+                Operation.require(!isBlocking && letters.hasPhone(next), "NoCarePhone");
+                calls.add(sendReminder(kept, next, request));
+            }
+            if (isBlocking) {
+                letters.block(kept, request);
+            }
+            return kept.save(next, request, calls.toArray(Call<?>[]::new));
+        });
         if (change.steps().contains(new HandCaseOver())) {
-            handovers.send(care, request);
+            handovers.send(next, request);
+        }
+        if (next.log().lines().size() > kept.now().log().lines().size()
+                && !next.log().open().isEmpty()) {
+            new MotherNotices(kit).newVisit(kept.id(), request);
         }
         return saved;
     }
 
-    /** Every change by the office records a hash, so the ledger does not reveal which mothers received a reminder. */
-    private Optional<Hash> noticeOrDecoy(CareCase before, CareCase after) {
-        List<Reminder> reminders = after.log().reminders();
-        int added = reminders.size() - before.log().reminders().size();
-        Operation.require(added <= 1, "TooLarge");
-        if (added == 0) {
-            return isStopped() ? Optional.empty() : Optional.of(Secrets.random());
-        }
+    /** A phone belongs to the details that two persons approved, so one employee cannot move it to another mother. */
+    private boolean outdatesLetter(StoredCase kept, Mother next) {
+        Mother before = kept.now().mother();
+        return !next.equals(before)
+                && (!next.address().equals(before.address())
+                        || letters.latest(kept.id())
+                                .filter(letter -> !letter.value().covers(next))
+                                .isPresent());
+    }
+
+    /** Queues the letter and the e-mail, and only then returns the call that starts the response period. */
+    private FileNotice sendReminder(StoredCase kept, CareCase next, Clerk clerk) {
+        List<Reminder> reminders = next.log().reminders();
+        Operation.require(reminders.size() == kept.now().log().reminders().size() + 1, "TooLarge");
+        Operation.require(!isStopped(), "CareStopped");
+        new MotherNotices(kit).reminder(letters.requireCovering(kept.id(), next.mother()), next.log(), clerk);
         Reminder reminder = reminders.get(reminders.size() - 1);
-        return Optional.of(CareHashes.notice(reminder.salt(), after.ids().onLedger(), reminder.quarters()));
+        return new FileNotice(new CareKey(
+                kit.organisation(),
+                CareHashes.notice(reminder.salt(), next.ids().onLedger(), reminder.quarters())));
     }
 
     /** Care continues while the contract is paused; only reminders, midwives' attestations and bills must wait. */
@@ -183,14 +203,14 @@ record CareSteps(
         return care.withExtra(new ExtraHours(extra.quarters(), reason, actor.person(), kit.now(), extra.salt()));
     }
 
-    private CareCase byOffice(Hash id, CareCase care, CareStep step, CareActor actor) {
+    private CareCase byOffice(Hash id, CareCase care, CareStep step) {
         if (step instanceof SetCareTeam set) {
             parties.requireStaff(set.team());
             return care.withTeam(set.team());
         } else if (step instanceof CorrectMother correct) {
             return withMother(id, care, correct.mother().cleaned(cases.today()));
-        } else if (step instanceof PrintCareLetter print) {
-            return care.withLetter(print.code(), new PrintedLetter(actor.person(), kit.now()));
+        } else if (step instanceof BlockCarePhone) {
+            return care;
         } else if (step instanceof RemindMother) {
             Operation.require(billed.standingOf(care).standing().isEmpty(), "NeedsMothersAnswer");
             return care.reminded(Secrets.random(), kit.now());
@@ -205,7 +225,7 @@ record CareSteps(
 
     /** A handover is final, and the organisation that the mother has chosen may have left since. */
     private CareCase handedOver(CareCase care) {
-        care.keys()
+        care.consent()
                 .move()
                 .ifPresent(wish ->
                         parties.requireColleague(wish.to(), care.mother().insurer()));

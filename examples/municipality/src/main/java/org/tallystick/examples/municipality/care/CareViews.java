@@ -4,30 +4,33 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.application.DeviceLog.DeviceView;
+import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Staff;
 import org.tallystick.examples.municipality.care.CareBill.CareLine;
 import org.tallystick.examples.municipality.care.CareCase.Departure;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
 import org.tallystick.examples.municipality.care.CareCases.StoredCase;
+import org.tallystick.examples.municipality.care.CareOperations.AccessState;
 import org.tallystick.examples.municipality.care.CareOperations.Billing;
 import org.tallystick.examples.municipality.care.CareOperations.CareHours;
 import org.tallystick.examples.municipality.care.CareOperations.CareParty;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareOperations.ExtraView;
 import org.tallystick.examples.municipality.care.CareOperations.IndicationView;
+import org.tallystick.examples.municipality.care.CareOperations.MotherAccess;
 import org.tallystick.examples.municipality.care.CareOperations.MotherView;
 import org.tallystick.examples.municipality.care.CareOperations.OfficeFacts;
 import org.tallystick.examples.municipality.care.CareOperations.VisitView;
 import org.tallystick.examples.municipality.care.Indication.HospitalDay;
-import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
-import org.tallystick.examples.municipality.care.MotherKeys.PrintedLetter;
+import org.tallystick.examples.municipality.care.MotherConsent.MoveWish;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
 import org.tallystick.examples.municipality.lines.LineFault;
 import org.tallystick.model.Hash;
 
 /** Builds the view of a case for each role. */
-record CareViews(Kit kit, CareCases cases, CareParties parties, BilledCare billed) {
+record CareViews(Kit kit, CareCases cases, CareParties parties, BilledCare billed, CareLetters letters) {
     CaseView forTeam(StoredCase kept) {
         return view(kept, Optional.empty());
     }
@@ -39,8 +42,11 @@ record CareViews(Kit kit, CareCases cases, CareParties parties, BilledCare bille
                 parties.named(care.mother().insurer()),
                 care.mother().insured(),
                 care.team(),
-                care.keys().letters().size(),
-                care.keys().phone().isPresent(),
+                new MotherAccess(
+                        accessState(kept),
+                        letters.all(kept.id()).size(),
+                        phonesOf(kept),
+                        care.consent().contestableUntil().filter(kit.now()::isBefore)),
                 moveTo(care),
                 care.course().departure().map(Departure::code),
                 billing,
@@ -69,14 +75,38 @@ record CareViews(Kit kit, CareCases cases, CareParties parties, BilledCare bille
                 parties.colleaguesAt(care.mother().insurer()),
                 moveTo(care),
                 care.course().departure().map(Departure::code),
-                care.keys().letters().stream().map(PrintedLetter::at).toList());
+                phonesOf(kept),
+                letters.unused(kept).map(Version::at),
+                !care.consent().isFinallyWithdrawn());
+    }
+
+    private List<DeviceView> phonesOf(StoredCase kept) {
+        return kit.devices().ofOwner(kept.id()).stream()
+                .flatMap(log -> log.views().stream())
+                .toList();
+    }
+
+    private AccessState accessState(StoredCase kept) {
+        Optional<CareLetter> letter = letters.latest(kept.id()).map(Version::value);
+        if (kept.now().consent().isContested()) {
+            return AccessState.CONTESTED;
+        } else if (letters.hasDraft(kept.id())) {
+            return AccessState.AWAITS_APPROVAL;
+        } else if (letter.isEmpty()) {
+            return AccessState.NO_LETTER;
+        } else if (!letter.get().covers(kept.now().mother())) {
+            return AccessState.OUTDATED;
+        } else if (letters.unused(kept).isPresent()) {
+            return AccessState.SENT;
+        }
+        return letters.isBlocked(letter.get().credential()) ? AccessState.BLOCKED : AccessState.ON_PHONE;
     }
 
     private Optional<CareParty> moveTo(CareCase care) {
         return care.course()
                 .departure()
                 .map(Departure::to)
-                .or(() -> care.keys().move().map(MoveWish::to))
+                .or(() -> care.consent().move().map(MoveWish::to))
                 .map(parties::named);
     }
 
@@ -99,7 +129,7 @@ record CareViews(Kit kit, CareCases cases, CareParties parties, BilledCare bille
                 care.mother().address(),
                 care.mother().due(),
                 care.course().phase(),
-                care.keys().consent().isPresent(),
+                care.consent().signed().isPresent(),
                 view(indication),
                 hours,
                 visits(care),

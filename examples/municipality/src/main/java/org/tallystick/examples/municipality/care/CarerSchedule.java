@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.tallystick.api.LedgerBusyException;
@@ -16,7 +17,6 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
-import org.tallystick.contract.Call;
 import org.tallystick.examples.municipality.care.CareCases.StoredCase;
 import org.tallystick.examples.municipality.care.RetainedShifts.Shift;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
@@ -60,11 +60,11 @@ final class CarerSchedule {
     }
 
     /**
-     * Checks the lines that a change adds, and files the case before another request can check the same carers.
+     * Checks the lines that a change adds, and runs the filing before another request can check the same carers.
      *
      * @throws LedgerBusyException while another request files a visit of one of the carers; clients retry
      */
-    StoredCase save(StoredCase kept, CareCase next, Clerk clerk, Call<?>... with) {
+    StoredCase whileChecked(StoredCase kept, CareCase next, Supplier<StoredCase> filing) {
         List<VisitLine> added = next.log().claims().stream()
                 .filter(line -> kept.now().log().find(line.id()).isEmpty())
                 .toList();
@@ -73,13 +73,13 @@ final class CarerSchedule {
             for (Hash carer :
                     added.stream().map(VisitLine::carer).distinct().sorted().toList()) {
                 if (!lockedCarers.add(carer)) {
-                    throw new LedgerBusyException("another visit of this carer is being filed; retry");
+                    throw new LedgerBusyException("another visit of this carer is being filed");
                 }
                 locked.add(carer);
             }
             List<Shift> elsewhere = shiftsAround(added, kept.id());
             added.forEach(line -> requireAvailable(line, next.log(), elsewhere));
-            return kept.save(next, clerk, with);
+            return filing.get();
         } finally {
             lockedCarers.removeAll(locked);
         }

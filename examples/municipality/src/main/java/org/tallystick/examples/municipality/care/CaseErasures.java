@@ -15,7 +15,7 @@ import org.tallystick.examples.municipality.care.CareOperations.EraseCareCase;
 import org.tallystick.model.Hash;
 
 /** Erases a case, with four-eyes approval by the care office. */
-record CaseErasures(Kit kit, CareCases cases, BilledCare billed, CarerSchedule schedule) {
+record CaseErasures(Kit kit, CareCases cases, BilledCare billed, CarerSchedule schedule, CareLetters letters) {
     OrderKind kind() {
         return OrderKind.of("erase-care", CarePart.OFFICE).notes(this::notes);
     }
@@ -34,6 +34,10 @@ record CaseErasures(Kit kit, CareCases cases, BilledCare billed, CarerSchedule s
         }
         schedule.retainShiftsOf(kept, request);
         List<Hash> ids = new ArrayList<>(List.of(erase.id()));
+        if (letters.latest(erase.id()).isPresent() || letters.hasDraft(erase.id())) {
+            ids.add(letters.idOf(erase.id()));
+        }
+        kit.notifications().find(erase.id()).ifPresent(mailbox -> ids.add(mailbox.id()));
         care.course()
                 .departure()
                 .flatMap(departure -> kit.dossiers().find(Handovers.idOf(departure.code()), Handover.class))

@@ -12,7 +12,7 @@ import org.tallystick.contracts.agreement.CareRecords.CareConsent;
 import org.tallystick.contracts.agreement.CareRecords.FileConsents;
 import org.tallystick.examples.municipality.care.CareCase.Departure;
 import org.tallystick.examples.municipality.care.Indication.EarlierCare;
-import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
+import org.tallystick.examples.municipality.care.MotherConsent.MoveWish;
 import org.tallystick.model.Hash;
 
 /** Sends cases to other organisations and reads incoming ones. */
@@ -33,7 +33,7 @@ record Handovers(Kit kit) {
         Departure departure = care.course().departure().orElseThrow();
         Hash id = idOf(departure.code());
         if (kit.dossiers().find(id, Handover.class).isEmpty()) {
-            MoveWish wish = care.keys().move().orElseThrow(() -> Operation.rejection("NoMoveConsent"));
+            MoveWish wish = care.consent().move().orElseThrow(() -> Operation.rejection("NoMoveConsent"));
             Indication rest = care.indication().handedOver(departure.quarters(), departure.until());
             Handover handover = new Handover(care.mother(), rest, wish.consent(), wish.summary());
             clerk.file(Edit.create(id, handover).sharedWith(departure.to()));

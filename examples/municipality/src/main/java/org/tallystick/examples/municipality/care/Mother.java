@@ -31,6 +31,13 @@ public record Mother(
         return Math.abs(ChronoUnit.MONTHS.between(one, other)) <= MONTHS_OF_ONE_BIRTH;
     }
 
+    /** Whether both are about the same policy and birth. */
+    boolean hasSameBirth(Mother other) {
+        return insurer.equals(other.insurer)
+                && insured.equals(other.insured)
+                && isSameBirth(YearMonth.from(due), YearMonth.from(other.due));
+    }
+
     /** Returns a normalised copy; rejects the operation if the input is invalid. */
     Mother cleaned(LocalDate today) {
         String number = insured.replaceAll("[-.\\s]", "").toUpperCase(Locale.ROOT);

@@ -1,7 +1,6 @@
 package org.tallystick.examples.municipality.care;
 
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Request;
@@ -11,55 +10,35 @@ import org.tallystick.contracts.agreement.CareRecords.CareConsent;
 import org.tallystick.contracts.agreement.CareRecords.FileConsents;
 import org.tallystick.examples.municipality.care.CareCases.StoredCase;
 import org.tallystick.examples.municipality.care.CareOperations.SignCareLog;
-import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.VisitAnswer;
 import org.tallystick.examples.municipality.care.CareOperations.WishCareMove;
-import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
-import org.tallystick.model.AccountId;
+import org.tallystick.examples.municipality.care.MotherConsent.MoveWish;
 
 /** Handles the operations of a mother's phone. */
-record MotherHandler(Kit kit, CareCases cases, CareParties parties) {
+record MotherHandler(Kit kit, MotherPhones phones, CareParties parties) {
     /** Each write creates a version that is retained for years. A care week needs about thirty. */
     private static final int MAX_VERSIONS = 400;
 
-    /** Whether a key belongs to a mother's latest letter or her phone. */
-    boolean isKnown(AccountId key) {
-        return !kit.dossiers().lookup(CareCase.BY_KEY, key).isEmpty();
-    }
-
     StoredCase ofPhone(Request request) {
-        return caseOf(request, keys -> keys.phone().equals(Optional.of(request.caller())), "CarePhoneUnknown");
-    }
-
-    private StoredCase caseOf(Request request, Predicate<MotherKeys> fits, String otherwise) {
-        return cases.with(CareCase.BY_KEY, request.caller()).stream()
-                .filter(kept -> fits.test(kept.now().keys()))
-                .findFirst()
-                .orElseThrow(() -> Operation.rejection(otherwise));
-    }
-
-    void useLetter(UseCareLetter use, WriteRequest request) {
-        StoredCase kept = caseOf(request, keys -> keys.code().equals(request.caller()), "CareLetterUnknown");
-        kept.save(kept.now().withKeys(kept.now().keys().onPhone(use.phone())), request);
+        return phones.caseOf(request.caller());
     }
 
     StoredCase sign(SignCareLog sign, WriteRequest request) {
         StoredCase kept = ofPhone(request);
-        VisitLog log = kept.now().log();
+        CareCase care = kept.now();
         for (VisitAnswer answer : sign.answers()) {
-            log = log.answered(answer.line(), answer.isAccepted());
+            care = care.answered(answer.line(), answer.isAccepted());
         }
-        CareCase care = kept.now().withLog(log);
         Operation.require(!sign.answers().isEmpty() || kept.version().number() < MAX_VERSIONS, "CareLogFull");
         requireHers(sign.consent(), care, request);
         Operation.require(
                 sign.consent().statement().recipient().equals(care.mother().insurer()), "Overtaken");
-        return kept.save(care.withKeys(care.keys().withConsent(Optional.of(sign.consent()))), request);
+        return kept.save(care.withConsent(care.consent().given(sign.consent())), request);
     }
 
     StoredCase withdraw(WriteRequest request) {
         StoredCase kept = ofPhone(request);
-        return kept.save(kept.now().withoutConsent(), request);
+        return kept.save(kept.now().withConsent(kept.now().consent().withdrawn()), request);
     }
 
     StoredCase requestMove(WishCareMove operation, WriteRequest request) {
@@ -74,7 +53,7 @@ record MotherHandler(Kit kit, CareCases cases, CareParties parties) {
                     consent.statement().recipient(), care.mother().insurer());
         });
         Optional<MoveWish> move = operation.consent().map(consent -> new MoveWish(consent, care.summary()));
-        return kept.save(care.withKeys(care.keys().withMove(move)), request);
+        return kept.save(care.withConsent(care.consent().withMove(move)), request);
     }
 
     /** The contract verifies the signature only at billing, so all its conditions are checked here in advance. */

@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.application.Operation;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.Hash;
 
 /**
@@ -153,25 +155,76 @@ public record VisitLog(List<VisitLine> lines, List<Reminder> reminders) {
         return changeOpen(line -> line.id().equals(id), isAccepted ? Answer.ACCEPTED : Answer.REJECTED);
     }
 
-    /** Whether a line reclaims time that the mother rejected and exceeds the visit's billable duration. */
-    private boolean repeatsRejected(VisitLine line) {
-        int counts = counting().stream()
-                .filter(other -> other.visit().equals(line.visit()))
-                .mapToInt(VisitLine::quarters)
-                .sum();
-        return line.quarters() > counts
-                && lines.stream()
-                        .filter(other -> other.answer() == Answer.REJECTED)
-                        .anyMatch(other -> other.visit().equals(line.visit()) || other.overlaps(line));
+    /** Returns the positions of the rejected lines. */
+    List<Integer> rejections() {
+        return IntStream.range(0, lines.size())
+                .filter(position -> lines.get(position).answer() == Answer.REJECTED)
+                .boxed()
+                .toList();
+    }
+
+    /**
+     * Whether accepting open lines would override rejections. That is so if a line adds time to a rejected visit or to its day, or
+     * if the lines use the part of the indication that was rejected, at whatever time.
+     *
+     * @param rejections positions of rejected lines
+     * @param allowed the quarter hours that the indication allows
+     */
+    boolean overrides(List<VisitLine> accepted, List<Integer> rejections, int allowed) {
+        List<VisitLine> adding =
+                accepted.stream().filter(line -> addedBy(line) > 0).toList();
+        boolean isRepeated =
+                adding.stream().anyMatch(line -> rejections.stream().anyMatch(position -> repeats(line, position)));
+        Map<Hash, Integer> rejectedByVisit = new HashMap<>();
+        rejections.stream()
+                .filter(position -> !isResolved(position))
+                .map(lines::get)
+                .forEach(line -> rejectedByVisit.merge(line.visit(), Math.max(0, addedBy(line)), Math::max));
+        int rejected =
+                rejectedByVisit.values().stream().mapToInt(Integer::intValue).sum();
+        int added = adding.stream().mapToInt(this::addedBy).sum();
+        return isRepeated || (added > 0 && counted() + added + rejected > allowed);
+    }
+
+    /** Returns the quarter hours that a line has more than the billable line of its visit. */
+    private int addedBy(VisitLine line) {
+        return line.quarters()
+                - counting().stream()
+                        .filter(other -> other.visit().equals(line.visit()))
+                        .mapToInt(VisitLine::quarters)
+                        .sum();
+    }
+
+    private boolean repeats(VisitLine line, int rejection) {
+        VisitLine rejected = lines.get(rejection);
+        boolean isLaterEntryForItsDay = rejected.quarters() > 0
+                && lines.indexOf(line) > rejection
+                && Town.day(line.start()).equals(Town.day(rejected.start()));
+        return rejected.visit().equals(line.visit()) || rejected.overlaps(line) || isLaterEntryForItsDay;
+    }
+
+    /** Whether the mother has since accepted a correction of a rejected line. */
+    private boolean isResolved(int rejection) {
+        return lines.stream()
+                .skip(rejection)
+                .anyMatch(later -> later.answer() == Answer.ACCEPTED
+                        && later.visit().equals(lines.get(rejection).visit()));
     }
 
     /** Adds a reminder for the open lines that have none. Acceptance by silence cannot override a rejection. */
-    VisitLog reminded(Hash salt, Instant now) {
+    VisitLog reminded(Hash salt, Instant now, int allowed) {
         List<VisitLine> waiting =
                 open().stream().filter(line -> line.reminder().isEmpty()).toList();
         Operation.require(!waiting.isEmpty(), "NothingToRemind");
-        List<VisitLine> unnamed =
-                waiting.stream().filter(line -> !repeatsRejected(line)).toList();
+        List<VisitLine> named = new ArrayList<>(open());
+        named.removeAll(waiting);
+        for (VisitLine line : waiting) {
+            named.add(line);
+            if (addedBy(line) > 0 && overrides(named, rejections(), allowed)) {
+                named.remove(line);
+            }
+        }
+        List<VisitLine> unnamed = waiting.stream().filter(named::contains).toList();
         Operation.require(!unnamed.isEmpty(), "RejectedBefore");
         Operation.require(reminders.size() < MAX_REMINDERS, "CareLogFull");
         Reminder reminder = new Reminder(

@@ -19,7 +19,6 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.Wording;
 import org.tallystick.examples.municipality.care.CarePart;
-import org.tallystick.examples.municipality.care.MotherKeys;
 import org.tallystick.examples.municipality.demo.SupplierDesk.HostedSupplier;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
 import org.tallystick.examples.municipality.statements.WorkOperations.TypedLine;
@@ -82,11 +81,10 @@ public final class AgreementDemoData {
                 new RoleLink(
                         "Care",
                         signedIn(carers, CarePart.OFFICE, "care"),
-                        "the care office: open a case, and print its letter"),
+                        "the care office: open a case, and send its letter"),
                 new RoleLink(
                         "Mother",
-                        carers.uri() + "/app/#/mother?code="
-                                + code(MotherKeys.LETTER_KIND).text(),
+                        carers.uri() + "/app/#/" + new CareDemoData(new CareDesk(carers)).routeWithLetter(),
                         "give consent, and answer a visit that you log as the carer; works in one browser"),
                 new RoleLink(
                         "Carer", signedIn(carers, CarePart.CARER, "carer"), "log a visit, also without a connection"),
@@ -222,6 +220,6 @@ public final class AgreementDemoData {
                 .care(CareDemoData.CLOSED)
                 .vat(VatCategory.E, 0, "Vrijgesteld: artikel 11, lid 1, onder g, Wet OB 1968");
         Hash id = TermsDesk.agree(offer(terms), insurer, carers);
-        new CareDemoData(new CareDesk(carers)).seed(id, code(MotherKeys.LETTER_KIND));
+        new CareDemoData(new CareDesk(carers)).seed(id);
     }
 }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.tallystick.application.ApplicationClient;
-import org.tallystick.application.PrintedCode;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareOperations.ChangeCare;
 import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
@@ -28,7 +27,7 @@ record CareDemoData(CareDesk desk) {
     private static final int DAYS_SO_FAR = 2;
 
     /** A case left over from an interrupted startup is not touched, so the office will have an unclosed case. */
-    void seed(Hash agreement, PrintedCode letter) {
+    void seed(Hash agreement) {
         DemoOrganisation organisation = desk.organisation();
         LocalDate today = organisation.region().today();
         Set<String> known = desk.office().call(new ListCareCases("")).stream()
@@ -38,7 +37,7 @@ record CareDemoData(CareDesk desk) {
             int daysAgo = number < CLOSED ? DAYS_OF_A_WEEK * (number + 2) : DAYS_SO_FAR;
             Mother mother = CareDesk.mother(number * 8, DemoTopology.INSURER, today.minusDays(daysAgo));
             if (!known.contains(mother.name())) {
-                open(mother, number, letter);
+                open(mother, number);
             }
         });
         desk.prepareBill(agreement);
@@ -57,7 +56,19 @@ record CareDemoData(CareDesk desk) {
         }
     }
 
-    private void open(Mother mother, int number, PrintedCode letter) {
+    /** Returns the route of the mother's page, with the code of the letter that the demo data leaves unused. */
+    String routeWithLetter() {
+        Mother mother = CareDesk.mother(
+                (CLOSED + 1) * 8,
+                DemoTopology.INSURER,
+                desk.organisation().region().today());
+        return desk.lettersFor(mother)
+                .findFirst()
+                .map(letter -> "mother?code=" + letter.code().text())
+                .orElse("mother");
+    }
+
+    private void open(Mother mother, int number) {
         if (number < CLOSED) {
             desk.week(mother, number % 2, CareDesk.FULL_WEEK);
         } else if (number == CLOSED) {
@@ -65,7 +76,8 @@ record CareDemoData(CareDesk desk) {
             desk.change(desk.carer(0), running, desk.visits(0, mother.due(), CareDesk.FULL_WEEK.subList(0, 1)));
             desk.answer(running, /* isAccepted= */ true);
         } else {
-            CaseView fresh = desk.open(mother, Feeding.BREAST.basic(), desk.team(0), letter);
+            CaseView fresh = desk.open(mother, Feeding.BREAST.basic(), desk.team(0));
+            desk.sendLetter(fresh.id(), mother);
             desk.office()
                     .call(new ChangeCare(fresh.id(), List.of(new AssessAgain(Feeding.BREAST.basic(), mother.due()))));
         }

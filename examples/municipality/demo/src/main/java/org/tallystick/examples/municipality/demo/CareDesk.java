@@ -6,8 +6,11 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.AboutKit;
+import org.tallystick.application.PostalLetter;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.Secrets;
 import org.tallystick.contract.ContractCodec;
@@ -26,11 +29,13 @@ import org.tallystick.examples.municipality.care.CareBilling.CareToBill;
 import org.tallystick.examples.municipality.care.CareBilling.PrepareCareBill;
 import org.tallystick.examples.municipality.care.CareCase.CareTeam;
 import org.tallystick.examples.municipality.care.CareHashes;
+import org.tallystick.examples.municipality.care.CareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareOperations.ChangeCare;
 import org.tallystick.examples.municipality.care.CareOperations.MotherView;
 import org.tallystick.examples.municipality.care.CareOperations.MyCare;
 import org.tallystick.examples.municipality.care.CareOperations.OpenCareCase;
+import org.tallystick.examples.municipality.care.CareOperations.SendCareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.SignCareLog;
 import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.VisitAnswer;
@@ -43,7 +48,6 @@ import org.tallystick.examples.municipality.care.CareStep.GiveExtraHours;
 import org.tallystick.examples.municipality.care.Indication.Assessment;
 import org.tallystick.examples.municipality.care.Indication.Feeding;
 import org.tallystick.examples.municipality.care.Mother;
-import org.tallystick.examples.municipality.care.MotherKeys;
 import org.tallystick.examples.municipality.care.MothersSignature;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
 import org.tallystick.model.Hash;
@@ -96,21 +100,72 @@ public record CareDesk(DemoOrganisation organisation) {
         return new CareTeam(List.of(personOf(carer(carer))), Optional.of(personOf(midwife())));
     }
 
-    /** Has the office open a case with the given letter code. */
-    public CaseView open(Mother mother, Assessment assessment, CareTeam team, PrintedCode letter) {
-        return office().call(new OpenCareCase(mother, assessment, team, LetterKeys.accountOf(letter)));
+    /** Signs an agreement for care at €60 an hour, from 60 days ago until 90 days from now, with at least three cases a bill. */
+    public void agreeWith(DemoOrganisation insurer) {
+        List.of(organisation, insurer).forEach(TermsDesk::publish);
+        LocalDate today = organisation.region().today();
+        List.of(today.getYear(), today.getYear() + 1).forEach(year -> TermsDesk.budget(insurer, year, 100_000_000));
+        TermsBuilder terms = new TermsBuilder(
+                TermsDesk.partyOf(insurer), TermsDesk.partyOf(organisation), today.minusDays(60), today.plusDays(90));
+        TermsDesk.agree(
+                terms.titleAndDescription("Kraamzorg", "")
+                        .rate("Kraamzorg", 6_000)
+                        .care(3)
+                        .build(),
+                insurer,
+                organisation);
     }
 
-    /** The office opens a case with 49 hours, and the mother uses her letter and consents. Three writes. */
+    /** Has the office open a case. The mother has no letter yet. */
+    public CaseView open(Mother mother, Assessment assessment, CareTeam team) {
+        return office().call(new OpenCareCase(mother, assessment, team));
+    }
+
+    /** Has two persons of the office send a letter to the address of a case, and returns the code that arrives there. */
+    public PrintedCode sendLetter(Hash id, Mother mother) {
+        Predicate<PostalLetter> isHers = letter -> isFor(letter, mother);
+        int earlier = (int) lettersFor(mother).count();
+        DemoOrganisation.carryOut(
+                office(), organisation.staff(CarePart.OFFICE, 1), new SendCareLetter(id, "nl", /* atDesk= */ false));
+        return organisation
+                .region()
+                .printService()
+                .await(organisation.id(), CareLetter.TEMPLATE, earlier + 1, isHers)
+                .get(earlier)
+                .code();
+    }
+
+    /** Returns the letters with a code that have arrived at a mother's address, oldest first. */
+    public Stream<PostalLetter> lettersFor(Mother mother) {
+        return organisation.region().printService().lettersFrom(organisation.id()).stream()
+                .filter(letter -> letter.template().equals(CareLetter.TEMPLATE) && isFor(letter, mother));
+    }
+
+    /** Whether a letter has a mother's name, street and house number. */
+    private static boolean isFor(PostalLetter letter, Mother mother) {
+        return letter.recipient()
+                .containsAll(List.of(
+                        mother.name(),
+                        mother.address().street() + " " + mother.address().number()));
+    }
+
+    /** The office opens a case with 49 hours and sends the letter, and the mother uses it and consents. */
     public CareWeek startWeek(Mother mother, int carer) {
-        PrintedCode letter = PrintedCode.random(MotherKeys.LETTER_KIND);
-        CaseView care = open(mother, Feeding.BREAST.basic(), team(carer), letter);
-        Signer phone = organisation.region().key("phone for " + care.id().toHex());
-        CareWeek week = new CareWeek(care.id(), care.onLedger(), mother, phone);
-        UseCareLetter use = new UseCareLetter(organisation.client(phone).account());
-        organisation.client(LetterKeys.signInKey(letter)).call(use);
-        sign(week, organisation.client(phone).call(new MyCare()), List.of());
+        CaseView care = open(mother, Feeding.BREAST.basic(), team(carer));
+        CareWeek week = useLetter(care, mother, sendLetter(care.id(), mother));
+        sign(week, organisation.client(week.phone()).call(new MyCare()), List.of());
         return week;
+    }
+
+    /** Uses a letter's code on a new phone. */
+    public CareWeek useLetter(CaseView care, Mother mother, PrintedCode code) {
+        Signer phone = organisation
+                .region()
+                .key("phone for " + LetterKeys.accountOf(code).hash().toHex());
+        organisation
+                .client(LetterKeys.signInKey(code))
+                .call(new UseCareLetter(organisation.client(phone).account()));
+        return new CareWeek(care.id(), care.onLedger(), mother, phone);
     }
 
     /** Applies the steps in a single write as the given staff member. */
@@ -161,9 +216,8 @@ public record CareDesk(DemoOrganisation organisation) {
     }
 
     /**
-     * Simulates a complete past care week in six writes: the child is born on the due date, the office enters the carer's
-     * visits, the mother accepts them, and the case is closed. A carer's weeks may overlap only if they are not simulated
-     * concurrently.
+     * Simulates a complete past care week: the child is born on the due date, the office enters the carer's visits, the mother
+     * accepts them, and the case is closed. A carer's weeks must not overlap.
      *
      * @param quarters the quarter-hours per day, at most 196 in total, such as {@link #FULL_WEEK}
      */

@@ -37,7 +37,8 @@ class CareAuditTest {
 
     private CareLine line(
             int indicated, int takenOff, List<SaltedQuarters> extras, List<SaltedQuarters> notices, int quarters) {
-        return new CareLine(honest.careCase(), honest.signed(), indicated, takenOff, extras, notices, quarters, 0);
+        return new CareLine(
+                honest.careCase(), honest.signed(), indicated, takenOff, extras, notices, quarters, 0, honest.keys());
     }
 
     private CareBill billWith(CareLine first) {
@@ -61,7 +62,7 @@ class CareAuditTest {
                 Optional.empty(),
                 stated.cases());
         List<Signed<CareConsent>> consents = cases.stream()
-                .map(care -> harness.kept(care).keys().consent().orElseThrow())
+                .map(care -> harness.kept(care).consent().signed().orElseThrow())
                 .toList();
         Clerk attacker = harness.home.clerk();
         attacker.file(
@@ -95,7 +96,7 @@ class CareAuditTest {
         LogSummary signed = honest.signed();
         LogSummary raised =
                 new LogSummary(signed.salt(), "insurer", signed.insured(), signed.due(), 44, signed.visits());
-        assertThat(faultOf(new CareLine(honest.careCase(), raised, 196, 0, List.of(), List.of(), 44, 0)))
+        assertThat(faultOf(new CareLine(honest.careCase(), raised, 196, 0, List.of(), List.of(), 44, 0, honest.keys())))
                 .contains(LineFault.CARE_NOT_ACCEPTED);
     }
 
@@ -126,7 +127,8 @@ class CareAuditTest {
     @Test
     void aLineNeitherPadsAStatementNorMisstatesWhatWasBilledBefore() {
         assertThat(faultOf(line(196, 0, List.of(), List.of(), 0))).contains(LineFault.MALFORMED);
-        assertThat(faultOf(new CareLine(honest.careCase(), honest.signed(), 196, 0, List.of(), List.of(), 40, -8)))
+        assertThat(faultOf(new CareLine(
+                        honest.careCase(), honest.signed(), 196, 0, List.of(), List.of(), 40, -8, honest.keys())))
                 .contains(LineFault.CARE_TWICE);
     }
 }

@@ -51,7 +51,7 @@ class CareBillingTest {
     }
 
     private void closeThree(int from) {
-        IntStream.range(from, from + 3).forEach(mother -> harness.closed(mother, 10));
+        IntStream.range(from, from + 3).forEach(mother -> harness.addClosed(mother, 10));
     }
 
     @Test
@@ -101,7 +101,7 @@ class CareBillingTest {
 
     @Test
     void theInsurersTaskAndAPersonCanCopyTheLinesAtTheSameTime() {
-        harness.closed(2, 10);
+        harness.addClosed(2, 10);
         Hash id = harness.home.call(
                 harness.home.teamLead(),
                 new PrepareCareBill(harness.listOf(harness.proposal().entry().orElseThrow())));
@@ -129,7 +129,7 @@ class CareBillingTest {
 
     @Test
     void aCorrectionAfterBillingIsSetOffAmongNewCases() {
-        harness.closed(2, 10);
+        harness.addClosed(2, 10);
         harness.bill();
         harness.correct(first, 12);
         harness.correct(second, 33);
@@ -141,7 +141,7 @@ class CareBillingTest {
 
     @Test
     void aCorrectionWhileTheInsurerDecidesWaitsForTheNextStatement() {
-        harness.closed(2, 10);
+        harness.addClosed(2, 10);
         Hash work = harness.submit();
         harness.correct(first, 0);
         closeThree(3);
@@ -152,7 +152,7 @@ class CareBillingTest {
 
     @Test
     void onlyTheMotherHerselfChangesWhatWasBilled() {
-        harness.closed(2, 10);
+        harness.addClosed(2, 10);
         harness.bill();
         harness.change(harness.office, first, harness.correction(first, 24));
         harness.rejects("NeedsMothersAnswer", harness.office, first, new RemindMother());
@@ -165,7 +165,7 @@ class CareBillingTest {
 
     @Test
     void aDisputedStatementComesBackWholeOrAmongNewCases() {
-        harness.closed(2, 10);
+        harness.addClosed(2, 10);
         HarnessCase fourth = harness.closed(3, 10);
         Hash disputed = harness.submit();
         harness.decide(harness.insurer, WorkDecision.DISPUTE, disputed);
@@ -181,14 +181,14 @@ class CareBillingTest {
 
     @Test
     void theLastCasesOfAYearAreBilledInTheNext() {
-        harness.closed(2, 10);
+        harness.addClosed(2, 10);
         harness.region.advanceTo(LocalDate.of(2028, 6, 1));
         assertThat(harness.bill().entry().period()).isEqualTo(YearMonth.of(2028, 6));
     }
 
     @Test
     void theLastCasesOfAnAgreementGoIntoItsLastPeriodOrIntoTheNextAgreement() {
-        harness.closed(2, 10);
+        harness.addClosed(2, 10);
         harness.region.advanceTo(LocalDate.of(2029, 1, 20));
         assertThat(harness.proposal().entry().orElseThrow().period()).isEqualTo(YearMonth.of(2028, 12));
         harness.region.advanceTo(LocalDate.of(2029, 3, 1));
@@ -201,7 +201,7 @@ class CareBillingTest {
 
     @Test
     void aCaseThatCannotBeFiledAwayHoldsUpNoOther() {
-        harness.closed(2, 10);
+        harness.addClosed(2, 10);
         Hash work = harness.submit();
         harness.home.setAway(true);
         harness.decide(harness.insurer, WorkDecision.ACCEPT, work);
@@ -211,7 +211,7 @@ class CareBillingTest {
 
     @Test
     void aCaseWhoseStatementIsDisputedWhileTheTaskLooksIsNotFiledAway() {
-        harness.closed(2, 10);
+        harness.addClosed(2, 10);
         CareBilling billing = billingOfHome();
         harness.region.race().atEveryStep(race -> {
             Hash work = harness.submit();

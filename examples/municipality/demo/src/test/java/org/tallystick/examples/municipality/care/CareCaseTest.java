@@ -5,7 +5,6 @@ import static org.tallystick.examples.municipality.HarnessTown.assertRejected;
 import static org.tallystick.examples.municipality.care.SyntheticCases.BORN;
 import static org.tallystick.examples.municipality.care.SyntheticCases.KARIN;
 import static org.tallystick.examples.municipality.care.SyntheticCases.KHADIJA;
-import static org.tallystick.examples.municipality.care.SyntheticCases.PIEN;
 import static org.tallystick.examples.municipality.care.SyntheticCases.TODAY;
 import static org.tallystick.examples.municipality.care.SyntheticCases.VERA;
 import static org.tallystick.examples.municipality.care.SyntheticCases.answered;
@@ -27,7 +26,7 @@ import org.tallystick.examples.municipality.care.CareCase.CareTeam;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
 import org.tallystick.examples.municipality.care.Indication.Assessment;
 import org.tallystick.examples.municipality.care.Indication.Feeding;
-import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
+import org.tallystick.examples.municipality.care.MotherConsent.MoveWish;
 import org.tallystick.examples.municipality.care.VisitLog.Answer;
 import org.tallystick.examples.municipality.care.VisitLog.Reminder;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
@@ -184,14 +183,13 @@ class CareCaseTest {
     }
 
     @Test
-    void aCarerIsNeitherMidwifeNorPrinterOfTheLetter() {
+    void aCarerIsNotTheMidwife() {
         assertRejected("MidwifeIsCarer", () -> care.withTeam(new CareTeam(List.of(VERA), Optional.of(VERA))));
         assertRejected(
                 "MidwifeIsCarer", () -> care.withLine(first).withTeam(new CareTeam(List.of(), Optional.of(KARIN))));
         assertRejected(
                 "MidwifeIsCarer",
                 () -> care.withExtra(extra(4)).withTeam(new CareTeam(List.of(VERA), Optional.empty())));
-        assertRejected("CarerPrintedLetter", () -> care.withTeam(new CareTeam(List.of(PIEN), Optional.empty())));
     }
 
     @Test
@@ -199,7 +197,7 @@ class CareCaseTest {
         assertRejected("NoMoveConsent", () -> care.handedOver("code"));
         CareCase used = answered(care, first, true);
         MoveWish wish = new MoveWish(consent("other"), used.summary());
-        CareCase moving = used.withKeys(used.keys().withMove(Optional.of(wish)));
+        CareCase moving = used.withConsent(used.consent().withMove(Optional.of(wish)));
         assertRejected("OpenVisits", () -> moving.withLine(visit(2, 4)).handedOver("code"));
         CareCase gone = moving.handedOver("code");
         assertRejected("HandedOver", () -> gone.withLine(correction(first, 17)));

@@ -52,7 +52,7 @@ class CarePrivacyTest {
         harness.change(harness.office, care, new RemindMother());
         harness.answer(care, true);
         harness.change(harness.office, care, new CloseCase());
-        List.of(1, 2).forEach(mother -> harness.closed(mother, 20));
+        List.of(1, 2).forEach(mother -> harness.addClosed(mother, 20));
         harness.bill();
 
         CareCase kept = harness.kept(care);

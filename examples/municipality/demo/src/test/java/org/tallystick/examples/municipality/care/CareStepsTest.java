@@ -18,11 +18,11 @@ import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
 import org.tallystick.examples.municipality.care.CareOperations.MyCareCases;
 import org.tallystick.examples.municipality.care.CareOperations.OpenCareCase;
 import org.tallystick.examples.municipality.care.CareOperations.ShowCareCase;
+import org.tallystick.examples.municipality.care.CareStep.BlockCarePhone;
 import org.tallystick.examples.municipality.care.CareStep.CloseCase;
 import org.tallystick.examples.municipality.care.CareStep.CorrectMother;
 import org.tallystick.examples.municipality.care.CareStep.EnterVisit;
 import org.tallystick.examples.municipality.care.CareStep.GiveExtraHours;
-import org.tallystick.examples.municipality.care.CareStep.PrintCareLetter;
 import org.tallystick.examples.municipality.care.CareStep.RemindMother;
 import org.tallystick.examples.municipality.care.CareStep.SetCareTeam;
 import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
@@ -77,7 +77,7 @@ class CareStepsTest {
 
     @Test
     void eachRoleTakesOnlyItsOwnSteps() {
-        for (CareStep step : List.of(new CloseCase(), new RemindMother(), new PrintCareLetter(harness.newKey()))) {
+        for (CareStep step : List.of(new CloseCase(), new RemindMother(), new BlockCarePhone())) {
             harness.rejects("NotAllowed", harness.carer, care, step);
         }
         harness.rejects("NotAllowed", harness.midwife, care, HarnessCare.visit(3, 8));
@@ -92,20 +92,17 @@ class CareStepsTest {
 
     @Test
     void aCaseNeedsAnInsurerWithAnAgreementKnownStaffAndIsTheOnlyOneOfItsBirth() {
-        harness.home.rejects("CaseExists", harness.office, harness.opening(0, harness.newKey()));
+        harness.home.rejects("CaseExists", harness.office, harness.opening(0));
         Assessment basic = Feeding.BREAST.basic();
         Mother uninsured = CareDesk.mother(1, "other", HarnessCare.BORN);
-        harness.home.rejects(
-                "NoCareAgreement",
-                harness.office,
-                new OpenCareCase(uninsured, basic, harness.team(), harness.newKey()));
+        harness.home.rejects("NoCareAgreement", harness.office, new OpenCareCase(uninsured, basic, harness.team()));
         harness.rejects(
                 "NotCareStaff",
                 harness.office,
                 care,
                 new SetCareTeam(new CareTeam(List.of(harness.midwife.hash()), Optional.empty())));
         Mother nextChild = CareDesk.mother(0, "insurer", HarnessCare.BORN.plusMonths(11));
-        harness.home.call(harness.office, new OpenCareCase(nextChild, basic, harness.team(), harness.newKey()));
+        harness.home.call(harness.office, new OpenCareCase(nextChild, basic, harness.team()));
         assertThat(harness.home.call(harness.office, new ListCareCases(""))).hasSize(2);
         assertThat(harness.home.call(harness.office, new CareChoices()).carers())
                 .hasSize(2);

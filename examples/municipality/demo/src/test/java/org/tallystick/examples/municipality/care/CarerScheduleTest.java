@@ -1,14 +1,14 @@
 package org.tallystick.examples.municipality.care;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Secrets;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.examples.municipality.care.CareCase.CareTeam;
@@ -18,7 +18,9 @@ import org.tallystick.examples.municipality.care.CareStep.CloseCase;
 import org.tallystick.examples.municipality.care.CareStep.EnterVisit;
 import org.tallystick.examples.municipality.care.CareStep.SetCareTeam;
 import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
+@Tag("slow")
 class CarerScheduleTest {
     private final HarnessCare harness = new HarnessCare();
     private final HarnessCase first = harness.begin(0);
@@ -46,7 +48,7 @@ class CarerScheduleTest {
         harness.change(
                 harness.office, first, new SetCareTeam(new CareTeam(List.of(), Optional.empty())), new CloseCase());
         assertMorningIsTaken();
-        List.of(2, 3).forEach(mother -> harness.closed(mother, 4));
+        List.of(2, 3).forEach(mother -> harness.addClosed(mother, 4));
         harness.bill();
         assertMorningIsTaken();
 
@@ -80,16 +82,23 @@ class CarerScheduleTest {
         harness.change(harness.carer, second, visit(4, "11:00", 48));
     }
 
+    private void tryToEnter(HarnessCase care, Instant start) {
+        try {
+            harness.change(
+                    harness.carer,
+                    care,
+                    new EnterVisit(Secrets.random(), Optional.empty(), Optional.empty(), start, 1));
+        } catch (LedgerBusyException | OperationRejectedException lost) {
+            assertThat(lost).hasMessageMatching("CarerElsewhere|.*another visit.*");
+        }
+    }
+
     @Test
     void ofTwoConcurrentEntriesForTheSameHoursOneIsFiled() {
         harness.region.race().atEveryStep(race -> {
             Instant start =
                     SyntheticCases.at(2 + race.turn() % 6, "00:00").plus(VisitLog.QUARTER.multipliedBy(race.turn()));
-            Consumer<HarnessCase> enter = care -> catchThrowable(() -> harness.change(
-                    harness.carer,
-                    care,
-                    new EnterVisit(Secrets.random(), Optional.empty(), Optional.empty(), start, 1)));
-            race.runTask(() -> enter.accept(first), () -> enter.accept(second));
+            race.runTask(() -> tryToEnter(first, start), () -> tryToEnter(second, start));
             assertThat(harness.show(first).visits().size()
                             + harness.show(second).visits().size())
                     .isEqualTo(race.turn());

@@ -16,6 +16,7 @@ import org.tallystick.model.Hash;
 class CaseErasuresTest {
     private final HarnessCare harness = new HarnessCare();
     private final HarnessCase care = harness.closed(0, 20);
+    private final Kit kit = harness.home.organisation().kit();
     private final EraseCareCase erase = new EraseCareCase(care.id());
 
     private void eraseAndWait() {
@@ -23,14 +24,15 @@ class CaseErasuresTest {
         assertThat(harness.home.notes(order).toString()).contains("ErasesCare").doesNotContain("Achterberg");
         assertThat(harness.home.tryToApprove(harness.home.staff(CarePart.OFFICE, 1), order))
                 .isEmpty();
-        assertThat(harness.home.content(order).erasures()).containsExactly(care.id());
+        assertThat(harness.home.content(order).erasures())
+                .containsExactlyInAnyOrder(care.id(), new CareLetters(kit, new CareCases(kit)).idOf(care.id()));
     }
 
     @Test
     void aCaseIsErasedWithFourEyesOnceItIsBilled() {
         harness.home.rejects("NotAllowed", harness.carer, erase);
         harness.home.rejects("CareNotSettled", harness.office, erase);
-        List.of(1, 2).forEach(mother -> harness.closed(mother, 4));
+        List.of(1, 2).forEach(mother -> harness.addClosed(mother, 4));
         Hash work = harness.submit();
         harness.home.rejects("CareBeingBilled", harness.office, erase);
         harness.rejects("CareBeingBilled", harness.office, care, new SettleOnPaper());
@@ -39,7 +41,7 @@ class CaseErasuresTest {
     }
 
     private void bill() {
-        List.of(1, 2).forEach(mother -> harness.closed(mother, 4));
+        List.of(1, 2).forEach(mother -> harness.addClosed(mother, 4));
         harness.decide(harness.insurer, WorkDecision.ACCEPT, harness.submit());
     }
 
@@ -61,7 +63,6 @@ class CaseErasuresTest {
 
         harness.home.runTasks();
 
-        Kit kit = harness.home.organisation().kit();
         assertThat(kit.dossiers().history(care.id(), CareCase.class))
                 .map(version -> kit.query(new EntryOf(version.commitment())).orElseThrow())
                 .allMatch(entry -> !entry.pendingOrders().isEmpty());

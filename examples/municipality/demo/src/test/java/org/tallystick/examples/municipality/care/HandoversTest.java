@@ -34,13 +34,13 @@ class HandoversTest {
     }
 
     private TakeOverCare taking(HarnessCare by, String code) {
-        return new TakeOverCare("wieg", code, by.team(), by.newKey());
+        return new TakeOverCare("wieg", code, by.team());
     }
 
     @Test
     void theNextOrganisationGivesOnlyTheRestAndTheInsurerPaysEachHourOnce() {
         TakeOverCare take = taking(second, handOver());
-        HarnessCase next = second.activate(second.home.call(second.office, take), take.code());
+        HarnessCase next = second.activate(second.home.call(second.office, take));
         assertThat(second.show(next).hours()).isEqualTo(new CareHours(196, 0, 0, 96, 0, 0, 100));
         assertThat(second.show(next).visits()).isEmpty();
         second.rejects("BeforeHandover", second.carer, next, HarnessCare.visit(3, 4));
@@ -50,8 +50,8 @@ class HandoversTest {
         second.answer(next, true);
         second.change(second.office, next, new CloseCase());
 
-        List.of(1, 2).forEach(mother -> first.closed(mother, 4));
-        List.of(3, 4).forEach(mother -> second.closed(mother, 4));
+        List.of(1, 2).forEach(mother -> first.addClosed(mother, 4));
+        List.of(3, 4).forEach(mother -> second.addClosed(mother, 4));
         assertThat(second.bill().state()).isEqualTo(WorkState.BILLED);
         assertThat(first.bill().state()).isEqualTo(WorkState.BILLED);
     }
@@ -99,7 +99,7 @@ class HandoversTest {
         CareCase kept = first.kept(care);
         String code = Handovers.newCode();
         Handover forged = new Handover(
-                kept.mother(), kept.indication(), kept.keys().consent().orElseThrow(), kept.summary());
+                kept.mother(), kept.indication(), kept.consent().signed().orElseThrow(), kept.summary());
         first.home.clerk().file(Edit.create(Handovers.idOf(code), forged).sharedWith("ooievaar"));
         second.home.rejects("BadHandover", second.office, taking(second, code));
     }
@@ -113,7 +113,7 @@ class HandoversTest {
                     harness.carer, own, HarnessCare.visit(2, 48), HarnessCare.visit(3, 48), HarnessCare.visit(4, 4));
             harness.answer(own, true);
             harness.change(harness.office, own, new CloseCase());
-            List.of(1, 2).forEach(mother -> harness.closed(mother, 4));
+            List.of(1, 2).forEach(mother -> harness.addClosed(mother, 4));
         }
         first.bill();
         WorkRow twice = second.work(second.submit());

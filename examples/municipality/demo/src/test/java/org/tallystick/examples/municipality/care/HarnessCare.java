@@ -1,9 +1,14 @@
 package org.tallystick.examples.municipality.care;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.PostalLetter;
 import org.tallystick.application.Secrets;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.access.AccessContract;
@@ -20,18 +25,21 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkVerdict;
 import org.tallystick.examples.municipality.HarnessOrganisation;
 import org.tallystick.examples.municipality.HarnessRegion;
+import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.care.CareBilling.CareProposal;
 import org.tallystick.examples.municipality.care.CareBilling.CareToBill;
 import org.tallystick.examples.municipality.care.CareBilling.PrepareCareBill;
 import org.tallystick.examples.municipality.care.CareCase.CareTeam;
+import org.tallystick.examples.municipality.care.CareCase.CaseIds;
 import org.tallystick.examples.municipality.care.CareOperations.Billing;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareOperations.ChangeCare;
 import org.tallystick.examples.municipality.care.CareOperations.MotherView;
 import org.tallystick.examples.municipality.care.CareOperations.MyCare;
 import org.tallystick.examples.municipality.care.CareOperations.OpenCareCase;
+import org.tallystick.examples.municipality.care.CareOperations.SendCareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.ShowCareCase;
 import org.tallystick.examples.municipality.care.CareOperations.SignCareLog;
 import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
@@ -41,7 +49,9 @@ import org.tallystick.examples.municipality.care.CareStep.CloseCase;
 import org.tallystick.examples.municipality.care.CareStep.EnterVisit;
 import org.tallystick.examples.municipality.care.CareStep.GiveExtraHours;
 import org.tallystick.examples.municipality.care.CareStep.SetCareTeam;
+import org.tallystick.examples.municipality.care.Indication.Assessment;
 import org.tallystick.examples.municipality.care.Indication.Feeding;
+import org.tallystick.examples.municipality.care.MotherConsent.UsedLetter;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
 import org.tallystick.examples.municipality.demo.CareDesk;
 import org.tallystick.examples.municipality.statements.WorkOperations.DecideStatements;
@@ -98,21 +108,43 @@ final class HarnessCare {
         return region.account("key " + Secrets.random().toHex());
     }
 
-    OpenCareCase opening(int mother, AccountId letter) {
-        return new OpenCareCase(CareDesk.mother(mother, "insurer", BORN), Feeding.BREAST.basic(), team(), letter);
+    OpenCareCase opening(int mother) {
+        return new OpenCareCase(CareDesk.mother(mother, "insurer", BORN), Feeding.BREAST.basic(), team());
     }
 
     /** The mother has consented, and the birth is entered. */
     HarnessCase begin(int mother) {
-        AccountId letter = newKey();
-        HarnessCase care = activate(home.call(office, opening(mother, letter)), letter);
+        HarnessCase care = activate(home.call(office, opening(mother)));
         change(carer, care, new AssessAgain(Feeding.BREAST.basic(), BORN));
         return care;
     }
 
-    HarnessCase activate(CaseView opened, AccountId letter) {
-        HarnessCase care = new HarnessCase(opened.id(), opened.onLedger(), letter, newKey());
-        home.call(letter, new UseCareLetter(care.phone()));
+    /** Two planners send a letter. Returns the account of the code that the print service gets. */
+    AccountId sendLetter(Hash id) {
+        approve(home.call(office, new SendCareLetter(id, "nl", false)).order());
+        return LetterKeys.accountOf(lastLetter(CareLetter.TEMPLATE).code());
+    }
+
+    void approve(Draft order) {
+        assertThat(home.tryToApprove(home.staff(CarePart.OFFICE, 1), order)).isEmpty();
+    }
+
+    PostalLetter lastLetter(String template) {
+        return home.letters().stream()
+                .filter(letter -> letter.template().equals(template))
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+    }
+
+    /** A new letter is sent, and used on a new phone. */
+    HarnessCase onNewPhone(Hash id, Hash onLedger) {
+        HarnessCase care = new HarnessCase(id, onLedger, sendLetter(id), newKey());
+        home.call(care.letter(), new UseCareLetter(care.phone()));
+        return care;
+    }
+
+    HarnessCase activate(CaseView opened) {
+        HarnessCase care = onNewPhone(opened.id(), opened.onLedger());
         home.call(care.phone(), signing(care, List.of()));
         return care;
     }
@@ -133,9 +165,46 @@ final class HarnessCare {
         return care;
     }
 
+    /** Files a case like {@link #closed} in one transaction, to fill a work statement. Its mother has no phone. */
+    void addClosed(int mother, int quarters) {
+        VisitLine line = SyntheticCases.visit(Secrets.random(), SyntheticCases.at(3, "08:00"), quarters);
+        Assessment basic = Feeding.BREAST.basic();
+        CareCase care = CareCase.create(
+                        CaseIds.random(Optional.empty()),
+                        CareDesk.mother(mother, "insurer", BORN),
+                        team(),
+                        Indication.of(basic))
+                .assessed(basic, BORN, region.today())
+                .withLetter(new UsedLetter(Secrets.random(), false, false, region.now()))
+                .withLog(VisitLog.EMPTY.with(line).answered(line.id(), true));
+        Hash log = care.summary().commitment();
+        CareConsent consent = new CareConsent(
+                care.ids().onLedger(),
+                home.id(),
+                "insurer",
+                log,
+                CareHashes.numberOf(log),
+                CareHashes.CONSENT_END,
+                Optional.empty());
+        home.clerk()
+                .file(Edit.create(
+                        care.withConsent(care.consent().given(region.harness().sign(newKey(), consent)))
+                                .closed()));
+    }
+
     static EnterVisit visit(int day, int quarters) {
         return new EnterVisit(
                 Secrets.random(), Optional.empty(), Optional.empty(), SyntheticCases.at(day, "08:00"), quarters);
+    }
+
+    /** A visit of {@link #carer} at 08:00, as the office enters it. */
+    EnterVisit officeVisit(int day, int quarters) {
+        return new EnterVisit(
+                Secrets.random(),
+                Optional.empty(),
+                Optional.of(carer.hash()),
+                SyntheticCases.at(day, "08:00"),
+                quarters);
     }
 
     /** The office corrects the first visit, the mother accepts, and the office closes the case again. */

@@ -18,10 +18,10 @@ import org.tallystick.examples.municipality.care.CareBilling.PrepareCareBill;
 import org.tallystick.examples.municipality.care.CareOperations.SignCareLog;
 import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.WishCareMove;
+import org.tallystick.examples.municipality.care.CareStep.BlockCarePhone;
 import org.tallystick.examples.municipality.care.CareStep.CloseCase;
 import org.tallystick.examples.municipality.care.CareStep.EnterHospitalDay;
 import org.tallystick.examples.municipality.care.CareStep.HandCaseOver;
-import org.tallystick.examples.municipality.care.CareStep.PrintCareLetter;
 import org.tallystick.examples.municipality.care.CareStep.RemindMother;
 import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.lines.LineFault;
@@ -41,7 +41,7 @@ class HostileCareTest {
     }
 
     private static void closeOthers(HarnessCare at, int from, int count) {
-        IntStream.range(from, from + count).forEach(mother -> at.closed(mother, 4));
+        IntStream.range(from, from + count).forEach(mother -> at.addClosed(mother, 4));
     }
 
     private static PrepareCareBill signedProposal(HarnessCare at) {
@@ -100,7 +100,7 @@ class HostileCareTest {
     void aMotherWhoSpoilsHerOwnSignatureHoldsUpNoOther() {
         HarnessCase spoilt = harness.closed(0, 4);
         closeOthers(harness, 1, 3);
-        CareConsent hers = harness.kept(spoilt).keys().consent().orElseThrow().statement();
+        CareConsent hers = harness.kept(spoilt).consent().signed().orElseThrow().statement();
         CareConsent elsewhere = new CareConsent(
                 Hash.ZERO, "insurer", "wieg", Hash.ZERO, hers.number(), hers.validUntil(), Optional.empty());
         harness.insurer
@@ -164,6 +164,15 @@ class HostileCareTest {
     }
 
     @Test
+    void silenceDoesNotAcceptRejectedHoursThatAreEnteredAgainOnOtherDays() {
+        HarnessCase care = harness.begin(0);
+        IntStream.rangeClosed(1, 4).forEach(day -> harness.change(harness.office, care, harness.officeVisit(day, 48)));
+        harness.answer(care, false);
+        harness.change(harness.office, care, harness.officeVisit(5, 48));
+        harness.rejects("RejectedBefore", harness.office, care, new RemindMother());
+    }
+
+    @Test
     void afterARejectedCorrectionSilenceStillAcceptsWhatSheHadAccepted() {
         HarnessCase care = harness.closed(0, 16);
         harness.change(harness.office, care, harness.correction(care, 24));
@@ -177,11 +186,12 @@ class HostileCareTest {
     }
 
     @Test
-    void aTermDoesNotRunOnWhileANewLetterHasEndedHerPhone() {
+    void noResponsePeriodRunsWhileHerPhoneIsBlocked() {
         HarnessCase care = harness.begin(0);
         harness.change(harness.carer, care, HarnessCare.visit(3, 20));
         harness.change(harness.office, care, new RemindMother());
-        harness.change(harness.office, care, new PrintCareLetter(harness.newKey()));
+        harness.change(harness.office, care, new BlockCarePhone());
+        harness.rejects("NoCarePhone", harness.office, care, new RemindMother());
         harness.region.advance(Duration.ofDays(7));
         assertThat(harness.show(care).hours().accepted()).isZero();
     }

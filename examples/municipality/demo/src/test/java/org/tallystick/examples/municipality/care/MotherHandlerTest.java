@@ -7,6 +7,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.Notifications;
+import org.tallystick.application.Notifications.Contact;
+import org.tallystick.application.PostalLetter;
 import org.tallystick.contracts.agreement.CareRecords.CareConsent;
 import org.tallystick.examples.municipality.care.CareOperations.CareHours;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
@@ -15,9 +18,10 @@ import org.tallystick.examples.municipality.care.CareOperations.SignCareLog;
 import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.VisitAnswer;
 import org.tallystick.examples.municipality.care.CareOperations.WithdrawCareConsent;
-import org.tallystick.examples.municipality.care.CareStep.PrintCareLetter;
 import org.tallystick.examples.municipality.care.CareStep.RemindMother;
 import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
+import org.tallystick.examples.municipality.care.MotherNotices.RemindedVisit;
+import org.tallystick.examples.municipality.care.MotherNotices.ReminderValues;
 import org.tallystick.model.Hash;
 
 class MotherHandlerTest {
@@ -99,18 +103,22 @@ class MotherHandlerTest {
     }
 
     @Test
-    void aNewLetterEndsALostPhoneAndKeepsHerAnswers() {
+    void aReminderIsPostedAndMailedWhenItsPeriodStarts() {
+        Notifications mail = harness.home.organisation().kit().notifications();
+        assertThat(CarePart.mailRecipient(harness.home.organisation().kit(), care.phone()))
+                .contains(care.id());
+        mail.setContact(harness.home.clerk(), care.id(), new Contact("noor@example.org", "en"));
         harness.change(harness.carer, care, HarnessCare.visit(3, 8));
-        harness.answer(care, true);
-        HarnessCase next = new HarnessCase(care.id(), care.onLedger(), harness.newKey(), harness.newKey());
-        harness.change(harness.office, care, new PrintCareLetter(next.letter()));
-        harness.home.rejects("CarePhoneUnknown", care.phone(), new MyCare());
-        harness.home.rejects("CareLetterUnknown", care.letter(), new UseCareLetter(harness.newKey()));
         harness.change(harness.carer, care, HarnessCare.visit(4, 4));
+        harness.change(harness.office, care, new RemindMother());
 
-        harness.home.call(next.letter(), new UseCareLetter(next.phone()));
-        assertThat(harness.phoneOf(next).letters()).hasSize(2);
-        assertThat(harness.answer(next, true).hours().accepted()).isEqualTo(12);
-        assertThat(harness.kept(care).keys().consent().orElseThrow().signer()).isEqualTo(next.phone());
+        assertThat(mail.unsent(care.id()))
+                .extracting(unsent -> unsent.text().subject())
+                .containsExactly("Please check your log", "Please answer within seven days");
+        PostalLetter letter = harness.lastLetter(MotherNotices.REMINDER_TEMPLATE);
+        assertThat(letter.recipient()).contains("Ooievaarslaan 1");
+        assertThat(letter.values(ReminderValues.class).visits())
+                .extracting(RemindedVisit::quarters)
+                .containsExactly(8, 4);
     }
 }

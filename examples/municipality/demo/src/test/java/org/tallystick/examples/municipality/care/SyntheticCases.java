@@ -14,7 +14,6 @@ import org.tallystick.examples.municipality.care.CareCase.CaseIds;
 import org.tallystick.examples.municipality.care.Indication.Assessment;
 import org.tallystick.examples.municipality.care.Indication.ExtraHours;
 import org.tallystick.examples.municipality.care.Indication.Feeding;
-import org.tallystick.examples.municipality.care.MotherKeys.PrintedLetter;
 import org.tallystick.examples.municipality.care.VisitLog.Answer;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
 import org.tallystick.examples.municipality.demo.CareDesk;
@@ -28,7 +27,6 @@ final class SyntheticCases {
     static final Hash KARIN = CareHashes.of("Karin");
     static final Hash KHADIJA = CareHashes.of("Khadija");
     static final Hash VERA = CareHashes.of("Vera");
-    static final Hash PIEN = CareHashes.of("Pien");
 
     private SyntheticCases() {}
 
@@ -47,13 +45,12 @@ final class SyntheticCases {
     }
 
     static CareCase expecting(Assessment assessment) {
-        MotherKeys keys = MotherKeys.first(new AccountId(Secrets.random()), new PrintedLetter(PIEN, Instant.EPOCH));
         return CareCase.create(
-                CaseIds.random(Optional.empty()),
-                CareDesk.mother(0, "insurer", BORN),
-                new CareTeam(List.of(KARIN, KHADIJA), Optional.of(VERA)),
-                keys.withConsent(Optional.of(consent("insurer"))),
-                Indication.of(assessment));
+                        CaseIds.random(Optional.empty()),
+                        CareDesk.mother(0, "insurer", BORN),
+                        new CareTeam(List.of(KARIN, KHADIJA), Optional.of(VERA)),
+                        Indication.of(assessment))
+                .withConsent(MotherConsent.NONE.given(consent("insurer")));
     }
 
     static CareCase born(Assessment assessment) {

@@ -16,6 +16,9 @@ class InsiderIT {
     class Polls extends PollCases {}
 
     @Nested
+    class Care extends MaternityCareCases {}
+
+    @Nested
     class SpotChecks extends SpotCheckCases {}
 
     @Nested

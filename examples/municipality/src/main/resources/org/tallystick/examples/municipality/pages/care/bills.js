@@ -2,6 +2,7 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { CareParty } from './types.js' */
 import {
+  badge,
   card,
   dataTable,
   el,
@@ -27,8 +28,9 @@ import { t } from './texts.js';
  * @property {{period: string, cases: string[], items: {hundredths: number}[]}} [entry]
  */
 
+/** @typedef {{phones: number, hasDeskCode: boolean, isRedirected: boolean}} KeyHistory */
 /** @typedef {'indicated' | 'extra' | 'quarters' | 'unsigned' | 'before'} HoursField */
-/** @typedef {Record<HoursField, number> & {insured: string, due: string}} Line */
+/** @typedef {Record<HoursField, number> & {insured: string, due: string, keys: KeyHistory}} Line */
 /** @typedef {{supplier: CareParty, at: string, lines: Line[]}} ReceivedBill */
 
 const HUNDREDTHS_A_QUARTER = 25;
@@ -64,6 +66,18 @@ function proposalCard({ agreement, insurer, ready, minimum, entry }) {
   return card(insurer.name, form(figures, { label: t('bill.prepare'), run }));
 }
 
+/** @param {KeyHistory} keys */
+function keysText({ phones, hasDeskCode, isRedirected }) {
+  return [t('bill.phones', { count: phones }), hasDeskCode && t('bill.deskCode'), isRedirected && t('bill.redirected')]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** @param {KeyHistory} keys */
+function keysBadge(keys) {
+  return keys.phones > 1 || keys.hasDeskCode || keys.isRedirected ? badge('warn', keysText(keys)) : keysText(keys);
+}
+
 /** @param {ReceivedBill} bill */
 function receivedCard({ supplier, at, lines }) {
   /** @type {(title: string, field: HoursField) => import('../kit/kit.js').Column<Line>} */
@@ -87,6 +101,7 @@ function receivedCard({ supplier, at, lines }) {
         hours(t('hours.received'), 'quarters'),
         hours(t('bill.unsigned'), 'unsigned'),
         hours(t('bill.before'), 'before'),
+        { title: t('bill.keys'), value: ({ keys }) => keysText(keys), show: ({ keys }) => keysBadge(keys) },
       ],
     }),
   );

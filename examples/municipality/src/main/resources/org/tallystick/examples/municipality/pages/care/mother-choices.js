@@ -2,6 +2,7 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { MotherView } from './types.js' */
 import { town } from '../common/town.js';
+import { deviceLines } from '../kit/devices.js';
 import {
   buttons,
   card,
@@ -9,9 +10,8 @@ import {
   confirmation,
   disclosure,
   el,
+  emailSettings,
   form,
-  formatDay,
-  formatList,
   saveAndRedraw,
   selectField,
 } from '../kit/kit.js';
@@ -27,17 +27,14 @@ export async function drawChoices() {
     run: () => saveAndRedraw('WithdrawCareConsent', {}, t('withdraw.done')),
   };
   return [
+    await emailSettings(),
     card(
       t('consent.title'),
       sharedFacts(view),
       disclosure(t('withdraw.title'), form([el('p', t('withdraw.hint')), confirmation(t('withdraw.sure'))], withdraw)),
     ),
     (view.moveTo || view.care.phase === 'OPEN') && card(t('move.title'), moveForm(view)),
-    card(
-      t('code.lostTitle'),
-      el('p', t('code.lost')),
-      el('p.soft', t('choices.letters', { days: formatList(view.letters.map((at) => formatDay(at))) })),
-    ),
+    card(t('code.lostTitle'), el('p', t('code.lost')), deviceLines(view.phones)),
   ];
 }
 

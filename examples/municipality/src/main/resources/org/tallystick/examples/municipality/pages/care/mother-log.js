@@ -3,22 +3,15 @@
 /** @import { VisitAnswer } from './hashes.js' */
 /** @import { MotherView, VisitView } from './types.js' */
 import { town } from '../common/town.js';
-import { button, card, codeField, el, form, note, output, redraw, row, saveAndRedraw } from '../kit/kit.js';
+import { button, card, el, form, note, output, redraw, row, saveAndRedraw } from '../kit/kit.js';
 import { hoursCard, visitText, visitsCard } from './case-parts.js';
-import { awaitChange, requireCare, signConsent, useLetter } from './mother-phone.js';
+import { awaitChange, requireCare, signConsent } from './mother-phone.js';
+import { contestCard } from './mother-start.js';
 import { t } from './texts.js';
 
-/** @returns {Child} */
-export function codeCard() {
-  /** @param {Record<string, string>} values */
-  const run = async ({ code }) => {
-    await useLetter(code);
-    await redraw();
-  };
-  return [
-    card(null, form([el('p', t('code.hint')), codeField(t('code.field'), 'code')], { label: t('code.next'), run })),
-    card(t('code.lostTitle'), el('p', t('code.lost'))),
-  ];
+/** @param {MotherView} view */
+function newLetterCard({ unusedLetter }) {
+  return unusedLetter ? contestCard(t('contest.letterTitle'), t('contest.letter', { at: unusedLetter })) : null;
 }
 
 /**
@@ -56,7 +49,13 @@ export function consentCard(view) {
   const { care } = view;
   const agree = { label: t('consent.agree'), run: () => sign(view, [], t('consent.done')) };
   return [
-    card(t('consent.greeting', { name: care.name }), form([sharedFacts(view), el('p', t('consent.free'))], agree)),
+    newLetterCard(view),
+    card(
+      t('consent.greeting', { name: care.name }),
+      view.canConsent
+        ? form([sharedFacts(view), el('p', t('consent.free'))], agree)
+        : el('p', t('reason.WithdrawnOnOtherPhone')),
+    ),
     care.visits.length > 0 && [hoursCard(care), visitsCard(care, care.visits)],
   ];
 }
@@ -93,6 +92,7 @@ export async function drawLog(_parameters, signal) {
   const open = care.visits.filter(({ line }) => line.answer === 'OPEN');
   const others = care.visits.filter((visit) => !open.includes(visit));
   return [
+    newLetterCard(view),
     care.phase !== 'OPEN' && note('good', t('log.over')),
     care.phase !== 'ON_PAPER' && open.map((visit) => questionCard(view, visit)),
     hoursCard(care),

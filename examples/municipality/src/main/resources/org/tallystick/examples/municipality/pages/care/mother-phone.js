@@ -41,7 +41,19 @@ export async function useLetter(code) {
   await connectWith(phone);
 }
 
-/** @returns {Promise<MotherView | undefined>} undefined if this phone has no case, or no longer */
+/**
+ * Blocks newer letters and phones.
+ * @param {string} [code] from a notice about a new phone; without it, this phone's key is used
+ * @returns {Promise<void>}
+ */
+export async function contest(code) {
+  await write('ContestCareLetter', {}, code ? { client: await clientFor(await keyOfCode(code)) } : {});
+}
+
+/**
+ * @returns {Promise<MotherView | undefined>} undefined if this phone has no case
+ * @throws CarePhoneEnded if it has been blocked or replaced
+ */
 export async function myCare() {
   if (!localStorage.getItem(lastLetterKey())) {
     return undefined;
@@ -67,7 +79,7 @@ export async function awaitChange({ version }, signal) {
         break;
       }
     } catch (error) {
-      if (/** @type {{reason?: string}} */ (error).reason === 'CarePhoneUnknown') {
+      if (/** @type {{reason?: string}} */ (error).reason?.startsWith('CarePhone')) {
         break;
       }
       await new Promise((resolve) => {

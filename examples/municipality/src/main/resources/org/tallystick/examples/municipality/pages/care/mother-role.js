@@ -1,9 +1,9 @@
 // A mother's phone.
 /** @import { Screen } from '../kit/router.js' */
-import { explain } from '../kit/kit.js';
 import { drawChoices } from './mother-choices.js';
-import { codeCard, consentCard, drawLog } from './mother-log.js';
-import { connectPhone, myCare, useLetter } from './mother-phone.js';
+import { consentCard, drawLog } from './mother-log.js';
+import { connectPhone, myCare } from './mother-phone.js';
+import { codeCards, enterCode, noticeScreen } from './mother-start.js';
 import { t } from './texts.js';
 
 /** @type {unknown} why the code in the address did not work */
@@ -22,7 +22,7 @@ export function name() {
  */
 export async function start(code) {
   await connectPhone();
-  problem = code && (await useLetter(code).catch((error) => error));
+  problem = code && (await enterCode(code).catch((error) => error));
 }
 
 /**
@@ -30,11 +30,19 @@ export async function start(code) {
  * @returns {Promise<Screen | undefined>}
  */
 export async function gate() {
-  const view = await myCare();
+  const notice = noticeScreen();
+  if (notice) {
+    return notice;
+  }
+  let hasEnded = false;
+  const view = await myCare().catch((error) => {
+    hasEnded = error.reason === 'CarePhoneEnded';
+    return hasEnded ? undefined : Promise.reject(error);
+  });
   const failure = problem;
   problem = undefined;
   if (!view || failure) {
-    return { title: t('code.title'), draw: () => [failure ? explain(failure) : null, codeCard()] };
+    return { title: t('code.title'), draw: () => codeCards(failure, hasEnded) };
   }
   return view.care.hasConsent ? undefined : { title: t('consent.title'), draw: () => consentCard(view) };
 }

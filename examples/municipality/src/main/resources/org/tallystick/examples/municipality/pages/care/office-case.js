@@ -15,18 +15,16 @@ import {
   saveAndRedraw,
   selectField,
   spread,
-  write,
 } from '../kit/kit.js';
-import { assessForm, correctionForm, indicationForms, step, takeStep, visitFields } from './case-forms.js';
+import { assessForm, correctionForm, indicationForms, takeStep, visitFields } from './case-forms.js';
 import { addressLine, hoursCard, visitsCard } from './case-parts.js';
 import { randomHash } from './hashes.js';
 import { formatHours, visitTimes } from './hours.js';
+import { NUMBER_LENGTH, accessCard } from './office-letter.js';
 import { standingBadge } from './office-list.js';
 import { motherFields, motherOf, teamFields, teamOf } from './office-new.js';
-import { languageField, printLetter, printReminder, printSlip } from './sheets.js';
+import { printSlip } from './sheets.js';
 import { t } from './texts.js';
-
-const NUMBER_LENGTH = 8;
 
 /**
  * @param {Record<string, string>} parameters
@@ -38,6 +36,7 @@ export async function drawCase({ id }) {
   const isOpen = care.phase === 'OPEN';
   return [
     motherCard(care),
+    accessCard(care),
     handoverCard(care),
     isOpen && !care.indication.born && card(t('assess.title'), assessForm(care)),
     isOpen && silenceCard(care),
@@ -64,7 +63,6 @@ function motherCard(care) {
       [t('case.number'), care.id.slice(0, NUMBER_LENGTH)],
       [t('case.address'), addressLine(care)],
       [t('form.insurer'), `${office.insurer.name}, ${office.insured}`],
-      [t('case.phone'), office.hasPhone ? t('case.hasPhone') : t('case.noPhone')],
       [t('case.billed'), office.billing.rounds > 0 ? formatHours(office.billing.quarters) : undefined],
     ),
     office.held ? note('warn', heldText(office.held)) : null,
@@ -106,19 +104,8 @@ function silenceCard(care) {
     return null;
   }
   const needsNotice = open.some(({ silentFrom }) => !silentFrom);
-  /** @param {Record<string, string>} values */
-  const run = async ({ language }) =>
-    printReminder(
-      needsNotice ? await write('ChangeCare', { id: care.id, steps: [step('RemindMother')] }) : care,
-      language,
-    );
-  return card(
-    t('remind.title', { count: open.length }),
-    form([el('p', t('remind.hint')), languageField()], {
-      label: needsNotice ? t('remind.send') : t('remind.again'),
-      run,
-    }),
-  );
+  const remind = { label: t('remind.send'), run: () => takeStep(care, 'RemindMother', {}, t('remind.sent')) };
+  return card(t('remind.title', { count: open.length }), el('p', t('remind.hint')), needsNotice && buttons(remind));
 }
 
 /**
@@ -146,9 +133,7 @@ function visitForm(care, { carers }) {
  * @param {CareOptions} options
  */
 function detailForms(care, options) {
-  const { insurer, team, letters } = care.office;
-  /** @param {string} code */
-  const replaceLetter = (code) => write('ChangeCare', { id: care.id, steps: [step('PrintCareLetter', { code })] });
+  const { insurer, team } = care.office;
   return [
     disclosure(
       t('team.title'),
@@ -162,13 +147,6 @@ function detailForms(care, options) {
       form([el('p', t('case.detailsHint')), motherFields([insurer, ...options.insurers], care)], {
         label: t('case.save'),
         run: (values) => takeStep(care, 'CorrectMother', { mother: motherOf(values) }),
-      }),
-    ),
-    disclosure(
-      t('newLetter.title'),
-      form([el('p', t('newLetter.hint', { letters })), confirmation(t('newLetter.sure')), languageField()], {
-        label: t('newLetter.print'),
-        run: ({ language }) => printLetter(language, replaceLetter),
       }),
     ),
   ];

@@ -27,7 +27,13 @@ export function standingBadge({ phase, hasConsent, hours, visits, indication, of
   const standings = [
     [phase === 'ON_PAPER', 'good', t('standing.onPaper')],
     [office.billing.isUnderWay, 'good', t('standing.atInsurer')],
+    [office.access.state === 'CONTESTED', 'bad', t('standing.contested')],
     [isBilled, 'good', t('standing.billed')],
+    [
+      phase === 'OPEN' && ['NO_LETTER', 'OUTDATED', 'BLOCKED'].includes(office.access.state),
+      'bad',
+      t('standing.needsLetter'),
+    ],
     [!hasConsent, 'bad', t('standing.noConsent')],
     [office.held, 'bad', t('standing.held')],
     [phase !== 'OPEN', 'good', t('standing.closed')],

@@ -1,4 +1,4 @@
-// Opens a case, from an intake or from another organisation, and prints the mother's letter.
+// Opens a case, from an intake or from another organisation, and orders the mother's letter.
 /** @import { Child } from '../../parts.js' */
 /** @import { CareOptions, CareParty, CareTeam, OfficeCase } from './types.js' */
 import {
@@ -15,7 +15,7 @@ import {
   write,
 } from '../kit/kit.js';
 import { assessmentFields, assessmentOf } from './case-forms.js';
-import { languageField, printLetter } from './sheets.js';
+import { letterFields, sendLetter } from './office-letter.js';
 import { t } from './texts.js';
 
 /**
@@ -99,15 +99,15 @@ export async function drawNewCase() {
     return note('warn', t('new.noAgreement'));
   }
   /** @param {Record<string, string>} values */
-  const run = (values) => {
+  const run = async (values) => {
     const fields = { mother: motherOf(values), assessment: assessmentOf(values), team: teamOf(values) };
-    return printLetter(values.language, (code) => write('OpenCareCase', { ...fields, code }));
+    return sendLetter(await write('OpenCareCase', fields), values);
   };
   const fields = [
     card(t('new.mother'), motherFields(options.insurers)),
     card(t('new.indication'), assessmentFields()),
     card(t('team.title'), teamFields(options)),
-    languageField(),
+    card(t('access.title'), letterFields()),
   ];
   return form(fields, { label: t('new.save'), run });
 }
@@ -120,16 +120,16 @@ export async function drawTakeOver() {
     return note('warn', t('takeOver.noColleagues'));
   }
   /** @param {Record<string, string>} values */
-  const run = (values) => {
+  const run = async (values) => {
     const fields = { from: values.from, handover: parseCode(values.handover), team: teamOf(values) };
-    return printLetter(values.language, (code) => write('TakeOverCare', { ...fields, code }));
+    return sendLetter(await write('TakeOverCare', fields), values);
   };
   const fields = [
     el('p', t('takeOver.hint')),
     selectField(t('takeOver.from'), 'from', namesOf(options.colleagues)),
     codeField(t('takeOver.code'), 'handover'),
     teamFields(options),
-    languageField(),
+    letterFields(),
   ];
   return card(null, form(fields, { label: t('new.save'), run }));
 }

@@ -1,45 +1,26 @@
-// The office's printouts. A letter's code exists only in this browser and on paper; the server receives its account.
+// The layouts of the letters that the print service posts, and the slip that the office prints.
 /** @import { Child } from '../../parts.js' */
 /** @import { Language } from '../kit/language.js' */
-/** @import { OfficeCase, VisitView } from './types.js' */
+/** @import { OfficeCase } from './types.js' */
 import { qrPicture } from '../common/qr-picture.js';
 import { town } from '../common/town.js';
-import {
-  codeBox,
-  el,
-  formatsIn,
-  keyOfCode,
-  letter,
-  newCode,
-  note,
-  pathTo,
-  selectField,
-  showForPrinting,
-} from '../kit/kit.js';
+import { codeBox, defineLetterTemplate, el, formatsIn, letter, showForPrinting } from '../kit/kit.js';
 import { formatHours, formatVisit, today } from './hours.js';
 import { t } from './texts.js';
 
-const LETTER_KIND = 'K';
-
-/** @returns {HTMLElement} */
-export function languageField() {
-  return selectField(t('form.language'), 'language', { nl: 'Nederlands', en: 'English' });
-}
-
-/** @type {(typed: string) => Language} */
-const languageOf = (typed) => (typed === 'en' ? 'en' : 'nl');
+/** @typedef {{start: string, quarters: number, carer: string}} PrintedVisit */
 
 /**
- * @param {OfficeCase} care
+ * @param {string[]} recipient the name, then the address
  * @param {Language} language
  * @param {string} subject
  * @param {Child} body
  */
-function sheet({ name, address }, language, subject, body) {
+function sheet(recipient, language, subject, body) {
   const say = t.in(language);
   const heading = {
     sender: [town.name, town.address],
-    recipient: [name, `${address.street} ${address.number}`, `${address.postcode}  ${address.place}`],
+    recipient,
     references: [[say('letter.date'), formatsIn(language).formatDay(today())]],
     subject,
     language,
@@ -47,7 +28,7 @@ function sheet({ name, address }, language, subject, body) {
   const help = town.help && el('p', say('letter.help', { help: town.help }));
   return letter(
     heading,
-    el('p', say('letter.greeting', { name })),
+    el('p', say('letter.greeting', { name: recipient[0] })),
     body,
     help,
     el('p', say('letter.closing', { sender: town.name })),
@@ -55,60 +36,37 @@ function sheet({ name, address }, language, subject, body) {
 }
 
 /**
- * @param {VisitView[]} visits
+ * @param {PrintedVisit[]} visits
  * @param {Language} language
  */
 function visitList(visits, language) {
   const say = t.in(language);
-  const items = visits.map(({ line, carer }) => {
+  const items = visits.map(({ carer, ...line }) => {
     const hours = line.quarters > 0 ? formatHours(line.quarters, language) : say('visit.none');
     return el('li', `${formatVisit(line, language)}: ${say('visit.by', { hours, carer })}`);
   });
   return el('ul', items);
 }
 
-/**
- * Generates a code, registers its account, and shows the letter.
- * @param {string} chosen the language
- * @param {(account: string) => Promise<OfficeCase>} file
- * @returns {Promise<void>}
- */
-export async function printLetter(chosen, file) {
-  const code = newCode(LETTER_KIND);
-  const care = await file((await keyOfCode(code)).account);
-  const language = languageOf(chosen);
+defineLetterTemplate('care-letter', ({ recipient, language, values, codes: [code] }) => {
   const say = t.in(language);
   const address = `${town.publicUrl}#/mother`;
-  history.replaceState(null, '', `#/${pathTo('care/case', { id: care.id })}`); // where Back leads
-  showForPrinting(
-    el('div.screen', note('warn', t('letter.printNow'))),
-    sheet(care, language, say('letter.subject'), [
-      el('p', say('letter.intro', { hours: formatHours(care.hours.indicated, language) })),
-      codeBox(say('letter.scan', { address }), code, qrPicture(`${address}?code=${code}`)),
-      el('p', say('letter.once')),
-      el('p', say('letter.noPhone')),
-    ]),
-  );
-}
+  return sheet(recipient, language, say('letter.subject'), [
+    el('p', say('letter.intro', { hours: formatHours(values.quarters, language) })),
+    codeBox(say('letter.scan', { address }), code, qrPicture(`${address}?code=${code}`)),
+    el('p', say('letter.once')),
+    el('p', say('letter.noPhone')),
+  ]);
+});
 
-/**
- * Shows the reminder that pending visits will count even if the mother does not respond.
- * @param {OfficeCase} care
- * @param {string} chosen the language
- */
-export function printReminder(care, chosen) {
-  const language = languageOf(chosen);
+defineLetterTemplate('care-reminder', ({ recipient, language, values }) => {
   const say = t.in(language);
-  const named = care.visits.filter(({ silentFrom }) => silentFrom);
-  const at = Math.min(...named.map(({ silentFrom = '' }) => Date.parse(silentFrom)));
-  showForPrinting(
-    sheet(care, language, say('reminder.subject'), [
-      el('p', say('reminder.intro')),
-      visitList(named, language),
-      el('p', say('reminder.term', { at, address: `${town.publicUrl}#/mother` })),
-    ]),
-  );
-}
+  return sheet(recipient, language, say('reminder.subject'), [
+    el('p', say('reminder.intro')),
+    visitList(values.visits, language),
+    el('p', say('reminder.term', { at: values.until, address: `${town.publicUrl}#/mother` })),
+  ]);
+});
 
 /**
  * Shows the slip that a mother signs for a case that is settled on paper.
@@ -118,9 +76,12 @@ export function printSlip(care) {
   const say = t.in('nl');
   const { insurer, insured, billing } = care.office;
   const hours = formatHours(care.hours.accepted, 'nl');
-  const visits = care.visits.filter(({ counts, line }) => counts && line.quarters > 0);
+  const visits = care.visits
+    .filter(({ counts, line }) => counts && line.quarters > 0)
+    .map(({ line, carer }) => ({ ...line, carer }));
+  const { street, number, postcode, place } = care.address;
   showForPrinting(
-    sheet(care, 'nl', say('slip.subject'), [
+    sheet([care.name, `${street} ${number}`, `${postcode}  ${place}`], 'nl', say('slip.subject'), [
       el('p', say('slip.intro', { insurer: insurer.name, insured })),
       visitList(visits, 'nl'),
       el('p', say('slip.total', { hours, billed: formatHours(billing.quarters, 'nl') })),

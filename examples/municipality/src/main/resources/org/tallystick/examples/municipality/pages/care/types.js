@@ -1,5 +1,6 @@
 // The response types of `CareOperations.java`. Durations are in quarters of an hour.
 /** @import { Address } from '../common/town.js' */
+/** @import { DeviceView } from '../kit/devices.js' */
 
 /** @typedef {{id: string, name: string}} CareParty */
 /** @typedef {{person: string, name: string}} Staff */
@@ -31,12 +32,19 @@
  */
 
 /**
+ * @typedef {object} MotherAccess
+ * @property {'CONTESTED' | 'AWAITS_APPROVAL' | 'NO_LETTER' | 'OUTDATED' | 'SENT' | 'BLOCKED' | 'ON_PHONE'} state
+ * @property {number} letters
+ * @property {DeviceView[]} phones
+ * @property {string} [notBilledUntil]
+ */
+
+/**
  * @typedef {object} OfficeFacts
  * @property {CareParty} insurer
  * @property {string} insured
  * @property {CareTeam} team
- * @property {number} letters
- * @property {boolean} hasPhone
+ * @property {MotherAccess} access
  * @property {CareParty} [moveTo]
  * @property {string} [handover]
  * @property {{rounds: number, quarters: number, isUnderWay: boolean}} billing
@@ -71,7 +79,9 @@
  * @property {CareParty[]} colleagues
  * @property {CareParty} [moveTo]
  * @property {string} [handover]
- * @property {string[]} letters
+ * @property {DeviceView[]} phones
+ * @property {string} [unusedLetter] when it was made
+ * @property {boolean} canConsent
  */
 
 export {};

@@ -1,5 +1,6 @@
 // Registers the layouts of all letters that the print service prints.
 import '../applications/letter.js';
+import '../care/sheets.js';
 import '../letters/sheets.js';
 import '../common/device-notice.js';
 import '../polls/sheet.js';

@@ -264,7 +264,8 @@ export default {
   'reason.WrongVerdict': 'What you signed does not fit these statements. Reload the page, and try again.',
   'reason.WrongItems': 'This is worth nothing, or is not in the agreement. Enter a quantity above 0.',
   'reason.NotBilled':
-    'Only what has been billed, and not yet credited, can be credited. Before that, dispute or withdraw the statement.',
+    'Only what has been billed, and not yet credited, can be credited. Before that, dispute or withdraw ' +
+    'the statement.',
   'reason.AboveBilled': 'This is more than is left of the invoice’s line. Enter less.',
   'reason.BadQuantity': 'Enter a quantity such as 7.5 or 7:30; for a milestone a whole percentage.',
   'reason.NothingChosen': 'Tick at least one statement for which this is possible.',

@@ -73,7 +73,8 @@ export default {
   'bar.FUNCTION': 'Een collega met mandaat onder deze overeenkomst tekent dit.',
   'fault.MISSING': 'De regels zijn nooit verstuurd, of zijn gewist.',
   'fault.UNREACHABLE':
-    'Het systeem van de leverancier levert de regels nu niet. We blijven het proberen, en betwisten dit na drie dagen.',
+    'Het systeem van de leverancier levert de regels nu niet. We blijven het proberen, en betwisten dit ' +
+    'na drie dagen.',
   'fault.CHANGED': 'De regels zijn gewijzigd nadat ze zijn getekend.',
   'fault.MALFORMED': 'De regels zijn niet geldig onder deze overeenkomst.',
   'fault.OTHER_SUBJECT': 'De regels gaan over een andere persoon dan de verklaring.',
@@ -206,7 +207,8 @@ export default {
   'finding.ABOVE_MAXIMUM':
     'Van de overeenkomst is nog maar {detail:money} over. Verklaar minder, of laat haar wijzigen.',
   'finding.ABOVE_BUDGET':
-    'Van het budget van de opdrachtgever voor {detail} is te weinig over. Vraag om het vast te stellen of te verhogen.',
+    'Van het budget van de opdrachtgever voor {detail} is te weinig over. Vraag om het vast te stellen of' +
+    ' te verhogen.',
   'finding.HIDDEN_ROW': 'De rij is verborgen of weggefilterd. Maak haar zichtbaar als ze moet meetellen.',
   'finding.SUM_ROW': 'Dit is een optelling van andere rijen.',
   'finding.NO_QUANTITY': 'De rij heeft geen aantal.',
@@ -222,7 +224,8 @@ export default {
   'finding.LONG_DAY': 'Meer dan 12 uur op {detail:day}. Klopt dat?',
   'finding.LONG_WEEKS': 'Meer dan 60 uur per week. Klopt dat?',
   'finding.IMPOSSIBLE_ELSEWHERE':
-    'Met andere overeenkomsten erbij heeft deze medewerker meer uren dan de dag of de periode. Geef naamgenoten een personeelsnummer.',
+    'Met andere overeenkomsten erbij heeft deze medewerker meer uren dan de dag of de periode. Geef ' +
+    'naamgenoten een personeelsnummer.',
   'finding.BUSY_ELSEWHERE':
     'Met de verklaringen onder andere overeenkomsten heeft deze naam te veel uren. Zijn ze dubbel verklaard?',
   'finding.DISPUTED_BEFORE':
@@ -232,7 +235,8 @@ export default {
   'credit.begin': 'Crediteren',
   'credit.on': '{name}, factuur {number}',
   'credit.explained':
-    'Een factuur verandert nooit. Zodra beide partijen deze creditering hebben getekend, volgt vanzelf een creditnota.',
+    'Een factuur verandert nooit. Zodra beide partijen deze creditering hebben getekend, volgt vanzelf ' +
+    'een creditnota.',
   'credit.quantity': '{name}: hoeveel crediteren',
   'credit.atMost': 'Hoogstens {left}',
   'credit.reason': 'Reden',
