@@ -2,7 +2,6 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { DeviceView } from '../kit/devices.js' */
 /** @import { Screen } from '../kit/router.js' */
-import { t as common } from '../common/texts.js';
 import { deviceSentence } from '../kit/devices.js';
 import {
   buttons,
@@ -29,6 +28,7 @@ import { connectAsPhone, describePhone, isOnThisPhone, keepPhone, keptPhone, new
 import { drawNewRecoveryCode } from './recovery.js';
 import { openLetter } from './sealed-letter.js';
 import { t } from './texts.js';
+import { t as common } from '../common/texts.js';
 
 /**
  * As `BeneficiaryOperations.CodeStanding`.
