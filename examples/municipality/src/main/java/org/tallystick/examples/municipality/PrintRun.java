@@ -12,8 +12,9 @@ import org.tallystick.model.Hash;
  * it.
  *
  * @param isAtDesk whether two officers printed the code in shares, instead of the print service
+ * @param isRequested whether nothing was printed, since the code comes from a {@link PhoneRequest}
  */
-public record PrintRun(boolean isAtDesk, List<Envelope> envelopes) {
+public record PrintRun(boolean isAtDesk, boolean isRequested, List<Envelope> envelopes) {
     /** Maximum that fits in a dossier. */
     public static final int MAX_ENVELOPES = 70;
 
@@ -55,6 +56,16 @@ public record PrintRun(boolean isAtDesk, List<Envelope> envelopes) {
         public Envelope(Hash household, AccountId letter, Hash decision, Optional<AccountId> code) {
             this(household, letter, decision, code, Optional.empty());
         }
+    }
+
+    /** Creates a run of letters on paper. */
+    public PrintRun(boolean isAtDesk, List<Envelope> envelopes) {
+        this(isAtDesk, /* isRequested= */ false, envelopes);
+    }
+
+    /** Creates the run for the code of a {@link PhoneRequest}. */
+    public static PrintRun requested(Envelope envelope) {
+        return new PrintRun(/* isAtDesk= */ false, /* isRequested= */ true, List.of(envelope));
     }
 
     public List<Envelope> withCodes() {

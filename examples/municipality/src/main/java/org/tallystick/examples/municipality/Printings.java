@@ -22,6 +22,16 @@ public record Printings(Town town) {
         return runOf(letter).filter(run -> run.value().isAtDesk()).isPresent();
     }
 
+    /** Whether a letter's code comes from a {@link PhoneRequest}. */
+    public boolean isRequested(AccountId letter) {
+        return runOf(letter).filter(run -> run.value().isRequested()).isPresent();
+    }
+
+    /** Whether an order has ever made this the account of a letter's code. */
+    public boolean isIssued(AccountId code) {
+        return !town.dossiers().lookup(PrintRun.BY_CODE, code).isEmpty();
+    }
+
     /** The value of {@link Envelope#destination} for an {@link Address#house}. */
     public Hash destinationHash(AccountId letter, String house) {
         return town.kit().secret("destination " + letter.hash().toHex() + " " + house);

@@ -43,6 +43,8 @@ import org.tallystick.examples.municipality.applications.ApplicationOperations.O
 import org.tallystick.examples.municipality.applications.ApplicationOperations.RejectApplication;
 import org.tallystick.examples.municipality.families.HouseholdGrants;
 import org.tallystick.examples.municipality.families.HouseholdGrants.Award;
+import org.tallystick.examples.municipality.letters.PhoneRequests;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
@@ -137,7 +139,28 @@ final class ApplicationDecisions {
                 request.file(version.revise(version.value().proposing(proposal)));
         List<Step> steps = new ArrayList<>(grants.steps(next, awards, List.of()));
         steps.set(0, Step.of(town.dossiers().whileCurrent(proposed)).and(steps.get(0)));
-        return request.prepare(granting, steps);
+        return request.prepare(
+                granting,
+                new PhoneRequests(town).addToGrant(steps, next, submission.bsn(), centsOf(household, awards), request));
+    }
+
+    private Map<AccountId, Long> centsOf(Household household, List<Award> awards) {
+        Map<AccountId, Long> cents = new HashMap<>();
+        for (Award award : awards) {
+            long price = town.schemes()
+                    .get(award.scheme())
+                    .plan()
+                    .terms()
+                    .rules()
+                    .price()
+                    .units();
+            household.members().stream()
+                    .filter(member -> member.bsn().equals(award.bsn()))
+                    .forEach(member -> cents.put(
+                            member.rightIn(award.scheme()),
+                            award.amount().units().times(price).units()));
+        }
+        return cents;
     }
 
     /** When both parents have applied, the second application must see the household that the first creates. */

@@ -32,6 +32,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Possession;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ActivateRequestedPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.CodeStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ContestPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.HeldRight;
@@ -49,13 +50,21 @@ record Activation(Town town, Handsets handsets) {
     private static final int MOVES_PER_TRANSACTION = 25;
 
     void useLetter(UseLetter use, WriteRequest request) {
-        Addressee addressee =
-                new Printings(town).addresseeOf(request.caller()).orElseThrow(() -> Operation.rejection("UnknownCode"));
-        DeviceOrigin origin = handsets.isReplacement(addressee) ? DeviceOrigin.NEW_LETTER : DeviceOrigin.LETTER;
-        if (new Printings(town).isAtDesk(addressee.guardian().letter())) {
-            origin = DeviceOrigin.DESK;
-        }
-        activate(addressee, origin, use.phone(), request);
+        Printings printings = new Printings(town);
+        Addressee addressee = printings
+                .addresseeOf(request.caller())
+                .filter(parent -> !printings.isRequested(parent.guardian().letter()))
+                .orElseThrow(() -> Operation.rejection("UnknownCode"));
+        DeviceOrigin byPost = handsets.isReplacement(addressee) ? DeviceOrigin.NEW_LETTER : DeviceOrigin.LETTER;
+        boolean isAtDesk = printings.isAtDesk(addressee.guardian().letter());
+        activate(addressee, isAtDesk ? DeviceOrigin.DESK : byPost, use.phone(), request);
+    }
+
+    /** The code waits in a browser for days, so it is useless without a new sign-in. */
+    void activateRequested(ActivateRequestedPhone operation, WriteRequest request) {
+        Addressee addressee = handsets.byRequestedCode(request.resident().bsn(), operation.code())
+                .orElseThrow(() -> Operation.rejection("UnknownCode"));
+        activate(addressee, DeviceOrigin.SIGN_IN, operation.phone(), request);
     }
 
     private void activate(Addressee addressee, DeviceOrigin origin, NewPhone phone, WriteRequest request) {

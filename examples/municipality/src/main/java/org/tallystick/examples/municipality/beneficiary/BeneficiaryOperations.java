@@ -50,6 +50,9 @@ public final class BeneficiaryOperations {
     /** Binds a letter to a phone, once, and announces that phone. Called with the letter's key. */
     public record UseLetter(NewPhone phone) implements Operation.Write<Void> {}
 
+    /** Like {@link UseLetter}, for the code of the signed-in resident's own request, once an order has granted that. */
+    public record ActivateRequestedPhone(AccountId code, NewPhone phone) implements Operation.Write<Void> {}
+
     /** Relays an {@code Activate}, signed with the letter's key, for entitlements without a card. Called by the letter's phone. */
     public record LinkRights(
             @MaxItems(Clerk.MAX_BATCH_CALLS) List<Signed<Instruction>> activations) implements Operation.Write<Void> {}

@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality.beneficiary;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.tallystick.application.Access;
 import org.tallystick.application.Definition;
 import org.tallystick.application.Dossiers.Version;
@@ -8,7 +9,9 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.ResidentDevices;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households;
+import org.tallystick.examples.municipality.PhoneRequest;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ActivateRequestedPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ContestPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
@@ -60,10 +63,9 @@ public final class BeneficiaryPart {
                 Access.of(key -> devices.sealedCode(key).isPresent()),
                 (query, request) ->
                         devices.sealedCode(request.caller()).orElseThrow(() -> Operation.rejection("NotAllowed")));
-        application.act(
-                ContestPhone.class,
-                Access.resident().rateLimitPerKey(Town.WRITES_PER_MINUTE),
-                activation::contestSignedIn);
+        Access residents = Access.resident().rateLimitPerKey(Town.WRITES_PER_MINUTE);
+        application.act(ContestPhone.class, residents, activation::contestSignedIn);
+        application.act(ActivateRequestedPhone.class, residents, activation::activateRequested);
 
         BeneficiaryViews views = new BeneficiaryViews(town, handsets);
         application.read(
@@ -86,12 +88,18 @@ public final class BeneficiaryPart {
                 (query, request) -> history.of(town.beneficiary(request), query.page()));
     }
 
-    /** The dossiers that are erased with a household: the mailboxes of its phones. */
+    /** The dossiers that are erased with a household: the mailboxes of its phones, and its parents' requests for one. */
     public static List<Hash> ofHousehold(Town town, Hash household) {
-        return town.kit().devices().ofOwner(household).stream()
+        Stream<Hash> mailboxes = town.kit().devices().ofOwner(household).stream()
                 .map(log -> town.households().mailRecipientOf(new AccountId(log.credential())))
                 .flatMap(recipient -> town.kit().notifications().find(recipient).stream())
-                .map(Version::id)
-                .toList();
+                .map(Version::id);
+        Stream<Hash> requests = town.dossiers().history(household, Household.class).stream()
+                .flatMap(Households::addressees)
+                .flatMap(parent -> parent.bsn().stream())
+                .distinct()
+                .flatMap(bsn -> PhoneRequest.of(town, bsn).stream())
+                .map(Version::id);
+        return Stream.concat(mailboxes, requests).toList();
     }
 }

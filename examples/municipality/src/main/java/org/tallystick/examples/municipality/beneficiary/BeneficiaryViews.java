@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.application.DeviceLog;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
@@ -48,12 +47,7 @@ record BeneficiaryViews(Town town, Handsets handsets) {
     }
 
     List<ParentPhones> phones(List<Addressee> addressees) {
-        return addressees.stream()
-                .map(addressee -> {
-                    DeviceLog log = handsets.stateOf(addressee);
-                    return new ParentPhones(log.owner(), addressee.guardian().name(), log.isBlocked(), log.views());
-                })
-                .toList();
+        return addressees.stream().map(handsets::phonesOf).toList();
     }
 
     private Optional<OwnRight> right(Addressee addressee, AccountId id) {

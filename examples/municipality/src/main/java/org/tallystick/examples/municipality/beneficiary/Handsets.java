@@ -11,12 +11,12 @@ import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
-import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ParentPhones;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -37,18 +37,19 @@ public record Handsets(Town town) {
                 .orElseGet(() -> DeviceLog.unused(letter, addressee.household().id()));
     }
 
+    /** Returns the same without any key. */
+    public ParentPhones phonesOf(Addressee addressee) {
+        DeviceLog log = stateOf(addressee);
+        return new ParentPhones(log.owner(), addressee.guardian().name(), log.isBlocked(), log.views());
+    }
+
     CredentialHolder holderOf(Addressee addressee) {
         Guardian guardian = addressee.guardian();
-        Address address =
-                guardian.address().orElse(addressee.household().value().address());
         return new CredentialHolder(
                 guardian.letter().hash(),
                 addressee.household().id(),
                 town.households().mailRecipientsOf(addressee),
-                List.of(
-                        guardian.name(),
-                        address.street() + " " + address.number(),
-                        address.postcode() + " " + address.place()),
+                addressee.address().linesFor(guardian.name()),
                 ROUTE);
     }
 
@@ -65,6 +66,15 @@ public record Handsets(Town town) {
                         .flatMap(log -> town.households()
                                 .byLetter(new AccountId(log.credential()))
                                 .or(() -> isSpent(log) ? Optional.empty() : successorOf(log))));
+    }
+
+    /** Finds the parent whose letter has the code of a signed-in resident's own request. */
+    public Optional<Addressee> byRequestedCode(String bsn, AccountId code) {
+        Printings printings = new Printings(town);
+        return printings
+                .addresseeOf(code)
+                .filter(parent -> parent.bsn().equals(Optional.of(bsn))
+                        && printings.isRequested(parent.guardian().letter()));
     }
 
     private boolean isSpent(DeviceLog replaced) {

@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.letters;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.tallystick.application.DeviceLog;
@@ -76,20 +77,27 @@ record Decisions(Town town) {
                 || rightsOf(addressee).isEmpty()) {
             return Optional.empty();
         }
-        // Includes ended rights, so that a scheme ending does not trigger a new letter.
+        return Optional.of(envelopeOf(addressee, Map.of()));
+    }
+
+    /**
+     * Includes ended rights, so that a scheme ending does not trigger a new letter.
+     *
+     * @param pending the cents of rights that an order is about to issue or raise
+     */
+    Envelope envelopeOf(Addressee addressee, Map<AccountId, Long> pending) {
         String grants = addressee.rights().stream()
-                .flatMap(id -> town
-                        .kit()
-                        .query(new RightOf(id))
-                        .map(right -> id.hash().toHex() + " "
-                                + right.budget().granted().units())
+                .flatMap(id -> Optional.ofNullable(pending.get(id))
+                        .or(() -> town.kit()
+                                .query(new RightOf(id))
+                                .map(right -> right.budget().granted().units()))
+                        .map(cents -> id.hash().toHex() + " " + cents)
                         .stream())
                 .sorted()
                 .collect(Collectors.joining(" "));
-        Hash decision = town.kit()
-                .secret("decision " + addressee.guardian().letter().hash().toHex() + " " + grants);
-        return Optional.of(
-                new Envelope(addressee.household().id(), addressee.guardian().letter(), decision, Optional.empty()));
+        AccountId letter = addressee.guardian().letter();
+        Hash decision = town.kit().secret("decision " + letter.hash().toHex() + " " + grants);
+        return new Envelope(addressee.household().id(), letter, decision, Optional.empty());
     }
 
     /** Returns the parent's rights in schemes that have not ended for which this code is not registered on-chain. */

@@ -232,14 +232,8 @@ final class LetterOrders {
         Destination destination = check.destination(old, members);
         Operation.require(
                 requested.isAtDesk() || destination.isAllowed(), "AddressNotInRegister", "names", labelOf(old));
-        List<Guardian> parents = new ArrayList<>(old.household().value().parents());
-        parents.set(
-                requested.parent().ordinal(),
-                Guardian.of(old.guardian().name(), old.guardian().address())
-                        .withBsn(old.guardian().bsn()));
-        Version<Household> draft =
-                request.draft(old.household().revise(old.household().value().withParents(parents)));
-        Addressee next = new Addressee(draft, requested.parent());
+        Addressee next = draftNewLetter(old, request);
+        Version<Household> draft = next.household();
         List<AccountId> issued = old.rights().stream()
                 .filter(right -> town.kit().query(new RightOf(right)).isPresent())
                 .toList();
@@ -262,6 +256,17 @@ final class LetterOrders {
                 List.of(),
                 desk.map(shares -> shares.firstShare().text()),
                 request.prepare(replacing, steps));
+    }
+
+    /** Drafts the household in which a parent has a new letter id, and returns the parent in it. */
+    static Addressee draftNewLetter(Addressee old, Clerk clerk) {
+        Household household = old.household().value();
+        List<Guardian> parents = new ArrayList<>(household.parents());
+        parents.set(
+                old.parent().ordinal(),
+                Guardian.of(old.guardian().name(), old.guardian().address())
+                        .withBsn(old.guardian().bsn()));
+        return new Addressee(clerk.draft(old.household().revise(household.withParents(parents))), old.parent());
     }
 
     /** The first step of each run adopts it and releases its letters, so that no letter leaves with a code that is not valid. */
@@ -308,7 +313,7 @@ final class LetterOrders {
         return steps;
     }
 
-    private static <T> List<List<T>> inBatches(List<T> all, int size) {
+    static <T> List<List<T>> inBatches(List<T> all, int size) {
         return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
                 .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)))
                 .toList();

@@ -28,6 +28,7 @@ public final class LettersPart {
         LetterOrders orders = new LetterOrders(town, decisions, printings);
         PrintRunViews views = new PrintRunViews(town);
         orders.kinds().forEach(application::order);
+        new PhoneRequests(town).install(application);
         application.read(ListPrintRuns.class, Town.STAFF, (list, request) -> views.page(list.before()));
         if (!town.isOperator()) {
             return;

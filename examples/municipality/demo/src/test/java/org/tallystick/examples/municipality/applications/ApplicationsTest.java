@@ -17,6 +17,7 @@ import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.PendingTask;
 import org.tallystick.contract.Blob;
+import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
@@ -30,6 +31,7 @@ import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.examples.municipality.PhoneRequest.PhoneRequestState;
 import org.tallystick.examples.municipality.applications.ApplicationOperations.AddEvidence;
 import org.tallystick.examples.municipality.applications.ApplicationOperations.AnswerObjection;
 import org.tallystick.examples.municipality.applications.ApplicationOperations.ApplicationForm;
@@ -56,6 +58,10 @@ import org.tallystick.examples.municipality.demo.FakePerson;
 import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
 import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
+import org.tallystick.examples.municipality.letters.LetterOperations.FindDueLetters;
+import org.tallystick.examples.municipality.letters.PhoneRequestOperations.ListPhoneRequests;
+import org.tallystick.examples.municipality.letters.PhoneRequestOperations.MyPhoneRequest;
+import org.tallystick.examples.municipality.letters.PhoneRequestOperations.RequestPhone;
 import org.tallystick.examples.municipality.register.RegisterDate;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -107,6 +113,22 @@ class ApplicationsTest {
         return town.town().kit().workQueue().tasksOf(officer).stream()
                 .map(PendingTask::kind)
                 .toList();
+    }
+
+    @Test
+    void theGrantIncludesThePhoneThatSheHasAskedFor() {
+        AccountId code = town.account("code from her browser");
+        sanne.call(new RequestPhone(code));
+        Hash id = sanne.apply(scheme);
+        assertThat(town.officer(new ListPhoneRequests())).isEmpty();
+
+        town.carryOut(grant(id));
+
+        assertThat(sanne.call(new MyPhoneRequest(code))).isEqualTo(PhoneRequestState.GRANTED);
+        assertThat(town.query(new LetterOf(household().value().rights().get(0), Parent.FIRST)))
+                .map(letter -> letter.key())
+                .contains(code);
+        assertThat(town.officer(new FindDueLetters(0)).letters()).isEmpty();
     }
 
     @Test

@@ -1,9 +1,17 @@
 package org.tallystick.examples.municipality.beneficiary;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.examples.municipality.HarnessTown.assertRejected;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.DeviceLog.DeviceOrigin;
+import org.tallystick.application.DeviceLog.DeviceView;
+import org.tallystick.application.DeviceLog.Passkey;
+import org.tallystick.application.Notifications;
+import org.tallystick.application.PostalLetter;
+import org.tallystick.application.ResidentDevices;
 import org.tallystick.contract.access.AccessContract.Grant;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.access.AccessContract.Terms;
@@ -13,6 +21,7 @@ import org.tallystick.contract.members.MembersContract.AdmitOrganisation;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Decline;
+import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
 import org.tallystick.contracts.entitlement.RightRecords.Issue;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
@@ -25,14 +34,24 @@ import org.tallystick.contracts.entitlement.SchemeRecords.State;
 import org.tallystick.examples.municipality.HarnessPeople;
 import org.tallystick.examples.municipality.HarnessPeople.Family;
 import org.tallystick.examples.municipality.HarnessTown;
+import org.tallystick.examples.municipality.LetterKeys;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ReportTakeover;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.SealedRecoveryCode;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.SetPasskey;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
+import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
 import org.tallystick.examples.municipality.till.CheckoutOperations.VoidPass;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /** What has become of a letter outlasts the service's key, and only the town's own letters make a key a parent's. */
 class HandsetsTest {
@@ -50,6 +69,77 @@ class HandsetsTest {
         town.loseSecrets();
 
         assertRejected("UsedLetter", () -> town.call(code, theft));
+    }
+
+    private List<PostalLetter> notices() {
+        return town.letters().stream()
+                .filter(letter -> letter.template().equals(ResidentDevices.NOTICE_TEMPLATE))
+                .toList();
+    }
+
+    private AccountId recover(AccountId phone, String name) {
+        AccountId next = town.account(name);
+        town.call(people.recoveryKeyOf(phone), new RecoverPhone(people.newPhone(next), List.of()));
+        return next;
+    }
+
+    @Test
+    void aNewPhoneIsAnnouncedByMailOrElseByANoticeThatCanOnlyContest() {
+        AccountId first = people.phone(family.letter());
+        assertThat(notices()).hasSize(1);
+        Hash recipient = town.town().households().mailRecipientOf(family.letter());
+        Notifications notifications = town.town().kit().notifications();
+        notifications.setContact(town.clerk(), recipient, new Notifications.Contact("bakker@example.org", "en"));
+
+        AccountId second = recover(first, "second phone");
+
+        assertThat(notices()).hasSize(1);
+        assertThat(notifications.unsent(recipient)).hasSize(1);
+        AccountId notice = LetterKeys.accountOf(notices().get(0).code());
+        assertRejected("NotAllowed", () -> town.call(notice, new MyFamily()));
+        assertRejected("OldCode", () -> town.call(notice, new RecoverPhone(theft.phone(), List.of())));
+        assertThat(town.call(notice, new LetterStanding()).sealedLetter()).isEmpty();
+        town.call(notice, new ReportTakeover());
+        assertRejected("NotAllowed", () -> town.call(second, new MyFamily()));
+        assertRejected("BlockedLetter", () -> recover(second, "third phone"));
+    }
+
+    @Test
+    void aRecoveryEndsTheOldKeysAndThePasskey() {
+        AccountId oldKey = people.key(family, scheme);
+        AccountId phone = people.phone(family.letter());
+        AccountId passkey = town.account("passkey");
+        town.call(phone, new SetPasskey(Optional.of(new Passkey(passkey, Bytes.utf8("code")))));
+        assertRejected("RightsChanged", () -> recover(phone, "phone that moves nothing"));
+        assertRejected("OldCode", () -> town.call(phone, new RecoverPhone(theft.phone(), List.of())));
+
+        Move move = new Move(people.possession(town.account("next key"), family.right(scheme), Medium.PHONE));
+        town.call(
+                people.recoveryKeyOf(phone), new RecoverPhone(theft.phone(), List.of(people.instruction(code, move))));
+
+        for (AccountId old : List.of(oldKey, phone)) {
+            assertRejected("NotAllowed", () -> town.call(old, new MyFamily()));
+        }
+        assertRejected("NotAllowed", () -> town.call(passkey, new SealedRecoveryCode()));
+    }
+
+    @Test
+    void thePhoneOfAReplacedLetterContestsItsSuccessorOnce() {
+        AccountId old = people.phone(family.letter());
+        town.officer(new BlockLetter(family.id(), Parent.FIRST));
+        ReplaceLetter replace = new ReplaceLetter(family.id(), Parent.FIRST, LetterLanguage.NL, /* isAtDesk= */ false);
+        town.approve(town.officer(replace).order());
+        AccountId next =
+                people.phone(people.household(family.id()).parents().get(0).letter());
+        assertThat(town.call(old, new LetterStanding()).phones())
+                .extracting(DeviceView::origin)
+                .containsExactly(DeviceOrigin.NEW_LETTER);
+
+        town.call(old, new ReportTakeover());
+
+        assertRejected("NotAllowed", () -> town.call(next, new MyFamily()));
+        town.approve(town.officer(replace).order());
+        assertRejected("UnknownCode", () -> town.call(old, new ReportTakeover()));
     }
 
     /** The key of a phone whose right another town has issued, in a scheme like one of this town. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Notifications.Contact;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
@@ -37,6 +38,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamil
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
 import org.tallystick.examples.municipality.requests.RequestOperations.EnterComplaint;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 class ErasuresTest {
     private static final Duration CANCELLATION_PERIOD = Duration.ofDays(3);
@@ -48,6 +50,12 @@ class ErasuresTest {
 
     private List<Obstacle> obstacles() {
         return town.officer(new ErasureObstacles(family.id()));
+    }
+
+    private void setMailAddressOnPhone() {
+        people.phone(family.letter());
+        Hash recipient = town.town().households().mailRecipientOf(family.letter());
+        town.town().kit().notifications().setContact(town.clerk(), recipient, new Contact("aal@example.org", "nl"));
     }
 
     private static Obstacle lasting(String reason) {
@@ -127,7 +135,7 @@ class ErasuresTest {
 
     @Test
     void nothingIsErasedIfTheDossierGotAVersionWhileTheOrderWaited() {
-        people.phone(family.letter());
+        setMailAddressOnPhone();
         block();
         Draft order = town.officer(new EraseFamily(family.id()));
         town.officer(people.edit(family, HarnessPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
@@ -167,7 +175,7 @@ class ErasuresTest {
 
     @Test
     void cancellingSavesAllThatTheFamilyHasSentToo() {
-        people.phone(family.letter());
+        setMailAddressOnPhone();
         long number = erase();
 
         town.carryOut(new CallOffErasure(number));

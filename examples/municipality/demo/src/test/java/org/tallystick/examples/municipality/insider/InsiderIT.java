@@ -26,4 +26,7 @@ class InsiderIT {
 
     @Nested
     class Letters extends LetterCases {}
+
+    @Nested
+    class Devices extends DeviceCases {}
 }
