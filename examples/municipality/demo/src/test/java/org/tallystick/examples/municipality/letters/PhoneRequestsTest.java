@@ -49,7 +49,7 @@ class PhoneRequestsTest {
     private final AccountId phone = town.account("her phone");
 
     private Family familyOf(String bsnOnFile, FakePerson inRegister) {
-        FamilyForm form = people.form("Bakker " + bsnOnFile);
+        FamilyForm form = people.form("B" + bsnOnFile);
         MemberForm child = form.members().get(0);
         town.population().addChild(inRegister, child.bsn(), child.name(), child.born());
         ParentForm parent = new ParentForm("A. Bakker", "", false, Optional.of(bsnOnFile));
