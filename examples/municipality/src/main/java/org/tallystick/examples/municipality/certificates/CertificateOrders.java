@@ -77,7 +77,7 @@ final class CertificateOrders {
                     extract.map(found -> found.person().bsn()));
         }
         Map<String, String> registerValues =
-                extract.map(RegisterExtract::values).orElse(Map.of());
+                extract.map(found -> found.forOfficers().values()).orElse(Map.of());
         Map<String, String> values = new HashMap<>(registerValues);
         operation.typed().forEach((name, typed) -> values.put(name, TypedText.clean(typed)));
         issuing.validate(catalogue, new Unsigned(kind, values, catalogue.now().plus(validity), delivery));

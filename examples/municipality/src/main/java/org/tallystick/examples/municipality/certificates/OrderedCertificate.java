@@ -14,7 +14,7 @@ import org.tallystick.model.Hash;
  * @param request the id of the resident's request or, without one, a random id
  * @param kind its number on the ledger
  * @param values without the derived answers
- * @param registerValues what the register said when the order was prepared
+ * @param registerValues what the register said when the order was prepared, except a secret address
  */
 record OrderedCertificate(
         Hash request,

@@ -55,8 +55,18 @@ record RegisterExtract(Kind kind, RegisteredPerson person, Map<String, String> v
         return requireConclusive();
     }
 
+    /** Returns a copy for an order, which its preparer can read. It omits the address of a person with a secrecy flag. */
+    RegisterExtract forOfficers() {
+        Map<String, String> visible = new HashMap<>(values);
+        if (person.isSecret()) {
+            visible.remove(RegisterSource.ADDRESS.fieldName());
+        }
+        return new RegisterExtract(kind, person, visible);
+    }
+
     /** Returns the lines for an envelope. Needs {@link PersonField#ADDRESSEE} and {@link PersonField#ADDRESS}. */
     List<String> recipient() {
+        Operation.require(!person.isSecret(), "CertifiedPersonSecret");
         RegisteredAddress address = person.address().orElseThrow(() -> Operation.rejection("NoAddressForCertificate"));
         return List.of(
                 person.addressee().orElse(""),

@@ -50,12 +50,11 @@ class CertificateOrdersTest {
 
     @Test
     void aTypedValueIsShownBesideTheRegistersAndIsCertifiedOnlyAfterApproval() {
-        counter.bram.born(Optional.of(RegisterDate.of(Year.of(1970)))).secret();
+        counter.bram.born(Optional.of(RegisterDate.of(Year.of(1970))));
         OrderCertificate exception = typed(BRAM, Map.of("born", "1970-07-01", "name", "Bram Smid"));
         counter.reject(counter.officer(exception));
         Draft order = counter.officer(exception);
-        assertThat(counter.warnings(order))
-                .containsExactly("certificates.concern.SECRECY", "certificates.differs", "certificates.typed");
+        assertThat(counter.warnings(order)).containsExactly("certificates.differs", "certificates.typed");
         assertThat(issued()).isEmpty();
 
         counter.approve(order);
@@ -65,6 +64,25 @@ class CertificateOrdersTest {
                         counter.officer(new ShowCertificate(issued().get(0).id()))
                                 .paper()))
                 .isEqualTo(Status.VALID);
+    }
+
+    @Test
+    void noOrderShowsAnOfficerASecretAddress() {
+        counter.anna.secret();
+        counter.rejects("CertifiedPersonSecret", HarnessCounter.atCounter(counter.ask(Optional.empty()), ""));
+        counter.rejects("BadCertificateValues", typed(ANNA, Map.of()));
+
+        Draft order = counter.officer(typed(ANNA, Map.of("address", "As she says 1")));
+
+        assertThat(counter.warnings(order)).containsExactly("certificates.concern.SECRECY", "certificates.typed");
+        assertThat(counter.service
+                        .content(order)
+                        .adoptions(OrderedCertificate.class)
+                        .get(0)
+                        .after()
+                        .value()
+                        .registerValues())
+                .containsOnlyKeys("name", "born");
     }
 
     @Test

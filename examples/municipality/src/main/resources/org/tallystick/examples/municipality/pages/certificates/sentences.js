@@ -2,13 +2,24 @@
 // shown.
 /** @import { Field, Wording } from './parts.js' */
 import { DURATION } from '../../js/client/scalars.js';
-import { el, lines } from '../kit/kit.js';
+import { defineFieldFormats, el, formatDay, lines } from '../kit/kit.js';
 import { defineCallSentences } from '../kit/oversight.js';
 import { isFromRegister } from './kind-fields.js';
 import { worded } from './parts.js';
 import { t } from './texts.js';
 
 const MILLIS_IN_A_DAY = 86_400_000;
+const SHOWN_DIGITS = 8;
+
+/** @param {string} duration */
+function daysIn(duration) {
+  return Math.ceil(Number(DURATION.toNumber(duration)) / MILLIS_IN_A_DAY);
+}
+
+/** @param {string} hex */
+function abbreviated(hex) {
+  return hex.slice(0, SHOWN_DIGITS);
+}
 
 /** @param {Wording} wording */
 function inBothLanguages({ nl, en }) {
@@ -32,7 +43,7 @@ export function describeType({ name: fieldName, type, identifies, age }, fields)
 
 /** @param {{definition: {title: Wording, longest: string, fields: Field[]}}} call */
 function describeDefinition({ definition: { title, longest, fields } }) {
-  const days = Math.ceil(Number(DURATION.toNumber(longest)) / MILLIS_IN_A_DAY);
+  const days = daysIn(longest);
   const described = fields.map((field) => [
     inBothLanguages(field.label),
     el('small.soft', describeType(field, fields)),
@@ -41,3 +52,13 @@ function describeDefinition({ definition: { title, longest, fields } }) {
 }
 
 defineCallSentences({ 'certificates.Define': describeDefinition });
+
+defineFieldFormats({
+  'OrderedCertificate.request': abbreviated,
+  'OrderedCertificate.asker': abbreviated,
+  'OrderedCertificate.holderKey': abbreviated,
+  'OrderedCertificate.validity': (duration) => String(daysIn(duration)),
+  'OrderedCertificate.concerns': (concern) => t(`concern.${concern}`),
+  'OrderedCertificate.born': formatDay,
+  'OrderedCertificate.registered_since': formatDay,
+});
