@@ -4,6 +4,7 @@ import test from 'node:test';
 import { defineCallAmounts, defineOrderItems, orderTable } from '#kit/oversight/items.js';
 
 defineOrderItems({ Pays: ({ name, cents }) => ({ name, what: 'fee', cents }) });
+defineOrderItems({ Returns: ({ name, cents }) => ({ name, what: 'returned', cents }) });
 defineCallAmounts({ 'club.Pay': ({ amount }) => amount });
 
 /** @type {(key: string, values?: Record<string, string | number>, isWarning?: boolean) => any} */
@@ -27,4 +28,9 @@ test('registered notes become rows, and other notes remarks unless they warn', (
 test('the total is that of the calls, so a payment without a row shows', () => {
   const { total, difference } = orderTable(NOTES, [pay('100'), pay('250'), pay('9000')]);
   assert.deepEqual([total, difference], [9_350, 9_000]);
+});
+
+test('without amounts in the calls, only rows of one kind are added up', () => {
+  assert.equal(orderTable(NOTES, []).total, 350);
+  assert.equal(orderTable([...NOTES, note('Returns', { name: 'Anna', cents: 100 })], []).total, undefined);
 });

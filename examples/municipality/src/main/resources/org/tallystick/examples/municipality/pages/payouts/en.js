@@ -175,7 +175,6 @@ export default {
   'item.DEBITED': '{title}: booked as paid',
   'item.RETURNED': '{title}: booked as returned, and owed again',
   'item.REJECTED': '{title}: booked as rejected, and owed again',
-  'item.concerns': '{title}: the transfer that we ordered',
   'item.repaid': '{title}: paid back',
   'item.writtenOff': '{title}: need not be paid back',
   'item.unnamed': 'Payee {pseudonym}',
@@ -191,6 +190,8 @@ export default {
   'note.payouts.inDoubt.unnamed': 'Payee {pseudonym}: an earlier transfer is still being checked.',
   'note.payouts.again': '{name}: this pays again what was booked as rejected or returned.',
   'note.payouts.again.unnamed': 'Payee {pseudonym}: this pays again what was booked as rejected or returned.',
+  'note.payouts.concerns': '{name}: we ordered {cents:money} to {iban}.',
+  'note.payouts.concerns.unnamed': 'Payee {pseudonym}: we ordered {cents:money}.',
   'note.payouts.provesNothing':
     'This makes money payable again. Anyone can write a bank file: check it on the bank’s own site.',
   'note.payouts.wasDownloaded':

@@ -178,7 +178,6 @@ export default {
   'item.DEBITED': '{title}: geboekt als betaald',
   'item.RETURNED': '{title}: geboekt als teruggestort, en opnieuw verschuldigd',
   'item.REJECTED': '{title}: geboekt als geweigerd, en opnieuw verschuldigd',
-  'item.concerns': '{title}: de overboeking die wij opdroegen',
   'item.repaid': '{title}: terugbetaald',
   'item.writtenOff': '{title}: hoeft niet te worden terugbetaald',
   'item.unnamed': 'Ontvanger {pseudonym}',
@@ -197,6 +196,8 @@ export default {
   'note.payouts.again': '{name}: dit betaalt opnieuw wat als geweigerd of teruggekomen is geboekt.',
   'note.payouts.again.unnamed':
     'Ontvanger {pseudonym}: dit betaalt opnieuw wat als geweigerd of teruggekomen is geboekt.',
+  'note.payouts.concerns': '{name}: wij droegen {cents:money} op naar {iban}.',
+  'note.payouts.concerns.unnamed': 'Ontvanger {pseudonym}: wij droegen {cents:money} op.',
   'note.payouts.provesNothing':
     'Dit geld wordt opnieuw betaald. Iedereen kan een bankbestand schrijven: kijk op de site van de bank.',
   'note.payouts.wasDownloaded':

@@ -4,16 +4,7 @@ import { defineCallAmounts, defineOrderItems } from '../kit/oversight.js';
 import { printedIban } from './rows.js';
 import { t } from './texts.js';
 
-const KINDS = /** @type {const} */ ([
-  'pays',
-  'first',
-  'DEBITED',
-  'RETURNED',
-  'REJECTED',
-  'concerns',
-  'repaid',
-  'writtenOff',
-]);
+const KINDS = /** @type {const} */ (['pays', 'first', 'DEBITED', 'RETURNED', 'REJECTED', 'repaid', 'writtenOff']);
 
 defineCallAmounts({
   'entitlement.PayOut': ({ amount }) => amount,

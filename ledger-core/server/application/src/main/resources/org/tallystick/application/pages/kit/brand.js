@@ -6,12 +6,14 @@ import { t } from './texts.js';
 
 /** @import { Language } from './language.js' */
 
-/** The address of the organisation's logo, if it has set one. */
-export const logoAddress = brand.logo;
+/** @returns {string | undefined} the address of the organisation's logo, if it has set one */
+export function logoAddress() {
+  return brand.logo;
+}
 
 /** The logo for a page's header. It is decorative, since the organisation's name follows it. */
 export function logo() {
-  return el('img', { src: logoAddress ?? '../icon.svg', alt: '' });
+  return el('img', { src: logoAddress() ?? '../icon.svg', alt: '' });
 }
 
 /**

@@ -1,5 +1,5 @@
 // Field-level diffs between two versions of a record.
-import { el, table } from '../../parts.js';
+import { el, short, table } from '../../parts.js';
 import { safeText } from '../../tallystick.js';
 import { wordsFor } from './language.js';
 import { t } from './texts.js';
@@ -17,6 +17,7 @@ import { t } from './texts.js';
 const fieldFormats = new Map();
 
 const ABSENT = '–';
+const HASH = /^[0-9a-f]{64}$/;
 
 /** @param {unknown} value */
 function isComposite(value) {
@@ -70,12 +71,15 @@ export function pathLabel(path, kind) {
 }
 
 /**
- * Escapes invisible characters, so that they cannot make different values look identical.
+ * Escapes invisible characters, so that they cannot make different values look identical. Abbreviates a hash.
  * @param {string | number | boolean} value
  */
 function plainValue(value) {
   if (typeof value === 'boolean') {
     return value ? t('common.yes') : t('common.no');
+  }
+  if (HASH.test(String(value))) {
+    return short(String(value));
   }
   return value === '' ? t('changes.emptyText') : el('bdi', safeText(String(value)));
 }

@@ -29,7 +29,7 @@ export function letter({ sender, recipient, references = [], subject, language }
   return el(
     'article.letter',
     { lang: language },
-    logoAddress && el('img.logo', { src: logoAddress, alt: '' }),
+    logoAddress() && el('img.logo', { src: logoAddress(), alt: '' }),
     el('div.sender', asLines(sender)),
     el('div.heading', el('address', asLines(recipient)), references.length > 0 && facts(...references)),
     el('h2', subject),

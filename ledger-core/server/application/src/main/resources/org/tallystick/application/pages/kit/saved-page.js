@@ -4,7 +4,8 @@
 // in an import map. Its source is unchanged, except for its import specifiers and `import.meta.url`.
 import { download, el, fill } from '../../parts.js';
 import { language } from '../../words.js';
-import { statementLinks } from './brand.js';
+import { logo, statementLinks } from './brand.js';
+import brand from './brand-settings.js';
 import { explain, refuse } from './errors.js';
 import { toBase64 } from './files.js';
 import { languageButton } from './frame.js';
@@ -29,12 +30,26 @@ const NO_ORIGIN = 'https://saved.invalid';
 
 /** A saved page can load only its embedded content, and cannot send anything. */
 const POLICY =
-  "default-src 'none'; style-src data:; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'";
+  "default-src 'none'; style-src data:; img-src data:; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'";
+
+/** @param {URL | string} address */
+async function fetchFile(address) {
+  const response = await fetch(address).catch(() => undefined);
+  return response?.ok ? response : refuse('UNREACHABLE');
+}
 
 /** @param {URL} address */
 async function fetchText(address) {
-  const response = await fetch(address).catch(() => undefined);
-  return response?.ok ? response.text() : refuse('UNREACHABLE');
+  return (await fetchFile(address)).text();
+}
+
+/** @returns {Promise<string | undefined>} the organisation's logo as a `data:` URL */
+async function embeddedLogo() {
+  if (!brand.logo) {
+    return undefined;
+  }
+  const bytes = new Uint8Array(await (await fetchFile(brand.logo)).arrayBuffer());
+  return `data:image/${brand.logo.endsWith('.png') ? 'png' : 'svg+xml'};base64,${toBase64(bytes)}`;
 }
 
 /**
@@ -127,7 +142,7 @@ export async function assemblePage({ entry, data, owner = 'Tallystick' }, styleS
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>Tallystick</title>
-<script type="application/json" id="${DATA_ID}">${embeddedJson({ settings, owner, data })}</script>
+<script type="application/json" id="${DATA_ID}">${embeddedJson({ settings, owner, data, logo: await embeddedLogo() })}</script>
 <link rel="stylesheet" href="${dataAddress('text/css', rules.join('\n'))}">
 <script type="importmap">${importMap}</script>
 <script type="module">${start}</script>
@@ -159,9 +174,13 @@ export async function savePage(fileName, page) {
 export async function showSavedPage({ title, draw }) {
   const builtIn = JSON.parse(find(document, `#${DATA_ID}`).textContent ?? '');
   Object.assign(settings, builtIn.settings);
+  brand.logo = builtIn.logo;
   document.documentElement.lang = language;
   document.title = title;
-  fill(find(document, 'header'), el('div.top', el('span.brand', builtIn.owner), languageButton()));
+  fill(
+    find(document, 'header'),
+    el('div.top', el('span.brand', brand.logo && logo(), builtIn.owner), languageButton()),
+  );
   fill(find(document, 'footer'), statementLinks({ isSaved: true }));
   const content = await Promise.resolve(builtIn.data).then(draw).catch(explain);
   fill(find(document, 'main'), el('h1', title), content);

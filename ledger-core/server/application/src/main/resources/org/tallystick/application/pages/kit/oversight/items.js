@@ -13,13 +13,14 @@ import { sum } from '../formats.js';
  * @property {(() => Promise<string>)[]} [evidence] each reads a photo or PDF, such as a bill, in Base64
  */
 
-/** @typedef {(values: Record<string, any>) => OrderItem | null} ItemOfNote null for a note that the table makes redundant */
+/** @typedef {(values: Record<string, any>) => OrderItem} ItemOfNote */
 
 /**
  * @typedef {object} OrderTable
  * @property {OrderItem[]} items
  * @property {Note[]} remarks the notes that are neither rows nor warnings
- * @property {number} total in cents: that of the calls, or that of the rows if no call has a registered amount
+ * @property {number} [total] in cents: that of the calls if they have registered amounts, else that of the rows if
+ *   those are all of one kind
  * @property {number} difference the part of the total that is in no row
  */
 
@@ -60,6 +61,11 @@ export function orderTable(notes, calls) {
   const remarks = notes.filter(({ key, isWarning }) => !isWarning && !itemsOfNotes.has(key));
   const amounts = calls.flatMap(({ contract, name, value }) => callAmounts.get(`${contract}.${name}`)?.(value) ?? []);
   const listed = sum(items.map(({ cents = 0 }) => Number(cents)));
-  const total = amounts.length > 0 ? sum(amounts.map(Number)) : listed;
-  return { items, remarks, total, difference: items.length > 0 ? total - listed : 0 };
+  if (amounts.length > 0) {
+    const total = sum(amounts.map(Number));
+    return { items, remarks, total, difference: items.length > 0 ? total - listed : 0 };
+  }
+  const withMoney = notes.filter(({ key, values }) => itemsOfNotes.get(key)?.(values).cents !== undefined);
+  const isOneKind = new Set(withMoney.map(({ key }) => key)).size === 1;
+  return { items, remarks, total: isOneKind ? listed : undefined, difference: 0 };
 }

@@ -49,8 +49,7 @@ export function itemTable({ items, total, difference }) {
     { title: t('journal.who'), value: ({ name }) => name, show: ({ name }) => el('bdi', name) },
     { title: t('common.what'), show: (item) => [item.what, evidenceOf(item, isShort)] },
   ];
-  const hasMoney = total !== 0 || items.some(({ cents }) => cents !== undefined);
-  if (hasMoney) {
+  if (items.some(({ cents }) => cents !== undefined)) {
     /** @param {OrderItem} item */
     const show = ({ cents }) => cents !== undefined && formatMoney(cents);
     columns.push({ title: t('order.amount'), numeric: true, value: ({ cents }) => cents, show });
@@ -58,7 +57,7 @@ export function itemTable({ items, total, difference }) {
   return el(
     'div.order-items',
     dataTable({ name: t('order.title'), columns, rows: items, pageSize: ROWS_PER_PAGE }),
-    hasMoney && spread(el('b', t('order.totals')), el('span.figure', formatMoney(total))),
+    total !== undefined && spread(el('b', t('order.totals')), el('span.figure', formatMoney(total))),
     difference !== 0 && note('warn', el('b', t('order.difference', { difference: Math.abs(difference) }))),
   );
 }
