@@ -208,13 +208,14 @@ record WorkRules(
         works.requireState(context, work, work.state() == WorkState.PREPARED);
         Signoff person = Signatories.person(context, work.supplier(), key, Signatories.PREPARERS);
         require(!isSame(person, work.trail().preparer()), new PreparerApproves());
-        SigningLimits mandates = mandatesFor(context, work).supplierMandates();
-        Signoff approver = signatories.mandated(context, work.supplier(), key, mandates, work);
         if (!work.entry().isCredit()) {
             AgreementRow row = tables.agreement(context, work.entry().agreement());
             requirePeriod(context, work.entry().period(), row, tables.termsOf(context, work));
             requireDeadlineAndBudget(context, work);
         }
+        // After the budget, which no colleague's mandate would remedy.
+        SigningLimits mandates = mandatesFor(context, work).supplierMandates();
+        Signoff approver = signatories.mandated(context, work.supplier(), key, mandates, work);
         reserve(context, id, work, approver);
     }
 

@@ -103,7 +103,7 @@ class BookRulesTest extends BooksFixture {
             }
             supplier.send(preparing(supplier.teamLead, entries));
             Hash[] ids = Stream.of(entries).map(WorkEntry::id).toArray(Hash[]::new);
-            supplier.send(deciding(supplier.budgetHolder, WorkRecords.WorkDecision.APPROVE, ids));
+            supplier.send(deciding(supplier.manager, WorkRecords.WorkDecision.APPROVE, ids));
         }
         goTo("2028-12-01");
         harness.call(thirdParty, new AccrueYear(agreement, 2027));

@@ -18,7 +18,7 @@ import org.tallystick.examples.municipality.statements.WorkViews.WorkTask;
 import org.tallystick.model.Hash;
 
 class WaitingWorkTest {
-    private final HarnessWork work = new HarnessWork(terms -> terms.mandates(1_000_000, 100_000));
+    private final HarnessWork work = new HarnessWork(terms -> terms.mandates(1_000_000, 150_000));
     private final HarnessOrganisation town = work.client;
     private final HarnessOrganisation village = work.supplier;
 
