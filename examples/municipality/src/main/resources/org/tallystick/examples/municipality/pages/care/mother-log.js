@@ -87,7 +87,7 @@ function questionCard(view, visit) {
  */
 export async function drawLog(_parameters, signal) {
   const view = await requireCare();
-  awaitChange(view, signal).then((hasChanged) => hasChanged && redraw(t('log.changed')));
+  awaitChange(view, signal).then((hasChanged) => (hasChanged ? redraw(t('log.changed')) : undefined));
   const { care } = view;
   const open = care.visits.filter(({ line }) => line.answer === 'OPEN');
   const others = care.visits.filter((visit) => !open.includes(visit));

@@ -130,7 +130,7 @@ function wordingOf(values, name) {
  */
 function fieldGroup(field, index) {
   const types = Object.fromEntries([
-    ...Object.keys(REGISTER_SOURCES).map((source) => [source, t(`source.${source}`)]),
+    ...Object.keys(REGISTER_SOURCES).map((source) => [source, t(/** @type {any} */ (`source.${source}`))]),
     ...TYPES.map((type) => [type, t(`type.${type}`)]),
   ]);
   const typed = field?.age ? 'AGE' : field?.type;

@@ -37,7 +37,7 @@ export function describeType({ name: fieldName, type, identifies, age }, fields)
     const date = fields.find(({ name }) => name === age.field);
     return t('kinds.derived', { years: age.years, date: date ? worded(date.label) : age.field });
   }
-  const source = isFromRegister(fieldName) ? t(`source.${fieldName}`) : t(`type.${type}`);
+  const source = isFromRegister(fieldName) ? t(/** @type {any} */ (`source.${fieldName}`)) : t(`type.${type}`);
   return identifies ? t('kinds.identifying', { type: source }) : source;
 }
 
@@ -58,7 +58,7 @@ defineFieldFormats({
   'OrderedCertificate.asker': abbreviated,
   'OrderedCertificate.holderKey': abbreviated,
   'OrderedCertificate.validity': (duration) => String(daysIn(duration)),
-  'OrderedCertificate.concerns': (concern) => t(`concern.${concern}`),
+  'OrderedCertificate.concerns': (concern) => t(/** @type {any} */ (`concern.${concern}`)),
   'OrderedCertificate.born': formatDay,
   'OrderedCertificate.registered_since': formatDay,
 });

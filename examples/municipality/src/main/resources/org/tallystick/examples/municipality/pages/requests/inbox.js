@@ -30,15 +30,14 @@ export async function drawInbox() {
   if (claims.length === 0 && questions.length === 0) {
     return card(null, t('inbox.empty'));
   }
-  return el(
-    'div.halves',
-    questions.map(questionCard),
-    claims.map((claim) => (claim.spotCheck ? spotCheckCard(claim) : claimCard(claim))),
-  );
+  return el('div.halves', questions.map(questionCard), claims.map(claimCard));
 }
 
 /** @param {ClaimView} claim */
 function claimCard(claim) {
+  if (claim.spotCheck) {
+    return spotCheckCard(claim);
+  }
   const advisesApproval = ADVICE_TO_APPROVE.includes(claim.advice);
   return card(
     `${t(`expense.${claim.expense}`)}: ${formatMoney(claim.cents)}`,
@@ -61,7 +60,9 @@ function spotCheckCard({ id, household, member, expense, cents, date, hasPhoto, 
   return card(
     t('spotCheck.title', { expense: t(`expense.${expense}`), cents }),
     el('p', link(`office/family?id=${household}`, member), `, ${formatDay(date)}`),
-    hasPhoto ? buttons({ label: t('inbox.showBill'), run: () => billPhoto(id) }) : note('warn', t('spotCheck.noBill')),
+    hasPhoto
+      ? buttons({ label: t('inbox.showBill'), run: () => billPreview(id) })
+      : note('warn', t('spotCheck.noBill')),
     order
       ? el('p', link(`office/order?id=${order}`, t('inbox.waitsForColleague')))
       : form(textArea(t('inbox.reason'), 'reason', { maxLength: 500 }), ...outcomes),
