@@ -18,6 +18,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.examples.municipality.BankAccount;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.SpendingVisibility;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.AccountChange;
@@ -31,16 +32,23 @@ import org.tallystick.model.Hash;
 /** Builds the history of a parent's entitlements, including how each payment was authorised. */
 record BeneficiaryHistory(Town town, Handsets handsets) {
     private static final int PAGE = 50;
+    private static final int MAX_PAYMENTS = 5_000;
     private static final int VISIBLE_IBAN_CHARACTERS = 4;
 
     OwnHistory of(Addressee addressee, int page) {
         Operation.require(page >= 0, "OutOfRange");
+        SpendingVisibility visibility = SpendingVisibility.of(town, addressee);
         List<PaymentId> ids = select(
-                addressee,
-                "select source, number from ledger_entitlement_payments where sale_right in (%s) and sale_payee <> sale_right"
-                        + " order by sale_at_ms desc, source, number limit " + (PAGE + 1) + " offset "
-                        + (long) page * PAGE,
-                row -> new PaymentId(new AccountId(Hash.fromHex(row.getString(1))), row.getLong(2)));
+                        addressee,
+                        "select source, number from ledger_entitlement_payments where sale_right in (%s)"
+                                + " and sale_payee <> sale_right order by sale_at_ms desc, source, number limit "
+                                + MAX_PAYMENTS,
+                        row -> new PaymentId(new AccountId(Hash.fromHex(row.getString(1))), row.getLong(2)))
+                .stream()
+                .filter(visibility::shows)
+                .skip((long) page * PAGE)
+                .limit(PAGE + 1)
+                .toList();
         List<AccountId> papers = select(
                 addressee,
                 "select account from ledger_entitlement_cards where right_ in (%s) and medium <> 'PHONE' and state = 'ACTIVE'"
@@ -49,7 +57,11 @@ record BeneficiaryHistory(Town town, Handsets handsets) {
         return new OwnHistory(
                 ids.stream().limit(PAGE).map(id -> payment(addressee, id)).toList(),
                 ids.size() > PAGE,
-                papers.stream().map(card -> paper(addressee, card)).toList(),
+                visibility.livesApart(),
+                papers.stream()
+                        .map(card -> paper(addressee, card))
+                        .filter(paper -> visibility.showsSharedUse(paper.right()))
+                        .toList(),
                 accountsOf(town, addressee.household().id()),
                 handsets.stateOf(addressee).views());
     }

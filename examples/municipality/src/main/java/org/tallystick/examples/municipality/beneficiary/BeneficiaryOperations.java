@@ -167,10 +167,15 @@ public final class BeneficiaryOperations {
      */
     public record MyHistory(int page) implements Operation.Read<OwnHistory> {}
 
-    /** The history that lets a parent detect misuse of the family's money. */
+    /**
+     * The history that lets a parent detect misuse of the family's money.
+     *
+     * @param isPartial whether it omits the other parent's payments, because they live apart
+     */
     public record OwnHistory(
             List<OwnPayment> payments,
             boolean hasMore,
+            boolean isPartial,
             List<OwnPaper> papers,
             List<AccountChange> accounts,
             List<DeviceView> phones) {}

@@ -3,12 +3,15 @@ package org.tallystick.examples.municipality.beneficiary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.SpendingVisibility;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.AccountChange;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnFamily;
@@ -17,6 +20,7 @@ import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.Ow
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ParentPhones;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
 
 /** Builds a parent's view of the family and its entitlements. */
 record BeneficiaryViews(Town town, Handsets handsets) {
@@ -31,11 +35,12 @@ record BeneficiaryViews(Town town, Handsets handsets) {
                 .findFirst()
                 .filter(at ->
                         at.plus(ACCOUNT_CHANGE_NOTICE_PERIOD).isAfter(town.kit().now()));
+        SpendingVisibility visibility = SpendingVisibility.of(town, addressee);
         List<OwnMember> members = addressee.members().stream()
                 .map(member -> new OwnMember(
                         member.name(),
                         member.rights().stream()
-                                .flatMap(right -> right(addressee, right).stream())
+                                .flatMap(right -> right(addressee, right, visibility).stream())
                                 .toList()))
                 .toList();
         return new OwnFamily(
@@ -50,12 +55,14 @@ record BeneficiaryViews(Town town, Handsets handsets) {
         return addressees.stream().map(handsets::phonesOf).toList();
     }
 
-    private Optional<OwnRight> right(Addressee addressee, AccountId id) {
+    private Optional<OwnRight> right(Addressee addressee, AccountId id, SpendingVisibility visibility) {
         return town.kit().query(new RightOf(id)).map(right -> {
             SchemeView view = town.schemes().get(right.scheme());
             Rules rules = view.plan().terms().rules();
             Optional<Letter> letter = handsets.letterOf(addressee, id)
                     .filter(known -> known.phone().map(this::isActive).orElse(true));
+            // The balance on paper would show when a card or coupon is used.
+            boolean showsPaper = visibility.showsSharedUse(id);
             return new OwnRight(
                     id,
                     right.scheme(),
@@ -66,10 +73,10 @@ record BeneficiaryViews(Town town, Handsets handsets) {
                     view.hasEnded(),
                     right.blocked(),
                     rules.quantity(right.budget().granted()),
-                    rules.quantity(right.budget().left()),
+                    rules.quantity(showsPaper ? right.budget().left() : right.free()),
                     rules.quantity(right.free()),
-                    rules.quantity(right.onPaper()),
-                    rules.quantity(view.hasEnded() ? Amount.ZERO : awaited(id)),
+                    rules.quantity(showsPaper ? right.onPaper() : Amount.ZERO),
+                    rules.quantity(view.hasEnded() ? Amount.ZERO : awaited(id, visibility)),
                     letter.map(known -> Handsets.keyPurposeOf(id, known)),
                     letter.flatMap(Letter::phone));
         });
@@ -79,11 +86,21 @@ record BeneficiaryViews(Town town, Handsets handsets) {
         return town.households().phoneCard(card).isPresent();
     }
 
-    private Amount awaited(AccountId right) {
-        String sql = "select coalesce(sum(uncovered), 0) from ledger_entitlement_payments where sale_right = ?";
-        return town.kit()
+    private Amount awaited(AccountId right, SpendingVisibility visibility) {
+        String sql =
+                "select source, number, uncovered from ledger_entitlement_payments where sale_right = ? and uncovered > 0";
+        return town
+                .kit()
                 .lists()
-                .select(sql, row -> Amount.of(row.getLong(1)), right)
-                .get(0);
+                .select(
+                        sql,
+                        row -> Map.entry(
+                                new PaymentId(new AccountId(Hash.fromHex(row.getString(1))), row.getLong(2)),
+                                Amount.of(row.getLong(3))),
+                        right)
+                .stream()
+                .filter(refund -> visibility.shows(refund.getKey()))
+                .map(Map.Entry::getValue)
+                .reduce(Amount.ZERO, Amount::plus);
     }
 }

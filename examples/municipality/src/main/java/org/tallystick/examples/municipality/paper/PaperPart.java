@@ -8,7 +8,6 @@ import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssuePinCard;
 import org.tallystick.examples.municipality.paper.PaperOperations.ListPaper;
 import org.tallystick.examples.municipality.paper.PaperOperations.MyPaper;
-import org.tallystick.examples.municipality.paper.PaperOperations.OwnPaper;
 import org.tallystick.examples.municipality.paper.PaperOperations.ReverseCoupon;
 import org.tallystick.examples.municipality.paper.PaperOperations.TopUpCard;
 import org.tallystick.examples.municipality.paper.PaperOperations.TracePaper;
@@ -37,12 +36,7 @@ public final class PaperPart {
         application.act(BlockPaper.class, Town.OFFICERS.or(town.beneficiaries()), orders::block);
         application.read(ListPaper.class, Town.OFFICERS, (query, request) -> register.ofRights(query.rights(), true));
         application.read(
-                MyPaper.class,
-                town.beneficiaries(),
-                (query, request) -> town.beneficiary(request).members().stream()
-                        .map(member -> new OwnPaper(member.name(), register.ofRights(member.rights(), false)))
-                        .filter(own -> !own.paper().isEmpty())
-                        .toList());
+                MyPaper.class, town.beneficiaries(), (query, request) -> register.ofParent(town.beneficiary(request)));
         application.write(CheckPin.class, town.shops().rateLimitPerKey(MAX_PIN_ATTEMPTS_PER_MINUTE), pins::check);
     }
 }

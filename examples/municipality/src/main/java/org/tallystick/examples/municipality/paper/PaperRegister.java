@@ -24,8 +24,11 @@ import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.TopUp;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.SpendingVisibility;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.paper.PaperOperations.OwnPaper;
 import org.tallystick.examples.municipality.paper.PaperOperations.PaperSale;
 import org.tallystick.examples.municipality.paper.PaperOperations.PaperStanding;
 import org.tallystick.examples.municipality.paper.PaperOperations.PaperView;
@@ -110,6 +113,18 @@ record PaperRegister(Town town) {
                 .flatMap(right -> accounts(sql, right).stream())
                 .map(account -> view(account, isForStaff))
                 .sorted(Comparator.comparing(PaperView::at).reversed())
+                .toList();
+    }
+
+    List<OwnPaper> ofParent(Addressee parent) {
+        SpendingVisibility visibility = SpendingVisibility.of(town, parent);
+        return parent.members().stream()
+                .map(member -> new OwnPaper(
+                        member.name(),
+                        ofRights(member.rights(), false).stream()
+                                .filter(paper -> visibility.shows(paper.right(), paper.card(), paper.at()))
+                                .toList()))
+                .filter(own -> !own.paper().isEmpty())
                 .toList();
     }
 

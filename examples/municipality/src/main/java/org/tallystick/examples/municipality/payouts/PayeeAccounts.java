@@ -19,6 +19,7 @@ import org.tallystick.examples.municipality.BankAccount;
 import org.tallystick.examples.municipality.FamilyNotices;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.SpendingVisibility;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.Versions;
@@ -88,7 +89,11 @@ final class PayeeAccounts {
             return moneyOf(shop.get(), List.of(request.caller()));
         }
         Addressee parent = town.beneficiary(request);
-        OwnMoney money = moneyOf(Recipient.of(parent.household()).orElseThrow(), parent.rights());
+        // A payout shows what the other parent has claimed, and when.
+        SpendingVisibility visibility = SpendingVisibility.of(town, parent);
+        List<AccountId> rights =
+                parent.rights().stream().filter(visibility::showsSharedUse).toList();
+        OwnMoney money = moneyOf(Recipient.of(parent.household()).orElseThrow(), rights);
         return parent.parent() == Parent.FIRST ? money : MaskedAccounts.in(money);
     }
 

@@ -24,6 +24,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Printings;
+import org.tallystick.examples.municipality.SpendingVisibility;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.Versions;
@@ -82,15 +83,13 @@ public record Complaints(Town town) {
         Operation.require(
                 operation.topic() == (operation.payment().isPresent() ? Topic.PAYMENT : Topic.PAPER), "NotFound");
         AccountId account = operation.card().orElseThrow(() -> Operation.rejection("NotFound"));
+        SpendingVisibility visibility = SpendingVisibility.of(town, addressee);
         Card card = town.kit()
                 .query(new CardOf(account))
-                .filter(found -> addressee.rights().contains(found.right()))
                 .filter(found -> operation
                         .payment()
-                        .map(number -> town.kit()
-                                .query(new PaymentOf(new PaymentId(account, number)))
-                                .isPresent())
-                        .orElse(found.medium() != Medium.PHONE))
+                        .map(number -> visibility.shows(new PaymentId(account, number)))
+                        .orElseGet(() -> found.medium() != Medium.PHONE && visibility.showsSharedUse(found.right())))
                 .orElseThrow(() -> Operation.rejection("NotFound"));
         boolean isPaper = card.medium() != Medium.PHONE;
         if (isPaper && card.isActive()) {

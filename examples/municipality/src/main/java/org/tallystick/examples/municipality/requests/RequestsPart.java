@@ -13,6 +13,7 @@ import org.tallystick.application.PendingTask;
 import org.tallystick.application.Request;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.SpendingVisibility;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.requests.Complaint.ComplaintFinding;
 import org.tallystick.examples.municipality.requests.RequestOperations.AnswerQuestion;
@@ -108,10 +109,13 @@ public final class RequestsPart {
         }
         Addressee addressee = town.beneficiary(request);
         Hash household = addressee.household().id();
+        SpendingVisibility visibility = SpendingVisibility.of(town, addressee);
         return new RequestList(
                 new Claims(town)
                         .of(household).stream()
-                                .filter(claim -> addressee.rights().contains(claim.right()))
+                                .filter(claim -> claim.payment()
+                                        .filter(visibility::shows)
+                                        .isPresent())
                                 .toList(),
                 questions.of(
                         household,

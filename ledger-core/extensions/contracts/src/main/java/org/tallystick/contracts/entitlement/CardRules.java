@@ -129,6 +129,7 @@ record CardRules(EntitlementTables tables, Authority authority) {
         tables.activeCard(context, old);
         bindPhone(context, new LetterId(right, parent), phone);
         deactivate(context, old, CardState.MOVED);
+        context.emit(new Activated(tables.right(context, right).scheme(), right, parent, phone.signer()));
     }
 
     /** A letter tracks its current phone, so that revocation still applies after the phone is replaced. */

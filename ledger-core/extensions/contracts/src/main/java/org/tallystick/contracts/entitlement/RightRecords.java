@@ -258,7 +258,7 @@ public final class RightRecords {
     /** A parent's letter was revoked. */
     public record LetterRevoked(AccountId right, Parent parent) implements Event {}
 
-    /** A letter has activated a phone. */
+    /** A letter has activated a phone, or that phone's access has moved to a new key. */
     public record Activated(Scheme scheme, AccountId right, Parent parent, AccountId card) implements Event {}
 
     /** A coupon or PIN card was issued or topped up. */

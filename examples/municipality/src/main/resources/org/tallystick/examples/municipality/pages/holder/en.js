@@ -55,6 +55,8 @@ export default {
   'costs.received': 'We have your request.',
   'costs.balance': 'You have {left:money} left. We pay into your account that ends in {ibanEnd}.',
   'spent.payments': 'Payments',
+  'spent.partial':
+    'You and the other parent have different addresses. You each see only your own payments, and what is left.',
   'spent.none': 'Nothing yet.',
   'spent.older': 'Older payments',
   'spent.claims': 'Your requests',

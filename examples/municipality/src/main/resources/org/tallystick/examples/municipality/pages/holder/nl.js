@@ -54,6 +54,8 @@ export default {
   'costs.received': 'Wij hebben uw aanvraag.',
   'costs.balance': 'U hebt nog {left:money}. Wij betalen op uw rekening die eindigt op {ibanEnd}.',
   'spent.payments': 'Betalingen',
+  'spent.partial':
+    'U en de andere ouder hebben elk een ander adres. U ziet allebei alleen uw eigen betalingen, en wat er over is.',
   'spent.none': 'Nog niets.',
   'spent.older': 'Oudere betalingen',
   'spent.claims': 'Uw aanvragen',

@@ -51,6 +51,7 @@ export async function drawSpent({ page = '0' }) {
   const [{ claims }, history] = await Promise.all([read('MyRequests'), read('MyHistory', { page: Number(page) })]);
   const older = linkButton(`holder/spent?page=${Number(page) + 1}`, t('spent.older'));
   return [
+    history.isPartial && el('p', t('spent.partial')),
     claims.length > 0 && claimsCard(claims),
     card(t('spent.payments'), lines(history.payments.map(paymentLine), t('spent.none')), history.hasMore && row(older)),
     history.papers.length > 0 && card(t('spent.papers'), lines(history.papers.map(paperLine))),
