@@ -95,7 +95,9 @@ class SpendingVisibilityTest {
         PaymentId before = people.pay(father, shop, 100);
         AccountId next = town.account("new phone");
         Move move = new Move(people.possession(next, family.right(scheme), Medium.PHONE));
-        town.clerk().call(new Relay(people.instruction(father, move)));
+        town.clerk()
+                .call(new Relay(people.instruction(
+                        people.code(family.household().parents().get(1).letter()), move)));
         PaymentId after = people.pay(next, shop, 200);
 
         assertThat(seenBy(next)).containsExactlyInAnyOrder(before, after);

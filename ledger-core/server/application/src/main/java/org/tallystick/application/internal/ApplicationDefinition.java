@@ -3,6 +3,7 @@ package org.tallystick.application.internal;
 import java.net.URL;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,10 +141,14 @@ final class ApplicationDefinition implements Definition {
                 role -> (oversightRoles.contains(role) || orderRoles.contains(role)) && kit.hasRole(caller, role));
     }
 
-    Map<String, Set<String>> departmentsByOperation() {
-        Map<String, Set<String>> roles = new TreeMap<>();
-        operations.keySet().forEach(name -> roles.put(name, Set.of()));
-        departments.forEach(department -> department.operations().forEach(name -> roles.put(name, department.roles())));
+    Map<Class<?>, Set<String>> departmentsByOperation() {
+        Map<Class<?>, Set<String>> roles = new LinkedHashMap<>();
+        operations.values().forEach(operation -> roles.put(operation.type(), Set.of()));
+        for (Department department : departments) {
+            department
+                    .operations()
+                    .forEach(name -> roles.put(operations.get(name).type(), department.roles()));
+        }
         return roles;
     }
 

@@ -200,8 +200,8 @@ public final class ApplicationService implements LedgerService, WebApplication {
         taskStarts.forEach(Runnable::run);
     }
 
-    /** Returns the name of each operation, with the roles of its department; these are empty outside a department. */
-    public Map<String, Set<String>> departmentsByOperation() {
+    /** Returns the record of each operation, with the roles of its department; these are empty outside a department. */
+    public Map<Class<?>, Set<String>> departmentsByOperation() {
         return definition.departmentsByOperation();
     }
 

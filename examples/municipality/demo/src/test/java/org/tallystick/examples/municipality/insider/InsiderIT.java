@@ -29,4 +29,7 @@ class InsiderIT {
 
     @Nested
     class Devices extends DeviceCases {}
+
+    @Nested
+    class ReadRights extends ReadRightsCases {}
 }
