@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.insider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
@@ -61,10 +62,6 @@ final class AccessSurvey {
                         .propertyNames()
                         .forEach(
                                 method -> routes.add(method.toUpperCase(Locale.ROOT) + " " + template(path.getKey()))));
-        assertThat(routes)
-                .as("routes that RouteClass does not list")
-                .filteredOn(route -> RouteClass.of(route).isEmpty())
-                .isEmpty();
         this.departments = town.node(organisation)
                 .service(ApplicationService.class)
                 .orElseThrow()
@@ -72,6 +69,14 @@ final class AccessSurvey {
         this.restrictedOperations = departments.keySet().stream()
                 .filter(operation -> !accepts(visitor, operation))
                 .toList();
+    }
+
+    /** Fails if the survey would overlook a route or an operation. */
+    void checkClassified() {
+        assertThat(routes)
+                .as("routes that RouteClass does not list")
+                .filteredOn(route -> RouteClass.of(route).isEmpty())
+                .isEmpty();
         assertThat(restrictedOperations)
                 .as("restricted operations of the town that belong to no subject")
                 .filteredOn(operation -> subjectsOf(operation).isEmpty())
@@ -146,7 +151,7 @@ final class AccessSurvey {
 
     private List<String> routesOf(RouteClass routeClass) {
         return routes.stream()
-                .filter(route -> RouteClass.of(route).orElseThrow() == routeClass)
+                .filter(route -> RouteClass.of(route).equals(Optional.of(routeClass)))
                 .toList();
     }
 
@@ -175,16 +180,22 @@ final class AccessSurvey {
 
     /** The access rule is checked before a read is parsed, and before the signatures of a write, so no handler runs. */
     private boolean accepts(GatewayProbe key, Class<?> operation) {
-        String body = Operation.Write.class.isAssignableFrom(operation)
-                ? "{\"body\":\"{}\",\"salt\":\"%s\",\"number\":1,\"validUntil\":\"%s\",\"signatures\":[]}"
-                        .formatted(
-                                Hash.ZERO.toHex(), town.now().plusSeconds(300).truncatedTo(ChronoUnit.SECONDS))
-                : "[]";
+        boolean isWrite = Operation.Write.class.isAssignableFrom(operation);
+        String body = isWrite ? wronglySignedWrite() : "[]";
         ProbeResponse response = key.send("POST", "/app/" + operation.getSimpleName(), Bytes.utf8(body));
-        assertThat(response.status())
-                .as(operation + ": " + response.body().toUtf8())
-                .isIn(400, 422);
+        assertThat(response.body().toUtf8())
+                .as(operation.getName())
+                .containsAnyOf("NotAllowed", isWrite ? "WrongSignature" : "MALFORMED");
         return !response.has("\"NotAllowed\"");
+    }
+
+    private String wronglySignedWrite() {
+        return new JsonMapper().writeValueAsString(Map.of(
+                "body", "{}",
+                "salt", Hash.ZERO.toHex(),
+                "number", 1,
+                "validUntil", town.now().plusSeconds(300).truncatedTo(ChronoUnit.SECONDS).toString(),
+                "signatures", List.of(town.key("visitor without a role").publicKey() + ":" + "00".repeat(64))));
     }
 
     private List<String> subjectsOf(Class<?> operation) {

@@ -28,7 +28,7 @@ final class GatewayProbe {
     /** A response. */
     record ProbeResponse(int status, Bytes body) {
         boolean isDenied() {
-            return status == 401 || status == 403;
+            return status == 401 || (status == 403 && has("MissingRole"));
         }
 
         /** Whether the body has the account, as text or in its binary encoding. */

@@ -207,6 +207,7 @@ abstract class ReadRightsCases {
             });
         }
 
+        surveys.values().forEach(survey -> softly.check(survey::checkClassified));
         List<String> documented = Files.readAllLines(DOCUMENT).stream()
                 .dropWhile(line -> !line.startsWith("| who | operations"))
                 .skip(2)

@@ -9,7 +9,7 @@ enum RouteClass {
     /** No data of a contract, except what its sender already has and the polls, whose record is public. */
     PUBLIC(
             "GET /health/(live|ready)",
-            "GET /v1/(genesis|contracts|encoded/ledger|encoded/head)",
+            "GET /v1/(genesis|contracts|openapi.json|encoded/ledger|encoded/head)",
             "GET /v1/proofs/(epochs|schemas/[^/]+|history/[^/]+|anchors/[^/]+)",
             "POST /v1/(transactions|checks|packages|encoded/transactions|encoded/sequence-proofs|deposits/.+)",
             "\\w+ /relay/.+"),
