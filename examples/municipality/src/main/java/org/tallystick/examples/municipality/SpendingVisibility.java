@@ -23,7 +23,7 @@ import org.tallystick.model.AccountId;
  * <ul>
  *   <li>Parents at one address see all use of their children's entitlements.
  *   <li>If they live apart, now or at the time of the use, each sees only her or his own phones. Paper, and claims made at the
- *       desk, belong to the parent at the household's address.
+ *       desk, belong to the first parent.
  *   <li>Nobody sees the time before she or he acted for the child in this household.
  * </ul>
  */
@@ -129,25 +129,15 @@ public final class SpendingVisibility {
     private static boolean livesApart(Addressee addressee) {
         Household household = addressee.household().value();
         return household.parents().stream()
-                        .map(parent -> dwellingOf(parent, household))
+                        .map(parent -> dwelling(parent.address().orElse(household.address())))
                         .distinct()
                         .count()
                 > 1;
     }
 
-    /** If neither parent lives at the household's address, the first one is responsible for it. */
+    /** Cards and coupons are posted to the first parent, who also has the bank account. */
     private static boolean ownsSharedUse(Addressee addressee) {
-        Household household = addressee.household().value();
-        String home = dwelling(household.address());
-        Guardian owner = household.parents().stream()
-                .filter(parent -> dwellingOf(parent, household).equals(home))
-                .findFirst()
-                .orElse(household.parents().get(0));
-        return !livesApart(addressee) || owner.equals(addressee.guardian());
-    }
-
-    private static String dwellingOf(Guardian parent, Household household) {
-        return dwelling(parent.address().orElse(household.address()));
+        return !livesApart(addressee) || addressee.parent() == Parent.FIRST;
     }
 
     /** Unlike {@link Address#house()}, it distinguishes the flats of one building. */

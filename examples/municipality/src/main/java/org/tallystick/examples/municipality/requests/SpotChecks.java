@@ -26,6 +26,8 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.SpendingVisibility;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.requests.CostClaim.CheckStage;
@@ -33,7 +35,6 @@ import org.tallystick.examples.municipality.requests.CostClaim.SpotCheck;
 import org.tallystick.examples.municipality.requests.RequestOperations.ClaimView;
 import org.tallystick.examples.municipality.requests.RequestOperations.CloseSpotCheck;
 import org.tallystick.examples.municipality.requests.RequestOperations.SendBill;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -96,8 +97,7 @@ final class SpotChecks {
                 claim -> town.dossiers().find(claim.value().household(), Household.class).stream()
                         .filter(any -> claim.value().photo().isEmpty())
                         .flatMap(Households::addressees)
-                        .filter(parent ->
-                                parent.rights().contains(claim.value().bill().right()))
+                        .filter(parent -> isShownTo(parent, claim.value()))
                         .flatMap(parent -> town.households().mailRecipientsOf(parent).stream())
                         .forEach(recipient -> town.kit()
                                 .notifications()
@@ -108,12 +108,19 @@ final class SpotChecks {
                                         BILL_NEEDED)));
     }
 
+    private boolean isShownTo(Addressee parent, CostClaim claim) {
+        return town.kit()
+                .query(new ClaimOf(claim.bill()))
+                .filter(SpendingVisibility.of(town, parent)::shows)
+                .isPresent();
+    }
+
     /** Accepts one photo only, since each new version would invalidate a pending order. */
     void receiveBill(SendBill sent, WriteRequest request) throws IOException {
-        List<AccountId> rights = town.beneficiary(request).rights();
+        Addressee parent = town.beneficiary(request);
         Version<CostClaim> claim = town.dossiers()
                 .find(sent.id(), CostClaim.class)
-                .filter(found -> rights.contains(found.value().bill().right()))
+                .filter(found -> isShownTo(parent, found.value()))
                 .orElseThrow(() -> Operation.rejection("NotFound"));
         Operation.require(
                 claim.value().spotCheck().map(SpotCheck::stage).equals(Optional.of(CheckStage.BILL_REQUESTED)),

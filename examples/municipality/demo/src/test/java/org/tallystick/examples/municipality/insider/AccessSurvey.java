@@ -2,12 +2,12 @@ package org.tallystick.examples.municipality.insider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -190,12 +190,17 @@ final class AccessSurvey {
     }
 
     private String wronglySignedWrite() {
-        return new JsonMapper().writeValueAsString(Map.of(
-                "body", "{}",
-                "salt", Hash.ZERO.toHex(),
-                "number", 1,
-                "validUntil", town.now().plusSeconds(300).truncatedTo(ChronoUnit.SECONDS).toString(),
-                "signatures", List.of(town.key("visitor without a role").publicKey() + ":" + "00".repeat(64))));
+        return new JsonMapper()
+                .writeValueAsString(Map.of(
+                        "body", "{}",
+                        "salt", Hash.ZERO.toHex(),
+                        "number", 1,
+                        "validUntil",
+                                town.now()
+                                        .plusSeconds(300)
+                                        .truncatedTo(ChronoUnit.SECONDS)
+                                        .toString(),
+                        "signatures", List.of(town.key("visitor without a role").publicKey() + ":" + "00".repeat(64))));
     }
 
     private List<String> subjectsOf(Class<?> operation) {
