@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.statements;
 import java.time.Duration;
 import org.tallystick.application.Access;
 import org.tallystick.application.Definition;
+import org.tallystick.application.Operation;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.statements.WorkOperations.AskForCredit;
 import org.tallystick.examples.municipality.statements.WorkOperations.CountWork;
@@ -83,10 +84,14 @@ public final class WorkPart {
     }
 
     private static void installWrites(Organisation organisation, WorkRows rows, Definition application) {
-        // A person who has left still reaches the handler, which reports that as the reason.
-        Access enrolled =
-                Access.of(caller -> organisation.kit().personOf(caller).isPresent());
-        Access signers = enrolled.or(organisation.suppliers()).rateLimitPerKey(MAX_CALLS_PER_MINUTE);
+        // An enrolled person without one of these roles, such as one who has left, is told that this is the reason.
+        Access others = Access.of(caller -> {
+            boolean isEmployee = organisation.kit().personOf(caller).isPresent()
+                    && organisation.supplierWith(caller).isEmpty();
+            Operation.require(!isEmployee, "NotInFunction");
+            return false;
+        });
+        Access signers = organisation.staffOrSuppliers().or(others).rateLimitPerKey(MAX_CALLS_PER_MINUTE);
         WorkRelay relay = new WorkRelay(organisation, rows);
         WorkerErasures erasures = new WorkerErasures(organisation, rows);
         application.write(PrepareStatements.class, signers, relay::prepare);

@@ -139,11 +139,10 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
         request.file(new WorkNotes(organisation, rows).forSupplier(note.commitment(), note, works.get(0)), call);
     }
 
-    /** Returns the caller's party, provided the caller is the signer and still holds a position. */
+    /** Returns the caller's party, provided the caller is the signer. */
     private Party signerOf(Signed<?> signed, Class<? extends Call<?>> call, Request request) {
         Kit kit = organisation.kit();
         Party party = organisation.partyOf(request);
-        Operation.require(party.isOutside() || Organisation.STAFF.accepts(kit, request.caller()), "NotInFunction");
         organisation.requireNotSuspended(party);
         Operation.require(signed.signer().equals(request.caller()) && kit.isSigned(signed, call), "WrongSignature");
         return party;

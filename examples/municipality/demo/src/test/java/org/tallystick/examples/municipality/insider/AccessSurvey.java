@@ -185,8 +185,8 @@ final class AccessSurvey {
         ProbeResponse response = key.send("POST", "/app/" + operation.getSimpleName(), Bytes.utf8(body));
         assertThat(response.body().toUtf8())
                 .as(operation.getName())
-                .containsAnyOf("NotAllowed", isWrite ? "WrongSignature" : "MALFORMED");
-        return !response.has("\"NotAllowed\"");
+                .containsAnyOf("NotAllowed", "NotInFunction", isWrite ? "WrongSignature" : "MALFORMED");
+        return !response.has("NotAllowed") && !response.has("NotInFunction");
     }
 
     private String wronglySignedWrite() {

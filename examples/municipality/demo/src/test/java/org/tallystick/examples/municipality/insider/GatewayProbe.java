@@ -31,10 +31,10 @@ final class GatewayProbe {
             return status == 401 || (status == 403 && has("MissingRole"));
         }
 
-        /** Whether the body has the account, as text or in its binary encoding. */
+        /** Whether a successful response has the account, as text or in its binary encoding. */
         boolean reveals(AccountId other) {
             String hex = other.hash().toHex();
-            return body.toHex().contains(hex) || has(hex);
+            return status == 200 && (body.toHex().contains(hex) || has(hex));
         }
 
         boolean has(String text) {
