@@ -32,25 +32,21 @@ record WelcomeLinks(DemoTown town) {
         List<RoleLink> certificates = CertificateDemoData.seed(town);
         report.accept("Opening a poll");
         List<RoleLink> polls = new PollDemoData(town).seed();
-        return new WelcomePage(
-                town.uri(),
-                List.of(
-                        new LinkSection("Residents", "Each link signs in at a fake identity broker.", residents()),
-                        new LinkSection(
-                                "Kindpakket, Stadjerspas and school costs",
-                                "What one officer prepares, another approves. The yellow bar changes person in one click.",
-                                benefits),
-                        new LinkSection(
-                                "Agreements and the care log", "The yellow bar also changes organisation.", agreements),
-                        new LinkSection(
-                                "Certificates and the notary",
-                                "A fake authority stamps the anchors. To check them, trust "
-                                        + town.directory().resolve(DemoAnchoring.ROOT_FILE),
-                                certificates),
-                        new LinkSection("Polls", "Ballots are secret, and anyone can check a result.", polls),
-                        new LinkSection("Letters and e-mail", "Nothing leaves this computer.", post()),
-                        new LinkSection(
-                                "Organisations", "Each runs its own node, with its own pages.", organisations())));
+        return new WelcomePage(List.of(
+                new LinkSection("Residents", "Each link signs in at a fake identity broker.", residents()),
+                new LinkSection(
+                        "Kindpakket, Stadjerspas and school costs",
+                        "What one officer prepares, another approves. The yellow bar changes person in one click.",
+                        benefits),
+                new LinkSection("Agreements and the care log", "The yellow bar also changes organisation.", agreements),
+                new LinkSection(
+                        "Certificates and the notary",
+                        "A fake authority stamps the anchors. To check them, trust "
+                                + town.directory().resolve(DemoAnchoring.ROOT_FILE),
+                        certificates),
+                new LinkSection("Polls", "Ballots are secret, and anyone can check a result.", polls),
+                new LinkSection("Letters and e-mail", "Nothing leaves this computer.", post()),
+                new LinkSection("Organisations", "Each runs its own node, with its own pages.", organisations())));
     }
 
     private List<RoleLink> residents() {

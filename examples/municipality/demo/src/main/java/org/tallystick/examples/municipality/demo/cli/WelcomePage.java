@@ -1,6 +1,9 @@
 package org.tallystick.examples.municipality.demo.cli;
 
-import java.net.URI;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,13 +12,10 @@ import java.util.stream.Collectors;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
 import org.tallystick.examples.municipality.demo.DemoMail.DeliveredMail;
+import org.tallystick.gateway.WebApplication;
 
-/**
- * The HTML of the demo's welcome page and of its mailbox.
- *
- * @param gateway the town's, whose style sheets and logo the pages use
- */
-record WelcomePage(URI gateway, List<LinkSection> sections) {
+/** The HTML of the demo's welcome page and of its mailbox. */
+record WelcomePage(List<LinkSection> sections) {
     static final String MAIL_PATH = "/mail";
 
     private static final int MAX_MAILS = 50;
@@ -57,7 +57,7 @@ record WelcomePage(URI gateway, List<LinkSection> sections) {
                 + "</p><ul class=\"lines\">" + links + "</ul></section>";
     }
 
-    private String page(String title, String content) {
+    private static String page(String title, String content) {
         return """
                 <!doctype html>
                 <html lang="en">
@@ -65,18 +65,24 @@ record WelcomePage(URI gateway, List<LinkSection> sections) {
                 <meta charset="utf-8">
                 <meta name="viewport" content="width=device-width, initial-scale=1">
                 <title>{title}</title>
-                <link rel="icon" href="{gateway}/app/logo.svg">
-                <link rel="stylesheet" href="{gateway}/page.css">
-                <link rel="stylesheet" href="{gateway}/app/kit/brand.css">
+                <style>{style}</style>
                 </head>
                 <body>
-                <header><div class="top"><a class="brand" href="/"><img src="{gateway}/app/logo.svg" alt="">Tallystick demo</a></div></header>
+                <header><div class="top"><a class="brand" href="/">Tallystick demo</a></div></header>
                 <main><h1>{title}</h1>{content}</main>
                 </body>
                 </html>
-                """.replace("{title}", title)
-                .replace("{gateway}", gateway.toString())
-                .replace("{content}", content);
+                """.replace("{title}", title).replace("{style}", styleSheet()).replace("{content}", content);
+    }
+
+    /** A gateway does not serve its files to another site's page, so the page contains the rules. */
+    private static String styleSheet() {
+        try (InputStream in = WebApplication.class.getResourceAsStream("page.css")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceAll("@import .*", "")
+                    + "small::first-letter { text-transform: uppercase; }";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static String escape(String text) {

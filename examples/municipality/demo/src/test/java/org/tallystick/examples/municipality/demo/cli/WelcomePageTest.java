@@ -2,7 +2,6 @@ package org.tallystick.examples.municipality.demo.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,10 +10,8 @@ import org.tallystick.examples.municipality.demo.DemoMail.DeliveredMail;
 import org.tallystick.examples.municipality.demo.cli.WelcomePage.LinkSection;
 
 class WelcomePageTest {
-    private final WelcomePage page = new WelcomePage(
-            URI.create("http://127.0.0.1:8080"),
-            List.of(new LinkSection(
-                    "Shops", "", List.of(new RoleLink("Till", "/app/#as=a&back=b", "Type <8> digits")))));
+    private final WelcomePage page = new WelcomePage(List.of(
+            new LinkSection("Shops", "", List.of(new RoleLink("Till", "/app/#as=a&back=b", "Type <8> digits")))));
 
     private static DeliveredMail mail(String subject, String body) {
         return new DeliveredMail(Instant.EPOCH, "Town <town@town.example>", "anna@home.example", subject, body);
@@ -22,7 +19,8 @@ class WelcomePageTest {
 
     @Test
     void eachRoleIsALinkWithItsHint() {
-        assertThat(page.welcome()).contains("href=\"/app/#as=a&amp;back=b\">Till</a>", "Type &lt;8&gt; digits");
+        assertThat(page.welcome())
+                .contains("href=\"/app/#as=a&amp;back=b\">Till</a>", "Type &lt;8&gt; digits", "--accent");
     }
 
     @Test
