@@ -39,7 +39,7 @@ class TownLettersIT extends TownBrowser {
         look(phone, "Nu het andere deel", "share-other");
         go(phone, "holder?code=" + first);
         press(phone, "Begin");
-        phone.waitForSelector("header nav, .code");
+        read(phone, "Bewaar uw herstelcode");
         assertThat(town.officer(0).call(new LetterOperations.LettersOf(family.id())))
                 .allMatch(letter -> letter.used().isPresent());
 

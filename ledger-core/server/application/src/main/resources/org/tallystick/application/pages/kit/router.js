@@ -168,6 +168,7 @@ async function buildPage(signal) {
     if (code && !signal.aborted) {
       history.replaceState(null, '', `#/${pathTo(`${roleId}/${path}`, others)}`);
     }
+    await learnChainId(); // a waiting share is stored under it
     const wholeCode = code && completeCode(code);
     if (code && !wholeCode) {
       await application.load?.(false);
