@@ -33,6 +33,7 @@ import org.tallystick.examples.municipality.BenefitApplication.RefusalGround;
 import org.tallystick.examples.municipality.EvidenceFile;
 import org.tallystick.examples.municipality.FamilyNotices;
 import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.PhoneRequest;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.Versions;
@@ -223,7 +224,26 @@ final class ApplicationDecisions {
         boolean isFinal = application.status() == ApplicationStatus.WITHDRAWN
                 || town.today().isAfter(Town.day(version.at()).plusWeeks(BenefitDecision.WEEKS_TO_OBJECT));
         Operation.require(!application.isOpen() && isFinal, "ApplicationNotFinal");
-        return request.prepare(erasing, town.dossiers().erasure(BenefitApplication.dossiersOf(town, version.id())));
+        List<Hash> ids = new ArrayList<>(BenefitApplication.dossiersOf(town, version.id()));
+        ids.addAll(leftOver(application.submission().bsn()));
+        return request.prepare(erasing, town.dossiers().erasure(ids));
+    }
+
+    /** Returns the e-mail address and the phone request of a person who has no household and only one application. */
+    private List<Hash> leftOver(String bsn) {
+        if (town.dossiers().lookup(BenefitApplication.BY_APPLICANT, bsn).size() > 1
+                || !town.households().byParentBsn(bsn).isEmpty()) {
+            return List.of();
+        }
+        return Stream.concat(
+                        town
+                                .kit()
+                                .notifications()
+                                .find(town.kit().residents().pseudonymOf(bsn))
+                                .map(Version::id)
+                                .stream(),
+                        PhoneRequest.of(town, bsn).map(Version::id).stream())
+                .toList();
     }
 
     private Version<BenefitApplication> underReview(Hash id, int number, Request request) {

@@ -172,6 +172,11 @@ class ApplicationsTest {
         assertThat(notifications.unsent(recipient)).hasSize(1);
         assertThat(town.letters()).isEmpty();
         assertThat(sanne.decision()).containsExactly("Mila de Boer EXPLAINED");
+
+        town.advance(Duration.ofDays(43));
+        Draft erasure = town.officer(new EraseApplication(sanne.latest().id()));
+        assertThat(town.content(erasure).erasures())
+                .contains(notifications.find(recipient).orElseThrow().id());
     }
 
     @Test
