@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.tallystick.application.Dossiers;
 import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.contract.Blob;
@@ -58,6 +59,22 @@ class ResidentListTest {
         assertThat(east.leftOut()).isEqualTo(Map.of(3, LineFlaw.REPEATED, 4, LineFlaw.NO_BSN));
         HarnessTown.assertRejected("NoVoters", () -> list.candidatesOf(Set.of()));
         HarnessTown.assertRejected("NoVoters", () -> list.candidatesOf(Set.of("West", "Noord")));
+    }
+
+    /** If each line were compared with all others, this would take minutes, while the uploads of all staff wait. */
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void linesWithOneHashCodeTakeNoLongerThanOthers() throws IOException {
+        int count = 1 << 15;
+        String lines = IntStream.range(count, 2 * count)
+                .mapToObj(line ->
+                        "1;" + Integer.toBinaryString(line).replace("0", "an").replace("1", "c0") + "\n")
+                .collect(Collectors.joining());
+
+        ResidentList list = ResidentList.read(HarnessPolls.csv("BSN;Wijk\n999990019;O\n" + lines));
+
+        HarnessTown.assertRejected("TooManyDistricts", list::count);
+        assertThat(list.candidatesOf(Set.of("O")).voters()).hasSize(1);
     }
 
     @Test
