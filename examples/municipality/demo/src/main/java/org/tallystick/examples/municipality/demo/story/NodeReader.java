@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.demo.story;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.URLConnection;
@@ -40,7 +41,7 @@ record NodeReader(DemoTown town, String organisation) {
             try {
                 text.set(getOnce(path));
                 return true;
-            } catch (IOException notYet) {
+            } catch (IOException | UncheckedIOException notYet) {
                 return false;
             }
         });
