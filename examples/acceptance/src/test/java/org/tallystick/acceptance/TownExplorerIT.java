@@ -21,7 +21,7 @@ class TownExplorerIT extends TownBrowser {
         benefits.waitForSelector("main[data-address*='transactions/']");
         String transaction = benefits.url();
         String block = benefits.locator("main dd a[href*='#/blocks/']").first().getAttribute("href");
-        first(benefits.locator("main .card button")).click();
+        press(benefits, "Check this yourself|Controleer dit zelf");
         benefits.waitForSelector("main .note.good");
 
         speak("nl");
