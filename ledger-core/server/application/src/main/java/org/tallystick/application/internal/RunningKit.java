@@ -21,7 +21,6 @@ import org.tallystick.application.ResidentSessions;
 import org.tallystick.application.Staff;
 import org.tallystick.application.Staff.StaffName;
 import org.tallystick.application.WorkQueue;
-import org.tallystick.application.internal.signin.ResidentSessionTable;
 import org.tallystick.application.print.PrintOutbox;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;

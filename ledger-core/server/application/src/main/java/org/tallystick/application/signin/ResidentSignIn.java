@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.tallystick.application.Access;
 import org.tallystick.application.Definition;
 import org.tallystick.application.Operation;
-import org.tallystick.application.internal.signin.ResidentSessionTable;
+import org.tallystick.application.internal.ResidentSessionTable;
 import org.tallystick.application.signin.StaffSignIn.SignInStart;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.node.NodeApplication.Option;

@@ -1,4 +1,4 @@
-package org.tallystick.application.internal.signin;
+package org.tallystick.application.internal;
 
 import java.time.Duration;
 import java.time.Instant;

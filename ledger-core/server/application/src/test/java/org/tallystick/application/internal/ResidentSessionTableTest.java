@@ -1,4 +1,4 @@
-package org.tallystick.application.internal.signin;
+package org.tallystick.application.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
