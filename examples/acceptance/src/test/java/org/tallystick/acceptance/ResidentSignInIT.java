@@ -57,7 +57,7 @@ class ResidentSignInIT extends TownBrowser {
             go(office, "office/phones");
             look(office, "M. Vos", "requests");
             press(office, "Vraag akkoord");
-            read(office, "Wacht op een tweede medewerker");
+            read(office, "Dit wacht op een collega");
             assertThat(approveLatest().failed()).isZero();
 
             phone.reload();
