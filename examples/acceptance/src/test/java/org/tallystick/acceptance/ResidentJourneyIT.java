@@ -224,12 +224,25 @@ class ResidentJourneyIT extends TownBrowser {
                         DecisionAnnouncer.TEMPLATE,
                         found ->
                                 found.values(ApplicationLetter.class).decision().isGranted());
+        enterPaperApplication(desk);
         desk.close();
         speak("nl");
         Page station = printStation(letter);
         station.setViewportSize(PAPER_WIDTH, PAPER_WIDTH);
         look(station, "Beukenlaan 12", "journey-10-letter");
         station.close();
+    }
+
+    private void enterPaperApplication(Page desk) throws IOException {
+        go(desk, "office/paper-application");
+        type(desk, "bsn", DemoResident.SINGLE_ADULT.bsn());
+        desk.check("[value='" + schemes.get(1).name() + "']");
+        type(desk, "income", "1400");
+        look(desk, "The decision is sent by post", "journey-10-paper-application");
+        press(desk, "Enter the application", "Correct the income, or make an exception");
+        type(desk, "income", "1820");
+        press(desk, "Recalculate");
+        read(desk, "the income is above 120%");
     }
 
     private void receiveCredit() throws IOException {
@@ -263,7 +276,7 @@ class ResidentJourneyIT extends TownBrowser {
         press(phone, "Verklaring aanvragen", "Op deze telefoon zetten");
         look(phone, "De verklaring staat op deze telefoon", "journey-16-certificate");
         read(phone, RESIDENT.fullName());
-        go(phone, "resident");
+        press(phone, "Naar mijn overzicht");
         look(phone, "op deze telefoon", "journey-17-home-with-certificate");
     }
 }

@@ -82,9 +82,12 @@ function requestForm(client) {
     el('p', t('apply.evidenceHint')),
     picker.element,
     optionalText(t('apply.remark'), 'remark'),
-    !isOnThisPhone() && checkbox(t('apply.ownPhone'), 'phone'),
-    checkbox(t('apply.wantsPaper'), 'paper'),
-    checkbox(t('apply.truthful'), 'truthful', { required: true }),
+    el(
+      'div.declarations',
+      !isOnThisPhone() && checkbox(t('apply.ownPhone'), 'phone'),
+      checkbox(t('apply.wantsPaper'), 'paper'),
+      checkbox(t('apply.truthful'), 'truthful', { required: true }),
+    ),
   ];
   return (income, { incomePercent: percent = 0, outcomes }) => {
     if (outcomes.length === 0) {

@@ -7,6 +7,9 @@ import { town } from '../common/town.js';
 import { el, formatsIn, language as readersLanguage, spread } from '../kit/kit.js';
 import { t } from './texts.js';
 
+/** A scheme that goes up to this age has no upper limit in practice. */
+const OLDEST_AGE = 120;
+
 /**
  * @param {Outcome[]} outcomes
  * @returns {Outcome[][]} grouped by scheme
@@ -23,23 +26,19 @@ export function byScheme(outcomes) {
  * @returns {HTMLElement}
  */
 export function outcomeList(outcomes, language = readersLanguage) {
-  /** @param {Outcome} outcome */
-  const line = ({ name, offer: { minAge, maxAge, maxIncome }, amount, refusal }) => {
-    if (!amount) {
-      return el(
-        'li',
-        name,
-        el('small', t.in(language)(`ground.${refusal ?? 'EXPLAINED'}`, { minAge, maxAge, maxIncome })),
-      );
-    }
-    const count = Number(amount.units);
-    const text =
-      amount.measure === 'USES'
-        ? common.in(language)('quantity.uses', { count })
-        : formatsIn(language).formatMoney(count);
-    return el('li', spread(name, el('b', text)));
-  };
-  return el('ul.outcomes', outcomes.map(line));
+  const { formatList, formatMoney } = formatsIn(language);
+  const granted = outcomes.map(({ name, amount }) => {
+    const count = Number(amount?.units);
+    const text = () =>
+      amount?.measure === 'USES' ? common.in(language)('quantity.uses', { count }) : formatMoney(count);
+    return amount && el('li', spread(name, el('b', text())));
+  });
+  const { minAge, maxAge, maxIncome } = outcomes[0].offer;
+  const refused = [...new Set(outcomes.flatMap(({ refusal }) => refusal ?? []))].map((ground) => {
+    const names = outcomes.filter(({ refusal }) => refusal === ground).map(({ name }) => name);
+    return el('li', formatList(names), el('small', t.in(language)(`ground.${ground}`, { minAge, maxAge, maxIncome })));
+  });
+  return el('ul.outcomes', granted, refused);
 }
 
 /**
@@ -54,7 +53,13 @@ export function schemeRule(
 ) {
   const say = t.in(language);
   const less = fullIncome < maxIncome ? ` ${say('rule.lessAbove', { fullIncome })}` : '';
-  return el('small', say('rule.terms', { minAge, maxAge, maxIncome }), less, ' ', say('rule.period', { first, last }));
+  return el(
+    'small',
+    say(minAge === 0 && maxAge >= OLDEST_AGE ? 'rule.allAges' : 'rule.terms', { minAge, maxAge, maxIncome }),
+    less,
+    ' ',
+    say('rule.period', { first, last }),
+  );
 }
 
 /**
@@ -91,9 +96,9 @@ export function decisionBody(decision, language = readersLanguage) {
   const { outcomes, income, incomePercent: percent, explanation, regulation } = decision;
   return [
     decision.isGranted && !outcomes.some(({ amount }) => amount) && el('p', say('decision.accessOnly')),
+    explanation && el('p', el('b', say('decision.explanation')), ' ', explanation),
     schemeSections(outcomes, language),
-    el('h3', say('decision.why')),
-    explanation && el('p', explanation),
+    el('h3', say('decision.grounds')),
     el(
       'p',
       say(income.hasPartner ? 'decision.incomeOfCouple' : 'decision.income', { cents: income.monthlyCents, percent }),

@@ -64,7 +64,12 @@ function decisionMessages({ id, status, decisions }, decision, client) {
         disclosure(t('evidence.more'), moreEvidenceForm(id, client)),
       ],
   ];
-  const message = { at: decision.at, title: decisionTitle(decision), draw };
+  const drawReplaced = () => disclosure(t('own.replaced'), draw());
+  const message = {
+    at: decision.at,
+    title: decisionTitle(decision),
+    draw: decision === decisions[0] ? draw : drawReplaced,
+  };
   const answer = objection?.answer;
   if (!answer) {
     return [message];

@@ -158,6 +158,7 @@ export default {
   'vouch.onlyKey': 'Only a copy of the key: all dossiers',
   'vouch.day': 'Earliest day of the break-in',
 
+  'mine.home': 'To my overview',
   'mine.title': 'My certificates',
   'mine.lead': 'Keep a certificate of the town on your phone, and show only what you choose.',
   'mine.comeToCounter': 'Come to the counter within 14 days, with your identity card and this code.',

@@ -3,6 +3,7 @@
 /** @import { Certificate, Kind } from './parts.js' */
 /** @import { Entry } from './wallet.js' */
 import { newHolderKey } from '../check/format/es256.js';
+import { town } from '../common/town.js';
 import {
   buttons,
   card,
@@ -36,6 +37,7 @@ export async function drawMine() {
     entries.length === 0 && el('p.lead', t('mine.lead')),
     entries.map((entry) => (entry.certificate ? certificateCard(entry, entry.certificate) : requestCard(entry))),
     row(linkButton('papers/ask', t('ask.title'), { primary: entries.length === 0 })),
+    town.subjects.includes('BENEFITS') && row(linkButton('resident', t('mine.home'))),
   ];
 }
 

@@ -157,6 +157,7 @@ export default {
   'vouch.onlyKey': 'Alleen een kopie van de sleutel: alle dossiers',
   'vouch.day': 'Vroegste dag van de inbraak',
 
+  'mine.home': 'Naar mijn overzicht',
   'mine.title': 'Mijn verklaringen',
   'mine.lead': 'Bewaar een verklaring van de gemeente op uw telefoon en laat alleen zien wat u kiest.',
   'mine.comeToCounter': 'Kom binnen 14 dagen naar de balie, met uw identiteitsbewijs en deze code.',

@@ -5,6 +5,8 @@ import { drawAsk, drawMine } from './mine.js';
 import { drawShow } from './show.js';
 import { t } from './texts.js';
 
+export { bar } from '../kit/resident.js';
+
 export const narrow = true;
 
 /** @type {Record<string, Screen>} */

@@ -356,5 +356,5 @@ export default {
     'Credit, paper, letters or details were used or changed lately. Erasing is possible from {until:day}.',
   'reason.TooLateToCallOff': 'This erasure no longer waits. Reload the page.',
 
-  'call.issue': 'Grant {amount} in {scheme}, as right',
+  'call.issue': 'Grant {amount} in {scheme}.',
 };

@@ -363,5 +363,5 @@ export default {
     'Tegoed, papier, brieven of gegevens zijn pas gebruikt of gewijzigd. Wissen kan vanaf {until:day}.',
   'reason.TooLateToCallOff': 'Deze wisopdracht wacht niet meer. Laad de pagina opnieuw.',
 
-  'call.issue': 'Ken {amount} toe in {scheme}, als tegoed',
+  'call.issue': 'Ken {amount} toe in {scheme}.',
 };

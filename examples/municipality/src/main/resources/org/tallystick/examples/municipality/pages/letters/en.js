@@ -89,6 +89,7 @@ export default {
   'field.envelopes': 'Letter',
   'field.PrintRun.code': 'Key of the code',
   'field.UnverifiedMailing.rights': 'Right',
+  'field.PrintRun.isRequested': 'For the phone of a signed-in parent',
   'field.PrintRun.isAtDesk': 'Printed at the desk',
   'field.PrintRun.destination': 'Fingerprint of the address',
   'operation.FindDueLetters': 'Looked for the letters that are due',

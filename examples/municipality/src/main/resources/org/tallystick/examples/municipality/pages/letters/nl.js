@@ -93,6 +93,7 @@ export default {
   'field.envelopes': 'Brief',
   'field.PrintRun.code': 'Sleutel van de code',
   'field.UnverifiedMailing.rights': 'Tegoed',
+  'field.PrintRun.isRequested': 'Voor de telefoon van een ingelogde ouder',
   'field.PrintRun.isAtDesk': 'Afgedrukt aan de balie',
   'field.PrintRun.destination': 'Vingerafdruk van het adres',
   'operation.FindDueLetters': 'Zocht de te versturen brieven',

@@ -12,7 +12,7 @@ export default {
   'home.seeApplication': 'See my application',
   'home.shopsIntro': 'Where you can pay, and what it costs.',
   'home.allShops': 'See shops and offers',
-  'home.allMessages': 'All messages, and your e-mail address',
+  'home.allMessages': 'Messages and e-mail',
   'home.haveCode': 'I have a letter with a code',
   'apply.title': 'See what I can get',
   'shops.tab': 'Shops',

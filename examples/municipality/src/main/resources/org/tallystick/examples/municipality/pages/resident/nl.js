@@ -12,7 +12,7 @@ export default {
   'home.seeApplication': 'Bekijk mijn aanvraag',
   'home.shopsIntro': 'Waar u kunt betalen, en wat het kost.',
   'home.allShops': 'Bekijk winkels en aanbod',
-  'home.allMessages': 'Alle berichten, en uw e-mailadres',
+  'home.allMessages': 'Berichten en e-mail',
   'home.haveCode': 'Ik heb een brief met een code',
   'apply.title': 'Bekijk wat ik kan krijgen',
   'shops.tab': 'Winkels',

@@ -36,7 +36,11 @@ export function bar() {
  * @returns {HTMLElement}
  */
 export function residentSignInCard(back = location.hash) {
-  return card(null, el('p', t('card.hint')), el('button.primary', { onclick: () => leaveToSignIn(back) }, t('signIn')));
+  return card(
+    null,
+    el('p', t('card.hint')),
+    el('div.row', el('button.primary', { onclick: () => leaveToSignIn(back) }, t('signIn'))),
+  );
 }
 
 /** @returns {Promise<boolean>} whether this node has an identity broker, and nobody is signed in on this browser */
