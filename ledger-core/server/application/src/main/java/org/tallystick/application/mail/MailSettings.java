@@ -25,6 +25,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.tallystick.application.Notification;
 import org.tallystick.application.Notifications.Contact;
+import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
@@ -91,18 +92,19 @@ record MailSettings(MailTransport transport, InternetAddress sender, Map<String,
 
     private static SSLSocketFactory trust(Values values) {
         try (InputStream pem = Files.newInputStream(values.path(AUTHORITIES.key()))) {
-            KeyStore authorities = KeyStore.getInstance("PKCS12");
+            KeyStore authorities = KeyStore.getInstance("PKCS12", JdkProvider.SUN.get());
             authorities.load(null, null);
-            for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+            for (Certificate authority : CertificateFactory.getInstance("X.509", JdkProvider.SUN.get())
+                    .generateCertificates(pem)) {
                 authorities.setCertificateEntry("authority" + authorities.size(), authority);
             }
             if (authorities.size() == 0) {
                 throw values.wrong(AUTHORITIES.key(), "the file has no certificate");
             }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX", JdkProvider.JSSE.get());
             trust.init(authorities);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
+            SSLContext context = SSLContext.getInstance("TLS", JdkProvider.JSSE.get());
+            context.init(null, trust.getTrustManagers(), JdkProvider.random());
             return context.getSocketFactory();
         } catch (IOException | GeneralSecurityException e) {
             throw values.wrong(AUTHORITIES.key(), "expected a readable PEM file with certificates: " + e);
