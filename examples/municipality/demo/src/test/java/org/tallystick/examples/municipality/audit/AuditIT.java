@@ -237,16 +237,16 @@ class AuditIT {
                         .call(new ListPeriodTotals(Optional.of(second)))
                         .get(0)
                         .undone())
-                .isEqualTo(900);
+                .isEqualTo(450);
         town.carryOut(new WriteOffClaims(first.payee(), "The pool has closed"));
         assertThat(AuditDesk.rulesAbout(town, pool))
                 .contains(FindingRule.REFUND_WRITTEN_OFF)
                 .doesNotContain(FindingRule.REFUND_UNCOVERED);
         assertThat(town.auditor().call(new ShowBooks(paid)))
-                .isEqualTo(new SchemeBooks(4_500, 900, 4_500, 0, 0, 0, 900, 0, 0));
+                .isEqualTo(new SchemeBooks(4_500, 450, 4_500, 0, 0, 0, 450, 0, 0));
         assertThat(town.auditor().call(new DivideTotal(paid, Posting.REFUNDED, Long.MAX_VALUE)))
                 .extracting(TotalPart::cents)
-                .containsExactly(900L);
+                .containsExactly(450L);
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.tallystick.application.signin.StaffSignIn.StaffMember;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
+import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract.RemoveAccount;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
@@ -109,9 +110,11 @@ class KeyChangeIT {
     private void startWithMandate() throws IOException {
         town.start(DemoTown.TOWN);
         try (NodeSettings settings = DemoTownNode.settingsIn(home)) {
-            town.decide(new TownApplication()
-                    .mandate(settings.applicationValues().orElseThrow(), town.ledger())
-                    .toArray(Call<?>[]::new));
+            List<Call<?>> calls =
+                    new TownApplication().mandate(settings.applicationValues().orElseThrow(), town.ledger());
+            for (int from = 0; from < calls.size(); from += Proposal.MAX_CALLS) {
+                town.decide(calls.stream().skip(from).limit(Proposal.MAX_CALLS).toArray(Call<?>[]::new));
+            }
         }
         town.awaitServing(DemoTown.TOWN);
     }
