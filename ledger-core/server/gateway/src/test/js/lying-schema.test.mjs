@@ -20,6 +20,10 @@ class Node {
 
   scrollIntoView() {}
 
+  hasChildNodes() {
+    return this.children.length > 0;
+  }
+
   matches() {
     return true;
   }

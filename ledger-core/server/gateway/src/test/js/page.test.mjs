@@ -154,6 +154,9 @@ function useTextElements(context) {
     setAttribute() {}
     toggleAttribute() {}
     scrollIntoView() {}
+    hasChildNodes() {
+      return this.textContent !== '';
+    }
     /** @param {any[]} children */
     replaceChildren(...children) {
       Object.defineProperty(this, 'textContent', {
