@@ -96,7 +96,7 @@ class TownShopsIT extends TownBrowser {
                         "iban",
                         "TR61 0000 1000 0000 0000 0000 01")
                 .forEach((field, value) -> type(till, field, value));
-        String code = codesOn(till).get(0);
+        String code = till.locator(".code").first().textContent().replace(" ", "");
         tick(till, "noted");
         press(till, "Register|Aanmelden");
         look(till, "We cannot pay to this country.|Naar dit land kunnen wij niet betalen.", "shops-register");
