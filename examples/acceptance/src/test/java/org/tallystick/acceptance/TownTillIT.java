@@ -271,9 +271,9 @@ class TownTillIT extends TownBrowser {
                         "[name=pin]", "pin => pin.type + ' ' + getComputedStyle(pin).webkitTextSecurity"))
                 .as("Firefox offers to save any password")
                 .isEqualTo("text disc");
-        charge(till, "11");
-        look(till, "At most 10 visits", "till-pin");
-        charge(till, "1");
+        look(till, "For one person", "till-pin");
+        assertThat(till.locator("[name=amount]").count()).isZero();
+        press(till, "Charge");
         read(till, ": 1 visit");
         Till again = new Till(town, shopCode.key(""), Trade.SPORT);
         DemoWait.await("a payment that is held", () -> isHeld(again, card));
@@ -282,6 +282,40 @@ class TownTillIT extends TownBrowser {
         look(office, "Bad De Golf", "held");
         press(office, "Pay the shop");
         read(office, "The shop is paid");
+    }
+
+    @Test
+    void anOfficerAddsAnOfferToAPassAndTheTillSellsItOnceADay() throws IOException {
+        speak("en");
+        scheme = SchemeDesk.create(town, SchemeDesk.offer("Pas met aanbod", Offer.Form.PASS, Quantity.cents(9_000)));
+        shopCode = PrintedCode.random('S');
+        Shopkeepers.admit(
+                town,
+                Shopkeepers.register(town, shopCode.key(""), Shopkeepers.details("Bad De Duik", Trade.SPORT)),
+                scheme);
+        Quantity credit = Quantity.cents(4_000);
+        PinCard card = PaperDesk.card(town, Residents.household(town, scheme).right(scheme), credit, credit);
+        Page office = officer(0);
+
+        go(office, "office/scheme?name=" + scheme.name());
+        type(office, "title", "Vrij zwemmen");
+        type(office, "price", "4.50");
+        press(office, "Propose the offer");
+        read(office, "This waits for a colleague.");
+        approveLatest();
+        go(office, "office/scheme?name=" + scheme.name());
+        look(office, "Vrij zwemmen, Bad De Duik", "pass-offers");
+
+        till = open("till?code=" + shopCode.text());
+        scan(till, card.code().text());
+        type(till, "pin", card.pin());
+        look(till, "For one person", "till-offer");
+        press(till, "Charge");
+        read(till, ": €4.50");
+        scan(till, card.code().text());
+        type(till, "pin", card.pin());
+        press(till, "Charge");
+        read(till, "already used this offer");
     }
 
     private boolean isHeld(Till at, PinCard card) {
