@@ -51,7 +51,7 @@ record Overviews(Organisation organisation, Agreements agreements) {
                 years,
                 organisation.kit().query(new YearBudgetOf(viewer.party(), year)),
                 portfolio.figures(today, year),
-                chores(request.caller(), viewer, portfolio, orders),
+                waitingTasks(request.caller(), viewer, portfolio, orders),
                 viewer.keepsBooks() ? (int) (books.last() - books.handled()) : 0,
                 nextStep(viewer, portfolio, orders));
     }
@@ -62,8 +62,8 @@ record Overviews(Organisation organisation, Agreements agreements) {
         Portfolio portfolio = Portfolio.read(organisation, agreements, viewer.party());
         List<Content> orders = viewer.isBudgetHolder() ? PendingOfficeTasks.openOrders(organisation) : List.of();
         Map<ChoreKind, Integer> counts = new EnumMap<>(ChoreKind.class);
-        chores(key, viewer, portfolio, orders)
-                .forEach(chore -> counts.merge(chore.kind(), chore.count(), Integer::sum));
+        waitingTasks(key, viewer, portfolio, orders)
+                .forEach(task -> counts.merge(task.kind(), task.count(), Integer::sum));
         counts.remove(ChoreKind.APPROVE_ORDER);
         return counts.entrySet().stream()
                 .flatMap(kind ->
@@ -72,7 +72,7 @@ record Overviews(Organisation organisation, Agreements agreements) {
                 .toList();
     }
 
-    private List<WaitingChore> chores(AccountId key, Viewer viewer, Portfolio portfolio, List<Content> orders) {
+    private List<WaitingChore> waitingTasks(AccountId key, Viewer viewer, Portfolio portfolio, List<Content> orders) {
         return Stream.of(
                         new PendingWorkTasks(portfolio, organisation.today()).of(new WaitingWork(organisation).of(key)),
                         new PendingOfficeTasks(organisation, agreements, viewer, portfolio).all(orders),

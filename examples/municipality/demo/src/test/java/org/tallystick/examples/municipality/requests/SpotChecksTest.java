@@ -78,9 +78,9 @@ class SpotChecksTest {
     void theFamilySendsOneBillAndTwoOfficersPassTheClaim() throws IOException {
         ClaimView claim = claimUntilDrawn();
         SendBill bill = new SendBill(claim.id(), Blob.of(Caseworker.newPhoto()));
-        AccountId stranger = people.key(people.family("Bos", scheme), scheme);
+        AccountId otherParent = people.key(people.family("Bos", scheme), scheme);
 
-        HarnessTown.assertRejected("NotFound", () -> town.call(stranger, bill));
+        HarnessTown.assertRejected("NotFound", () -> town.call(otherParent, bill));
         town.call(key, bill);
         HarnessTown.assertRejected("Overtaken", () -> town.call(key, bill));
         Draft order = town.officer(new CloseSpotCheck(claim.id(), true, "The bill matches."));
