@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -135,7 +136,7 @@ class DevnetIT extends Terminal {
 
     private void resumesOnOtherPortsIfItsOwnAreBusy(int port) throws Exception {
         assertThat(typeIn("n et", "devnet", "status")).contains("resume it with tallystick devnet -d '");
-        try (ServerSocket busy = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket busy = occupy(port)) {
             launch("-d", "n et", "--nodes", "4", "--jar", "app.jar");
             awaitOutput("has the contracts of app.jar already");
             assertThat(output()).contains("Ready:", "node1 to node5").doesNotContain(":" + busy.getLocalPort());
@@ -196,6 +197,13 @@ class DevnetIT extends Terminal {
                         .noneMatch(child ->
                                 child.isAlive() && child.info().command().isPresent()));
         children.clear();
+    }
+
+    /** An exiting process loses its command before it closes its sockets, so the port can outlast {@link #end}. */
+    private static ServerSocket occupy(int port) {
+        return await().atMost(PATIENCE)
+                .ignoreException(BindException.class)
+                .until(() -> new ServerSocket(port, 1, InetAddress.getLoopbackAddress()), ServerSocket::isBound);
     }
 
     private String output() throws IOException {
