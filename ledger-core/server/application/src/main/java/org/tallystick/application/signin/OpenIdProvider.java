@@ -142,7 +142,7 @@ public final class OpenIdProvider implements IdentityProvider {
             return this;
         }
 
-        /** Like {@link #claims}, for a provider that states neither a name nor groups. The subject stands in for both. */
+        /** Like {@link #claims}, for a provider that states neither a name nor groups. The subject is used for both. */
         public Builder subjectOnly(String subject) {
             return claims(subject, subject, subject);
         }
