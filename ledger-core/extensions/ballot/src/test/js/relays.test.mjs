@@ -116,7 +116,7 @@ test('a typed code that the first relay has does not wait for a silent one', asy
 
 test('a forged letter and one dishonest relay cannot bring in another ledger or recovery', async (t) => {
   const { relays } = relaysOf(t, { recoveries: ['real'] }, { recoveries: ['real', 'rogue'], row: () => 'another key' });
-  await assert.rejects(relays.forLetter({ chainId: 'made up' }), { reason: 'WRONG_CHAIN' });
+  await assert.rejects(relays.forLetter({ chainId: 'unknown' }), { reason: 'WRONG_CHAIN' });
   const forLetter = await relays.forLetter({ recoveries: ['real', 'rogue'] });
   assert.equal((await forLetter.proveRow('elections', {})).value, null);
   await assert.rejects((await relays.forLetter({})).proveRow('terms', {}), { reason: 'RECOVERY_NOT_ACCEPTED' });

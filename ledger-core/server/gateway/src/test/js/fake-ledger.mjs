@@ -70,7 +70,7 @@ const CLOSED_NETWORK_WITHOUT_NODES = concat(u8(0), u32(0));
 const NO_CONTRACTS_OR_ACCOUNTS = concat(u32(0), u32(0));
 
 export const GENESIS = concat(
-  [u16(2), text('made up'), u64(0), text('bft')],
+  [u16(2), text('example'), u64(0), text('bft')],
   [FIRST_EPOCH.validatorSet, CLOSED_NETWORK_WITHOUT_NODES, PARAMETERS, NO_CONTRACTS_OR_ACCOUNTS, GOVERNANCE],
 );
 

@@ -85,7 +85,7 @@ test('the genesis of the test vectors is read', async () => {
 
 test("a ledger's name can neither steer a terminal nor turn the text of a page", async () => {
   const bytes = Buffer.from(GENESIS);
-  bytes.write('é\x1b\n\u202e', bytes.indexOf('made up'));
+  bytes.write('é\x1b\n\u202e', bytes.indexOf('example'));
   assert.equal((await readGenesis(bytes)).network, 'é\\u001b\\u000a\\u202e');
 });
 

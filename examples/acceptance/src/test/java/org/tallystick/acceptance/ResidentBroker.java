@@ -78,6 +78,6 @@ final class ResidentBroker implements AutoCloseable {
     @Override
     public void close() throws IOException {
         provider.close();
-        restartWith(Map.of(PREFIX + "provider", "made-up"));
+        restartWith(Map.of(PREFIX + "provider", "demo"));
     }
 }

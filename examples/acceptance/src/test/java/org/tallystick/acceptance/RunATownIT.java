@@ -170,8 +170,8 @@ class RunATownIT {
     /** A setting with the addresses and files of this machine. */
     private String adapted(String line, String organisation) {
         if (line.startsWith("application.sign-in.provider")) {
-            return "application.sign-in.provider=made-up\napplication.sign-in.made-up-in-public=true\n"
-                    + "application.sign-in.made-up-persons="
+            return "application.sign-in.provider=demo\napplication.sign-in.demo-in-public=true\n"
+                    + "application.sign-in.demo-persons="
                     + (organisation.equals(TOWN) ? "Ada=benefits-officer; Bo=benefits-officer" : "Cas=auditor");
         } else if (line.startsWith("database.url")) {
             return "database.url=jdbc:postgresql://127.0.0.1:"

@@ -102,7 +102,7 @@ class PollVerifierTest {
                 "\"min\":1 | \"min\":2 | MALFORMED | min above max",
                 "\"min\":1 | \"min\":-1 | MALFORMED | min",
                 "\"min\":1 | \"min\":1,\"min\":0 | MALFORMED | twice",
-                "MadeUp | Made\\nUp | MALFORMED | uuid"
+                "DemoVote | Demo\\nVote | MALFORMED | uuid"
             })
     void anElectionThatCannotBeCheckedIsNamed(String from, String to, PollFault fault, String words)
             throws IOException {
@@ -123,7 +123,7 @@ class PollVerifierTest {
 
     @Test
     void aBallotThatNamesAnotherElectionIsRejected() throws IOException {
-        record.setup().cast(record.json(record.ballot(0, 0)).replace("MadeUp", "Anther"));
+        record.setup().cast(record.json(record.ballot(0, 0)).replace("DemoVote", "NextVote"));
 
         assertRejected(PollFault.OTHER_ELECTION, "event 1");
     }

@@ -33,7 +33,7 @@ final class Delft {
     static final Instant ENDS = day(100);
     static final Hash CHAIN = Sha256.hash(Bytes.utf8("a chain"));
     static final String ADDRESS = "https://delft.example/papers";
-    static final String AUTHORITY = "Made-up authority";
+    static final String AUTHORITY = "Demo authority";
     static final P256Key PHONE = secret("phone");
     static final Challenge CHALLENGE = new Challenge("Verhuur De Sleutel", "n-0S6_WzA2Mj");
     static final Kind EXTRACT = new Kind(1, 1, extract("delft"));

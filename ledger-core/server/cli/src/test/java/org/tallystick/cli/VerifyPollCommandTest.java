@@ -91,7 +91,7 @@ class VerifyPollCommandTest {
         String forgery = "\u001b[2J\nVerdict: VALID";
         List<Question> questions = List.of(new Question(forgery, List.of(forgery), 0, 1, false));
         PollVerifier.Valid record = new PollVerifier.Valid(
-                "MadeUpPoll2345",
+                "DemoPost234567",
                 forgery,
                 questions,
                 Hash.ZERO,

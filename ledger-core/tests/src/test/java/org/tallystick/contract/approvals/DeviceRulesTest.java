@@ -81,7 +81,7 @@ class DeviceRulesTest {
     @Test
     void aRegistrarsOwnKeysOnlyRejectWhateverPersonsItCallsThem() throws ContractRevert {
         Hash order = town.prepare(town.anna, PAY);
-        List<AccountId> keys = List.of(login("first", "bram"), loginOn(laptop, "second", "made up"));
+        List<AccountId> keys = List.of(login("first", "bram"), loginOn(laptop, "second", "fake"));
 
         for (AccountId key : keys) {
             assertThat(reasonOf(() -> town.prepare(key, PAY))).isEqualTo(new NotConfirmed(key));

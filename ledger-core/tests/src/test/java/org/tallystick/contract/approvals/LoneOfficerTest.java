@@ -98,7 +98,7 @@ class LoneOfficerTest {
                 outsider,
                 town.relay,
                 town.signedIn("a login as the colleague", "bram", OFFICE.role(), Terms.UNLIMITED),
-                town.signedIn("a made-up login", "alias", OFFICE.role(), Terms.UNLIMITED));
+                town.signedIn("a fake login", "alias", OFFICE.role(), Terms.UNLIMITED));
         senders = List.of(town.relay, town.registrar, outsider);
         for (AccountId key : keys) {
             harness.decide(

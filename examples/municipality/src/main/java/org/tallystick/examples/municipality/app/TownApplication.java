@@ -221,7 +221,7 @@ public final class TownApplication extends Application {
         application.files(Pages.beside(Town.class.getResource("pages/app.js")));
         application.files(Branding.files(setup.values(), Map.of(kit.responsible(), settings.name())));
         VotePart.serveProtocol(application);
-        boolean isTrial = setup.values().text("sign-in.provider").equals("made-up");
+        boolean isTrial = setup.values().text("sign-in.provider").equals("demo");
         TrialLetterbox.install(application, isTrial);
         if (isOperator && !Set.of(TownSubject.AGREEMENTS, TownSubject.PAPERS).containsAll(subjects)) {
             application.warnings(kit.printService()::setupWarnings);

@@ -46,7 +46,7 @@ class AnchorServiceTest {
 
         @Override
         public String kind() {
-            return "made-up";
+            return "demo";
         }
 
         @Override

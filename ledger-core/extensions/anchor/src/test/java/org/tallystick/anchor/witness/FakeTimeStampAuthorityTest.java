@@ -23,14 +23,13 @@ class FakeTimeStampAuthorityTest {
     private static final Duration LIFE = Duration.ofDays(730);
 
     private volatile Instant now = Instant.parse("2031-03-04T05:06:07Z");
-    private final FakeTimeStampAuthority authority =
-            new FakeTimeStampAuthority("Made-up time", "seed", () -> now, LIFE);
+    private final FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Demo time", "seed", () -> now, LIFE);
 
     @Test
     void theSameSeedGivesTheSameRootAtAnyTime() {
-        assertThat(new FakeTimeStampAuthority("Made-up time", "seed", () -> Instant.EPOCH, LIFE).rootPem())
+        assertThat(new FakeTimeStampAuthority("Demo time", "seed", () -> Instant.EPOCH, LIFE).rootPem())
                 .isEqualTo(authority.rootPem());
-        assertThat(new FakeTimeStampAuthority("Made-up time", "other", () -> now, LIFE).rootPem())
+        assertThat(new FakeTimeStampAuthority("Demo time", "other", () -> now, LIFE).rootPem())
                 .isNotEqualTo(authority.rootPem());
     }
 
@@ -41,7 +40,7 @@ class FakeTimeStampAuthorityTest {
 
         Confirmed stamp = (Confirmed) authority.trust().check(WitnessTrust.RFC_3161, authority.stamp(DIGEST), DIGEST);
 
-        assertThat(stamp.describe()).isEqualTo("existed no later than " + time + ", witnessed by Made-up time");
+        assertThat(stamp.describe()).isEqualTo("existed no later than " + time + ", witnessed by Demo time");
         assertThat(stamp.validUntil().orElseThrow()).isBetween(time.plus(LIFE.dividedBy(2)), time.plus(LIFE));
     }
 

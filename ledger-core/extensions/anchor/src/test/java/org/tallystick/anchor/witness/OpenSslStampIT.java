@@ -103,8 +103,7 @@ class OpenSslStampIT {
     @Test
     void opensslAcceptsTheFakeAuthorityAsOfTheStampsTime() throws IOException {
         Instant time = Instant.parse("2061-05-06T07:08:09Z");
-        FakeTimeStampAuthority authority =
-                new FakeTimeStampAuthority("Made-up", "seed", () -> time, Duration.ofDays(730));
+        FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Demo", "seed", () -> time, Duration.ofDays(730));
         Files.writeString(directory.resolve("root.pem"), authority.rootPem());
         Bytes stamp = authority.stamp(DIGEST);
 

@@ -184,7 +184,7 @@ class CareRulesTest extends WorkFixture {
         CareKey word = new CareKey("gouda", hash("word"));
         Function<AccountId, FileWord> by =
                 key -> new FileWord(harness.sign(key, new MidwifeWord(word, nextNumber(), soon(), Optional.empty())));
-        AccountId fakePerson = supplier.enrol(harness.account("made up"), CareRecords.MIDWIFE, hash("made up"));
+        AccountId fakePerson = supplier.enrol(harness.account("fake"), CareRecords.MIDWIFE, hash("fake"));
         assertReverts(new NotInFunction(supplier.party), () -> supplier.send(by.apply(supplier.manager)));
         assertReverts(new UnconfirmedDevice(), () -> supplier.send(by.apply(fakePerson)));
         assertThat(harness.query(new MidwifeOf(word))).isEmpty();

@@ -127,8 +127,8 @@ class SignatoriesTest extends WorkFixture {
     @Test
     void aRegistrarCannotMakeUpAPersonWhoSigns() throws ContractRevert {
         Hash work = prepared(hours("Anna"));
-        supplier.enrol(thirdParty, Agreement.MANAGER, hash("made up"));
-        client.enrol(thirdParty, Agreement.MANAGER, hash("made up too"));
+        supplier.enrol(thirdParty, Agreement.MANAGER, hash("fake"));
+        client.enrol(thirdParty, Agreement.MANAGER, hash("fake too"));
 
         assertReverts(new UnconfirmedDevice(), () -> supplier.send(preparing(thirdParty, hours("Bram"))));
         assertReverts(new UnconfirmedDevice(), () -> approveBy(thirdParty, work));

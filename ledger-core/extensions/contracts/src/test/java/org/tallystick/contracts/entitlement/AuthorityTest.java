@@ -67,7 +67,7 @@ class AuthorityTest extends EntitlementFixture {
                 new Admit(SCHEME, thirdParty, List.of()),
                 new Dismiss(SCHEME, shop),
                 new Reinstate(DELFT, shop),
-                new Issue(SCHEME, harness.account("made up"), cents(100), List.of(thirdParty)),
+                new Issue(SCHEME, harness.account("fake"), cents(100), List.of(thirdParty)),
                 new Correct(child, cents(20_000), Ground.MISTAKE),
                 new UnblockRight(child),
                 new IssueLetter(child, Parent.SECOND, thirdParty),
@@ -125,7 +125,7 @@ class AuthorityTest extends EntitlementFixture {
         harness.order(JUNIORS, new Correct(second, cents(20_000), Ground.MISTAKE));
         for (Call<?> more : List.<Call<?>>of(
                 new IssueLetter(second, Parent.SECOND, thirdParty),
-                new Issue(next, harness.account("made up"), cents(2), List.of()),
+                new Issue(next, harness.account("fake"), cents(2), List.of()),
                 new Correct(second, cents(20_001), Ground.MISTAKE),
                 new IssueCoupon(possession(thirdParty, second, Medium.COUPON), cents(2)),
                 new IssueCard(possession(thirdParty, second, Medium.CARD), cents(2), cents(2), pinKey),

@@ -57,7 +57,7 @@ public final class DemoIdentityProvider implements IdentityProvider {
 
     @Override
     public URI begin(Attempt attempt, boolean forceLogin) {
-        StringBuilder address = new StringBuilder(attempt.redirectUri() + "?made-up#state=" + attempt.state());
+        StringBuilder address = new StringBuilder(attempt.redirectUri() + "?demo#state=" + attempt.state());
         groupsByName.forEach((name, groups) -> address.append("&person=")
                 .append(URLEncoder.encode(name, StandardCharsets.UTF_8))
                 .append("&groups=")
@@ -74,6 +74,6 @@ public final class DemoIdentityProvider implements IdentityProvider {
         String name = callback.code()
                 .filter(groupsByName::containsKey)
                 .orElseThrow(SignInFailure.PROVIDER_REFUSED::exception);
-        return new Authenticated("made-up " + name, name, groupsByName.get(name), Optional.empty());
+        return new Authenticated("demo " + name, name, groupsByName.get(name), Optional.empty());
     }
 }

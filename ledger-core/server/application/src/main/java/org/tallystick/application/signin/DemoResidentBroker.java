@@ -40,7 +40,7 @@ public final class DemoResidentBroker implements IdentityProvider {
 
     @Override
     public URI begin(Attempt attempt, boolean forceLogin) {
-        StringBuilder address = new StringBuilder(attempt.redirectUri() + "?made-up#state=" + attempt.state());
+        StringBuilder address = new StringBuilder(attempt.redirectUri() + "?demo#state=" + attempt.state());
         namesByBsn.forEach((bsn, name) -> address.append("&person=")
                 .append(URLEncoder.encode(name, StandardCharsets.UTF_8))
                 .append("&bsn=")

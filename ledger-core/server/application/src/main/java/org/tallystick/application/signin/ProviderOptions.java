@@ -19,11 +19,11 @@ record ProviderOptions(
         Option levels,
         Option maxAge) {
     /** The value of {@link #provider} for demo users. */
-    static final String DEMO_PROVIDER = "made-up";
+    static final String DEMO_PROVIDER = "demo";
 
     static ProviderOptions withPrefix(String prefix, String defaultScopes, String defaultMaxAge) {
         return new ProviderOptions(
-                new Option(prefix + "provider", "", "the OpenID Connect issuer, or made-up for demo users"),
+                new Option(prefix + "provider", "", "the OpenID Connect issuer, or demo for fictitious users"),
                 new Option(prefix + "client-id", "", "the application's client id at the provider"),
                 new Option(prefix + "client-key", "", "a PEM file with the client's RSA key"),
                 new Option(prefix + "client-secret-file", "", "a file with the client's secret"),

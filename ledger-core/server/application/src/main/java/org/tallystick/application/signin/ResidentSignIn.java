@@ -28,7 +28,7 @@ public final class ResidentSignIn {
             new Option(PREFIX + "idle-minutes", "15", "the time without use after which a session ends");
     private static final Option LIFETIME = new Option(PREFIX + "minutes", "120", "the maximum length of a session");
     private static final Option PERSONS =
-            new Option(PREFIX + "made-up-persons", "", "the demo residents, as NAME=BSN; NAME=BSN");
+            new Option(PREFIX + "demo-persons", "", "the demo residents, as NAME=BSN; NAME=BSN");
 
     /** The settings that {@link #install} reads. The application also needs {@link StaffSignIn#OPTIONS}. */
     public static final List<Option> OPTIONS = Stream.concat(
@@ -54,12 +54,12 @@ public final class ResidentSignIn {
     /**
      * Whether residents can sign in at this node, and whether the caller has.
      *
-     * @param madeUp whether the broker is a {@link DemoResidentBroker}
+     * @param demo whether the broker is a {@link DemoResidentBroker}
      * @param endsAt the latest end of the caller's session, by the node's clock; empty without a session
      * @param maxIdleSeconds a session also ends after this time without a request
      */
     public record ResidentSessionState(
-            boolean isOffered, boolean madeUp, Instant now, Optional<Instant> endsAt, long maxIdleSeconds) {}
+            boolean isOffered, boolean demo, Instant now, Optional<Instant> endsAt, long maxIdleSeconds) {}
 
     /** Ends the caller's session, if it has one. */
     public record ResidentSignOut() implements Operation.Write<Void> {}
@@ -96,7 +96,7 @@ public final class ResidentSignIn {
             return Optional.empty();
         } else if (BROKER.isDemo(values)) {
             if (!SignInOptions.PROVIDER.isDemo(values)) {
-                throw values.wrong(key, "made-up lets anyone act as any resident, so it needs made-up staff too");
+                throw values.wrong(key, "demo lets anyone act as any resident, so it needs demo staff too");
             }
             return Optional.of(values.read(PERSONS.key(), DemoResidentBroker::new));
         } else if (issuerOf(values, BROKER).equalsIgnoreCase(issuerOf(values, SignInOptions.PROVIDER))) {

@@ -20,9 +20,9 @@ final class SignInOptions {
     private static final Option SUPERVISOR =
             option("supervisor", "", "the role that may lock users out; all roles if empty");
     private static final Option LIFETIME = option("minutes", "540", "the session lifetime");
-    private static final Option PERSONS = option("made-up-persons", "", "the demo users, as NAME=ROLE; NAME=ROLE");
+    private static final Option PERSONS = option("demo-persons", "", "the demo users, as NAME=ROLE; NAME=ROLE");
     private static final Option IN_PUBLIC =
-            option("made-up-in-public", "false", "whether demo users may sign in from other machines");
+            option("demo-in-public", "false", "whether demo users may sign in from other machines");
 
     /** All settings. */
     static final List<Option> ALL = Stream.concat(

@@ -88,7 +88,7 @@ public final class StaffSignIn {
      * @param signOut the URL that ends the session at the provider; it may contain a token, so do not log it
      */
     public record SignedIn(
-            Staff staff, List<String> roles, Instant now, Instant until, boolean madeUp, Optional<String> signOut) {
+            Staff staff, List<String> roles, Instant now, Instant until, boolean demo, Optional<String> signOut) {
         /** Omits the name and the token. */
         @Override
         public String toString() {
@@ -261,7 +261,7 @@ public final class StaffSignIn {
         if (provider instanceof DemoIdentityProvider demo && !isLocal && !demo.isAllowedInPublic()) {
             throw new IllegalStateException(
                     "the demo provider lets every visitor act as staff, and other machines can reach this"
-                            + " gateway; use a real provider, or set application.sign-in.made-up-in-public=true");
+                            + " gateway; use a real provider, or set application.sign-in.demo-in-public=true");
         }
     }
 }

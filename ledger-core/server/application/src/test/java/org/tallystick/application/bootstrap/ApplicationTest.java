@@ -130,11 +130,11 @@ class ApplicationTest {
 
     @Test
     void onlyTheDemoProviderHasItsDevicesInTheMandate() {
-        options.put("sign-in.made-up-persons", "Anna=officer; Bram=officer; Bram=manager");
+        options.put("sign-in.demo-persons", "Anna=officer; Bram=officer; Bram=manager");
         options.put("sign-in.provider", "https://login.example");
         assertThat(all(mandateOn(genesis("town")), AppointDevice.class)).isEmpty();
 
-        options.put("sign-in.provider", "made-up");
+        options.put("sign-in.provider", "demo");
         assertThat(all(mandateOn(genesis("town")), AppointDevice.class))
                 .hasSize(2)
                 .doesNotHaveDuplicates();

@@ -35,7 +35,7 @@ import org.tallystick.gateway.AccessToken;
 class SignInFloodTest {
     private static final int KEYS = 24;
     private static final int SLOTS_PER_ADDRESS = 8;
-    private static final String FORGED_CODE = "made up";
+    private static final String FORGED_CODE = "fake";
     private static final String OFFICE_ADDRESS = "127.7.0.1";
 
     private final DemoIdentityProvider persons = new DemoIdentityProvider().with("Anna", "welfare");

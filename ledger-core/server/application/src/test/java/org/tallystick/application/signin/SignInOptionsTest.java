@@ -107,27 +107,27 @@ class SignInOptionsTest {
 
     @Test
     void demoResidentsNeedDemoStaff() {
-        given.put("resident-sign-in.provider", "made-up");
-        assertThatThrownBy(() -> ResidentSignIn.brokerOf(values)).hasMessageContaining("needs made-up staff");
+        given.put("resident-sign-in.provider", "demo");
+        assertThatThrownBy(() -> ResidentSignIn.brokerOf(values)).hasMessageContaining("needs demo staff");
 
-        given.put("sign-in.provider", "made-up");
-        given.put("resident-sign-in.made-up-persons", "Sanne=999990019");
+        given.put("sign-in.provider", "demo");
+        given.put("resident-sign-in.demo-persons", "Sanne=999990019");
         assertThat(ResidentSignIn.brokerOf(values)).containsInstanceOf(DemoResidentBroker.class);
 
-        given.put("resident-sign-in.made-up-persons", "Sanne=999990018");
+        given.put("resident-sign-in.demo-persons", "Sanne=999990018");
         assertThatThrownBy(() -> ResidentSignIn.brokerOf(values)).hasMessageContaining("valid numbers");
     }
 
     @Test
     void demoUsersNeedOnlyTheirRoles() {
-        given.put("sign-in.provider", "made-up");
-        assertThatThrownBy(options::signIn).hasMessageStartingWith("sign-in.made-up-persons: ");
+        given.put("sign-in.provider", "demo");
+        assertThatThrownBy(options::signIn).hasMessageStartingWith("sign-in.demo-persons: ");
 
-        given.put("sign-in.made-up-persons", "Anna=officer; Anna=manager");
+        given.put("sign-in.demo-persons", "Anna=officer; Anna=manager");
         assertThat(options.signIn()).isNotNull();
 
-        given.put("sign-in.made-up-in-public", "yes");
-        assertThatThrownBy(options::signIn).hasMessageStartingWith("sign-in.made-up-in-public: ");
+        given.put("sign-in.demo-in-public", "yes");
+        assertThatThrownBy(options::signIn).hasMessageStartingWith("sign-in.demo-in-public: ");
     }
 
     @ParameterizedTest

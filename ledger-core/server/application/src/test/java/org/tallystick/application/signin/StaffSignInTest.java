@@ -461,7 +461,7 @@ class StaffSignInTest {
         try (KitFixture inPublic = new KitFixture(directory, () -> new Defined(unsafe), "Assen")) {
             assertThatIllegalStateException()
                     .isThrownBy(() -> inPublic.start(0))
-                    .withMessageContaining("made-up");
+                    .withMessageContaining("demo");
         }
     }
 

@@ -64,7 +64,7 @@ public final class CertificateDesk {
     /** The name of the kind that {@link #open} defines. Its fields are {@code name}, {@code born}, {@code address} and {@code adult}. */
     public static final String EXTRACT = "extract";
 
-    private static final String AUTHORITY_NAME = "Made-up authority for wallets";
+    private static final String AUTHORITY_NAME = "Demo authority for wallets";
     private static final int YEAR_IN_DAYS = 366;
     private static final int OK = 200;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

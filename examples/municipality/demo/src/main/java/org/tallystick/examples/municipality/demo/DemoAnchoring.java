@@ -20,7 +20,7 @@ import org.tallystick.model.Hash;
 /** Configures the demo town's node to anchor the ledger with a fake time-stamp authority. Thread-safe. */
 public final class DemoAnchoring {
     /** The name of the authority, and of its witness. */
-    public static final String AUTHORITY = "Made-up time-stamp authority";
+    public static final String AUTHORITY = "Demo time-stamp authority";
 
     /** The authority's root certificate file, in the town's directory. */
     public static final String ROOT_FILE = "authority.pem";

@@ -53,7 +53,7 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
     /** The folder beside the nodes' directories to which they deliver e-mail. */
     static final String MAIL_FOLDER = "mail";
 
-    private static final String PASSPHRASE = "made-up town";
+    private static final String PASSPHRASE = "demo town";
 
     /** Creates the network, or resumes the one in the directory. */
     static DemoBootstrap in(Path directory, DemoTopology topology, Instant now) {
@@ -168,14 +168,14 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
                 "application.second-holder",
                 member.secondCustodian(),
                 "application.resident-sign-in.provider",
-                "made-up",
-                "application.resident-sign-in.made-up-persons",
+                "demo",
+                "application.resident-sign-in.demo-persons",
                 Stream.of(DemoResident.values())
                         .map(resident -> resident.fullName() + "=" + resident.bsn())
                         .collect(Collectors.joining("; ")),
                 "application.sign-in.provider",
-                "made-up",
-                "application.sign-in.made-up-persons",
+                "demo",
+                "application.sign-in.demo-persons",
                 member.staff().stream()
                         .map(person -> person.name() + "=" + person.role())
                         .collect(Collectors.joining("; ")));

@@ -71,7 +71,7 @@ class WitnessTaskTest {
     }
 
     private WitnessTask task() {
-        return task(scripted("made-up"));
+        return task(scripted("demo"));
     }
 
     private String warnings(WitnessTask task) {
@@ -228,7 +228,7 @@ class WitnessTaskTest {
     void anUnavailableWitnessBlocksNoOtherAndThenStampsTheLastAnchor() throws Exception {
         long first = ledger.last().size();
         WitnessTask away = task();
-        WitnessTask other = task(new Scripted("made-up", "other", (digest, state) -> fixedAt(ledger.now())));
+        WitnessTask other = task(new Scripted("demo", "other", (digest, state) -> fixedAt(ledger.now())));
         script = (digest, state) -> new Progress.Failed("away");
         for (int hour = 0; hour < 4; hour++) {
             settle(away, other, schedule);
@@ -255,8 +255,7 @@ class WitnessTaskTest {
     void aStampOfAnotherHistoryIsKeptAsEvidenceAndStopsNothing() throws Exception {
         Anchors.Anchor present = ledger.last();
         Anchors.Anchor lost = new Anchors.Anchor(present.size(), Hash.ZERO, present.at(), present.by(), SIGNED, 0);
-        StampAttempt attempt =
-                StampAttempt.ofAnchor("made-up", lost).withResult((Progress.Stamped) fixedAt(present.at()));
+        StampAttempt attempt = StampAttempt.ofAnchor("demo", lost).withResult((Progress.Stamped) fixedAt(present.at()));
         new AttemptFile(directory, "chain").write(attempt);
 
         assertQuarantines(task());

@@ -23,7 +23,7 @@ import org.tallystick.model.Bytes;
 
 /** Builds the record of a poll with two of three trustees, event by event. Each step can be given false data. */
 public final class SyntheticPollRecord {
-    public static final String UUID = "MadeUpVote2345";
+    public static final String UUID = "DemoVote234567";
     public static final List<Question> QUESTIONS = List.of(new Question("A bridge?", List.of("Yes", "No"), 1, 1, true));
 
     public final KeyCeremony ceremony = new KeyCeremony(Group.unmetered(), 3, 2);

@@ -21,7 +21,7 @@ public record DemoDevice(PrivateKey key) {
     /** Derives the device. With a different sign-in key, the same name is a different user with a different device. */
     public static DemoDevice of(AccountId signInKey, String name) {
         return new DemoDevice(PrivateKey.fromSeed(
-                Sha256.hash(Bytes.utf8("made-up device " + signInKey.hash().toHex() + " " + name))
+                Sha256.hash(Bytes.utf8("demo device " + signInKey.hash().toHex() + " " + name))
                         .toArray()));
     }
 

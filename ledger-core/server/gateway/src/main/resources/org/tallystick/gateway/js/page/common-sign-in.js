@@ -11,7 +11,7 @@ import { GATEWAY, hasStorage } from './session.js';
  * @property {string[]} roles
  * @property {string} until when the roles end, by the ledger's clock
  * @property {number} endsAt the same by this browser's clock, in Unix milliseconds
- * @property {boolean} madeUp whether the person is one of a demonstration
+ * @property {boolean} demo whether the person is one of a demonstration
  * @property {string} page the address of the application's page that renews a sign-in and signs out
  * @property {string} [signOut] the address that ends the session at the provider
  */

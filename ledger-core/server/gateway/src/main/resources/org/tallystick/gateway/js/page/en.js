@@ -47,7 +47,7 @@ export const EN = {
   'frame.useNewLedger': 'Use the new ledger',
 
   'signIn.until': 'signed in until {time}',
-  'signIn.madeUp': 'Demonstration: a made-up person',
+  'signIn.demo': 'Demonstration: a fictitious person',
   'signIn.signOut': 'Sign out',
   'signIn.ending': 'Your sign-in ends at {time}. What you have typed stays when you renew it.',
   'signIn.ended': 'Your sign-in has ended. What you have typed stays when you renew it.',

@@ -48,7 +48,7 @@ export const NL = {
   'frame.useNewLedger': 'Gebruik het nieuwe grootboek',
 
   'signIn.until': 'aangemeld tot {time}',
-  'signIn.madeUp': 'Demonstratie: een verzonnen persoon',
+  'signIn.demo': 'Demonstratie: een verzonnen persoon',
   'signIn.signOut': 'Afmelden',
   'signIn.ending': 'Uw aanmelding eindigt om {time}. Wat u hebt ingevuld, blijft staan als u verlengt.',
   'signIn.ended': 'Uw aanmelding is verlopen. Wat u hebt ingevuld, blijft staan als u verlengt.',

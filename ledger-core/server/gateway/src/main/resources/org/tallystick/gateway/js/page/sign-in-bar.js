@@ -52,7 +52,7 @@ function personRow(signIn, otherPage) {
   return el(
     'div.row.sign-in',
     el('span', person),
-    signIn.madeUp && badge('warn', t('signIn.madeUp')),
+    signIn.demo && badge('warn', t('signIn.demo')),
     otherPage,
     el('button', { onclick: () => leaveToSignOut(signIn) }, t('signIn.signOut')),
   );

@@ -76,7 +76,7 @@ record Bearers(CertificateScene scene, Landlord landlord) {
         String forged = Base64.getUrlEncoder()
                 .withoutPadding()
                 .encodeToString(Bytes.utf8(claim).toArray());
-        landlord.expect("disclosure made up", Status.FORGED, token + forged + "~", now);
+        landlord.expect("disclosure forged", Status.FORGED, token + forged + "~", now);
         landlord.expect("disclosure given twice", Status.FORGED, text + first, now);
     }
 

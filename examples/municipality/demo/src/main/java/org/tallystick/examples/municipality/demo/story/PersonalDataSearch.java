@@ -125,7 +125,7 @@ final class PersonalDataSearch {
     /** Skips the lists of demo staff and residents, which replace the identity providers. */
     private long countInSettings(Path file) throws IOException {
         return Files.readAllLines(file).stream()
-                .filter(line -> !line.matches("application\\.(resident-)?sign-in\\.made-up-persons=.*"))
+                .filter(line -> !line.matches("application\\.(resident-)?sign-in\\.demo-persons=.*"))
                 .mapToLong(texts::count)
                 .sum();
     }

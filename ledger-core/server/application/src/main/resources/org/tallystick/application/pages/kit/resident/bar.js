@@ -67,7 +67,7 @@ export function sessionBar() {
     addEventListener('pageshow', (event) => event.persisted && location.reload()); // the back button
     setInterval(() => place.isConnected && check(place).catch(() => undefined), CHECK_INTERVAL);
   }
-  const madeUp = lastSession()?.madeUp && badge('warn', t('bar.madeUp'));
+  const demo = lastSession()?.demo && badge('warn', t('bar.demo'));
   const signOut = el('button', { onclick: leave }, t('signOut'));
-  return el('div', el('div.row.sign-in', el('span', t('bar.signedIn')), madeUp, signOut), notice);
+  return el('div', el('div.row.sign-in', el('span', t('bar.signedIn')), demo, signOut), notice);
 }

@@ -63,7 +63,7 @@ async function finish(response) {
  */
 async function switchDemoResident(link) {
   updateJourney({ back: link.get('back') ?? '' });
-  if ((await currentSession()).madeUp) {
+  if ((await currentSession()).demo) {
     await finish({ state: (await beginResidentSignIn()).state, callback: { code: link.get('as') } });
   } else {
     location.replace(backAddress());
@@ -76,14 +76,14 @@ function demoResidentPicker(request) {
   const respond = (callback) => finish({ state: request.get('state') ?? '', callback }).catch(showProblem);
   const numbers = request.getAll('bsn');
   const persons = request.getAll('person').map((name, index) => {
-    const choice = { onclick: () => respond({ code: numbers[index] }), 'aria-label': common('madeUp.as', { name }) };
+    const choice = { onclick: () => respond({ code: numbers[index] }), 'aria-label': common('demo.as', { name }) };
     return spread([el('strong', name), el('small', numbers[index])], el('button.primary', choice, t('signIn')));
   });
-  const other = { label: t('madeUp.useNumber'), run: (/** @type {any} */ { bsn }) => respond({ code: bsn.trim() }) };
+  const other = { label: t('demo.useNumber'), run: (/** @type {any} */ { bsn }) => respond({ code: bsn.trim() }) };
   return [
-    note('warn', common('madeUp.warning')),
-    persons.length > 0 && card(common('madeUp.choose'), lines(persons)),
-    card(t('madeUp.other'), form([inputField(t('madeUp.number'), 'bsn')], other)),
+    note('warn', common('demo.warning')),
+    persons.length > 0 && card(common('demo.choose'), lines(persons)),
+    card(t('demo.other'), form([inputField(t('demo.number'), 'bsn')], other)),
     el('button', { onclick: () => respond({ error: 'access_denied' }) }, common('cancel')),
   ];
 }
@@ -91,8 +91,8 @@ function demoResidentPicker(request) {
 async function start() {
   const address = new URL(location.href);
   const fragment = new URLSearchParams(address.hash.slice(1));
-  if (address.searchParams.has('made-up')) {
-    show(common('madeUp.title'), demoResidentPicker(fragment));
+  if (address.searchParams.has('demo')) {
+    show(common('demo.title'), demoResidentPicker(fragment));
     return;
   }
   history.replaceState(null, '', RESIDENT_SIGN_IN_PAGE); // the code must not stay in the history

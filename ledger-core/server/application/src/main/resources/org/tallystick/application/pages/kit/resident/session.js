@@ -13,7 +13,7 @@ import { SECOND } from '../time.js';
  * @typedef {object} ResidentSession
  * @property {Client} client
  * @property {boolean} isOffered whether this node has an identity broker
- * @property {boolean} madeUp whether that is the demo broker
+ * @property {boolean} demo whether that is the demo broker
  * @property {number} maxIdle in milliseconds
  * @property {number} checkedAt when the server last restarted the idle time, by the browser's clock
  * @property {number} [endsAt] by the browser's clock; undefined while signed out
@@ -39,9 +39,9 @@ export async function currentSession() {
   await learnChainId();
   const key = (await keptKey(KEY_NAME)) ?? (await Key.generate());
   const client = last?.client.account === key.account ? last.client : await clientFor(key);
-  const { isOffered, madeUp, now, endsAt, maxIdleSeconds } = await read('ShowResidentSession', {}, client);
+  const { isOffered, demo, now, endsAt, maxIdleSeconds } = await read('ShowResidentSession', {}, client);
   const checkedAt = Date.now();
-  last = { client, isOffered, madeUp, checkedAt, maxIdle: Number(maxIdleSeconds) * SECOND };
+  last = { client, isOffered, demo, checkedAt, maxIdle: Number(maxIdleSeconds) * SECOND };
   if (endsAt) {
     last.endsAt = checkedAt + Date.parse(endsAt) - Date.parse(now);
   }

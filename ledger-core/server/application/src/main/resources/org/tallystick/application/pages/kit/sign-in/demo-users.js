@@ -15,7 +15,7 @@ import { t } from './texts.js';
 export async function listDemoUsers() {
   const { address } = await read('BeginSignIn', { anew: false }, await clientFor(await Key.generate()));
   const provider = new URL(address);
-  const request = new URLSearchParams(provider.searchParams.has('made-up') ? provider.hash.slice(1) : '');
+  const request = new URLSearchParams(provider.searchParams.has('demo') ? provider.hash.slice(1) : '');
   const groups = request.getAll('groups');
   return request.getAll('person').map((name, index) => ({ name, groups: groups[index].split(', ') }));
 }
@@ -42,12 +42,12 @@ export function demoUserPicker(request) {
     location.replace(`${SIGN_IN_PAGE}?${new URLSearchParams({ ...response, state })}`);
   const groups = request.getAll('groups');
   const persons = request.getAll('person').map((name, index) => {
-    const choice = { onclick: respondWith({ code: name }), 'aria-label': t('madeUp.as', { name }) };
+    const choice = { onclick: respondWith({ code: name }), 'aria-label': t('demo.as', { name }) };
     return spread([el('strong', name), el('small', groups[index])], el('button.primary', choice, t('signIn')));
   });
   return [
-    note('warn', t('madeUp.warning')),
-    card(t('madeUp.choose'), lines(persons)),
+    note('warn', t('demo.warning')),
+    card(t('demo.choose'), lines(persons)),
     el('button', { onclick: respondWith({ error: 'access_denied' }) }, t('cancel')),
   ];
 }

@@ -45,7 +45,7 @@ export function deviceSummary({ devices }) {
 export async function ownDeviceCard(members) {
   const person = sharedSignIn()?.person ?? '';
   const devices = members.find(({ staff }) => staff.person === person)?.devices ?? [];
-  const account = sharedSignIn()?.madeUp ? devices[0]?.device : await ownDevice(person);
+  const account = sharedSignIn()?.demo ? devices[0]?.device : await ownDevice(person);
   const own = devices.find(({ device }) => device === account);
   if (!own || isConfirmed(own)) {
     return undefined;

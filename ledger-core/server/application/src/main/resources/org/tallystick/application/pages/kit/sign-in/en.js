@@ -18,10 +18,10 @@ export default {
     'This browser has deleted its key. The server did not answer, so the role of that key runs until its end.',
   signOutAtProvider: 'Also sign out at your organisation',
 
-  'madeUp.title': 'Made-up sign-in',
-  'madeUp.warning': 'This is a demonstration. These persons do not exist, and nobody checks who you are.',
-  'madeUp.choose': 'Who do you want to be?',
-  'madeUp.as': 'Sign in as {name}',
+  'demo.title': 'Demo sign-in',
+  'demo.warning': 'This is a demonstration. These persons do not exist, and nobody checks who you are.',
+  'demo.choose': 'Who do you want to be?',
+  'demo.as': 'Sign in as {name}',
 
   'staff.title': 'Staff',
   'staff.name': 'Name',

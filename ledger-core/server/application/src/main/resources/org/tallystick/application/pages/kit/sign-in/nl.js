@@ -18,10 +18,10 @@ export default {
     'Deze browser heeft zijn sleutel gewist. De server antwoordde niet, dus de rol van die sleutel loopt nog af.',
   signOutAtProvider: 'Ook afmelden bij uw organisatie',
 
-  'madeUp.title': 'Verzonnen aanmelding',
-  'madeUp.warning': 'Dit is een demonstratie. Deze personen bestaan niet, en niemand controleert wie u bent.',
-  'madeUp.choose': 'Wie wilt u zijn?',
-  'madeUp.as': 'Aanmelden als {name}',
+  'demo.title': 'Demo-aanmelding',
+  'demo.warning': 'Dit is een demonstratie. Deze personen bestaan niet, en niemand controleert wie u bent.',
+  'demo.choose': 'Wie wilt u zijn?',
+  'demo.as': 'Aanmelden als {name}',
 
   'staff.title': 'Medewerkers',
   'staff.name': 'Naam',

@@ -108,8 +108,8 @@ function showSignedOut() {
 
 async function start() {
   const address = new URL(location.href);
-  if (address.searchParams.has('made-up')) {
-    show(t('madeUp.title'), demoUserPicker(new URLSearchParams(address.hash.slice(1))));
+  if (address.searchParams.has('demo')) {
+    show(t('demo.title'), demoUserPicker(new URLSearchParams(address.hash.slice(1))));
     return;
   }
   history.replaceState(null, '', SIGN_IN_PAGE); // the code must not stay in the history

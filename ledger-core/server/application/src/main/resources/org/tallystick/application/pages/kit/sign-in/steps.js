@@ -65,14 +65,14 @@ export async function finishSignIn(response) {
   ensure(key && response.state === journey().state, 'SignInExpired');
   updateJourney({ state: undefined });
   const client = await clientFor(key);
-  const { staff, roles, now, until, madeUp, signOut } = await withRetries(() =>
+  const { staff, roles, now, until, demo, signOut } = await withRetries(() =>
     write('FinishSignIn', response, { client }),
   );
   const endsAt = Date.now() + Date.parse(until) - Date.parse(now);
-  if (!madeUp) {
+  if (!demo) {
     await vouch(client, staff.person); // demo users are already certified by a demo device
   }
-  shareSignIn({ ...staff, account: key.account, roles, until, endsAt, madeUp, signOut, page: SIGN_IN_PAGE.href });
+  shareSignIn({ ...staff, account: key.account, roles, until, endsAt, demo, signOut, page: SIGN_IN_PAGE.href });
 }
 
 /**
