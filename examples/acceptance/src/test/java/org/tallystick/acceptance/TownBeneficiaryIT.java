@@ -2,12 +2,10 @@ package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import java.io.IOException;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -59,15 +57,6 @@ class TownBeneficiaryIT extends TownBrowser {
     private static void dropStorage(Page page) {
         page.evaluate("() => { localStorage.clear(); sessionStorage.clear(); }");
         page.reload();
-    }
-
-    /** Changes the first digit of the sealed letter in the town's response. */
-    private static void alterSeal(Route route) {
-        JsonObject standing = JsonParser.parseString(route.fetch().text()).getAsJsonObject();
-        String seal = standing.get("sealedLetter").getAsString();
-        standing.addProperty("sealedLetter", (seal.startsWith("0") ? "1" : "0") + seal.substring(1));
-        route.fulfill(
-                new Route.FulfillOptions().setContentType("application/json").setBody(standing.toString()));
     }
 
     @ParameterizedTest
@@ -161,10 +150,6 @@ class TownBeneficiaryIT extends TownBrowser {
         Page next = open("holder");
         enter(next, second);
         look(next, "stopt op de oude", "recover");
-        next.route("**/app/LetterStanding", TownBeneficiaryIT::alterSeal);
-        press(next, "Ga verder op deze telefoon");
-        look(next, "Onze kopie van uw brief is beschadigd", "altered-seal");
-        next.unrouteAll();
         press(next, "Ga verder op deze telefoon");
         assertThat(keepCode(next)).isNotIn(code, second);
         read(next, "Kosten terugvragen");

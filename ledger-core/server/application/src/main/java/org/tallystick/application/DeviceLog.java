@@ -19,7 +19,6 @@ import org.tallystick.model.MaxBytes;
  * @param credential the random id of the credential
  * @param owner the id of the dossier that the credential belongs to, such as a household
  * @param devices oldest first
- * @param backup what the active device needs for a recovery, encrypted by that device under its recovery code
  * @param blocked when the credential was blocked, which is permanent
  * @param contested when the resident reported a device as not hers; this also blocks
  */
@@ -27,7 +26,6 @@ public record DeviceLog(
         Hash credential,
         Hash owner,
         List<DeviceEntry> devices,
-        Optional<Bytes> backup,
         Optional<Passkey> passkey,
         Optional<Instant> blocked,
         Optional<Instant> contested) {
@@ -98,8 +96,7 @@ public record DeviceLog(
 
     /** Returns the log of a credential that no device has used. */
     public static DeviceLog unused(Hash credential, Hash owner) {
-        return new DeviceLog(
-                credential, owner, List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        return new DeviceLog(credential, owner, List.of(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** Returns whether the credential is blocked or contested. */
@@ -151,14 +148,14 @@ public record DeviceLog(
     }
 
     /** The passkey protects the old recovery code, so it does not follow. */
-    DeviceLog plus(DeviceEntry device, Optional<Bytes> nextBackup) {
+    DeviceLog plus(DeviceEntry device) {
         List<DeviceEntry> all =
                 Stream.concat(devices.stream(), Stream.of(device)).toList();
-        return new DeviceLog(credential, owner, all, nextBackup, Optional.empty(), blocked, contested);
+        return new DeviceLog(credential, owner, all, Optional.empty(), blocked, contested);
     }
 
     DeviceLog withPasskey(Optional<Passkey> next) {
-        return new DeviceLog(credential, owner, devices, backup, next, blocked, contested);
+        return new DeviceLog(credential, owner, devices, next, blocked, contested);
     }
 
     DeviceLog blockedAt(Instant now, boolean isContested) {
@@ -166,7 +163,6 @@ public record DeviceLog(
                 credential,
                 owner,
                 devices,
-                Optional.empty(),
                 passkey,
                 blocked.or(() -> Optional.of(now)),
                 contested.or(() -> Optional.of(now).filter(any -> isContested)));

@@ -71,11 +71,11 @@ public final class ResidentDevices {
         }
     }
 
-    /** A device to add, with its fields of {@link DeviceEntry} and its {@link DeviceLog#backup}. */
-    public record NewDevice(AccountId key, Optional<AccountId> recoveryKey, Optional<Bytes> backup) {
+    /** A device to add, with its fields of {@link DeviceEntry}. */
+    public record NewDevice(AccountId key, Optional<AccountId> recoveryKey) {
         /** Returns a device without a recovery code. */
         public static NewDevice of(AccountId key) {
-            return new NewDevice(key, Optional.empty(), Optional.empty());
+            return new NewDevice(key, Optional.empty());
         }
     }
 
@@ -177,15 +177,8 @@ public final class ResidentDevices {
         }
         Announcement byPost = isMailed ? Announcement.MAIL_AND_POST : Announcement.POST;
         AccountId noticeKey = AccountCodec.idOf(code.key("").publicKey());
-        return log.plus(
-                new DeviceEntry(
-                        device.key(),
-                        device.recoveryKey(),
-                        noticeKey,
-                        origin,
-                        isPosted ? byPost : Announcement.MAIL,
-                        now),
-                device.backup());
+        return log.plus(new DeviceEntry(
+                device.key(), device.recoveryKey(), noticeKey, origin, isPosted ? byPost : Announcement.MAIL, now));
     }
 
     /** Sets or removes the passkey of the active device with this key. Rejects other keys with {@code NotAllowed}. */

@@ -11,6 +11,7 @@ import org.tallystick.contract.Signed;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.SetRecoveryKey;
 import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
@@ -24,6 +25,7 @@ import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.NewPhone;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -43,7 +45,6 @@ import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
 import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.RegisterShop;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Makes up schemes, families and shops in a {@link HarnessTown}, by the town's own operations. */
@@ -156,13 +157,25 @@ public record HarnessPeople(HarnessTown town) {
     /** The key with which a letter's phone signs in. The letter is used, unless it has been. */
     public AccountId phone(AccountId letter) {
         AccountId phone = town.account("phone of " + letter);
-        town.call(code(letter), new UseLetter(newPhone(phone)));
+        town.call(code(letter), new UseLetter(newPhone(code(letter), phone)));
         return phone;
     }
 
-    /** Describes a phone with this key, and with the {@link #recoveryKeyOf} it. */
-    public NewPhone newPhone(AccountId phone) {
-        return new NewPhone(phone, recoveryKeyOf(phone), Bytes.utf8("sealed"));
+    /** Describes a phone with this key, and with the {@link #recoveryKeyOf} it, which replaces a code. */
+    public NewPhone newPhone(AccountId replacedCode, AccountId phone) {
+        return new NewPhone(
+                phone, instruction(replacedCode, new SetRecoveryKey(town.town().id(), recoveryKeyOf(phone))));
+    }
+
+    /** The recovery of a phone on another. */
+    public RecoverPhone recovery(AccountId old, AccountId next) {
+        return new RecoverPhone(newPhone(recoveryKeyOf(old), next));
+    }
+
+    /** A phone links a key for a right. */
+    public void link(AccountId phone, AccountId key, AccountId right) {
+        Activate activate = new Activate(possession(key, right, Medium.PHONE));
+        town.call(phone, new LinkRights(List.of(instruction(recoveryKeyOf(phone), activate))));
     }
 
     /** The key of a phone's recovery code. */
@@ -178,8 +191,7 @@ public record HarnessPeople(HarnessTown town) {
     /** The same for any letter and right. */
     public AccountId key(AccountId letter, AccountId right) {
         AccountId key = town.account("key of " + letter + " for " + right);
-        Activate activate = new Activate(possession(key, right, Medium.PHONE));
-        town.call(phone(letter), new LinkRights(List.of(instruction(code(letter), activate))));
+        link(phone(letter), key, right);
         return key;
     }
 

@@ -9,10 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.application.Secrets;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.HolderRecords.Claim;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
-import org.tallystick.contracts.entitlement.HolderRecords.Relay;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
-import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.HarnessPeople.Family;
@@ -93,11 +90,10 @@ class SpendingVisibilityTest {
         AccountId mother = keyOf(family, 0, scheme);
         AccountId father = keyOf(family, 1, scheme);
         PaymentId before = people.pay(father, shop, 100);
-        AccountId next = town.account("new phone");
-        Move move = new Move(people.possession(next, family.right(scheme), Medium.PHONE));
-        town.clerk()
-                .call(new Relay(people.instruction(
-                        people.code(family.household().parents().get(1).letter()), move)));
+        AccountId next = town.account("new key");
+        AccountId old = people.phone(family.household().parents().get(1).letter());
+        town.call(people.recoveryKeyOf(old), people.recovery(old, town.account("new phone")));
+        people.link(town.account("new phone"), next, family.right(scheme));
         PaymentId after = people.pay(next, shop, 200);
 
         assertThat(seenBy(next)).containsExactlyInAnyOrder(before, after);

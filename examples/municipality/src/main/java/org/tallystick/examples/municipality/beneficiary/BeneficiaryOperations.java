@@ -21,31 +21,24 @@ import org.tallystick.examples.municipality.Offer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
  * Operations for a parent's phone. The phone derives its sign-in key and its per-entitlement keys from a secret that never
- * leaves it. Its recovery code is another secret, which can only replace the phone. All writes are idempotent.
+ * leaves it. Its recovery code is another secret, which links entitlements to the phone and can replace it. All writes are idempotent.
  */
 public final class BeneficiaryOperations {
     /** The first character of a recovery code. */
     public static final char RECOVERY_KIND = 'R';
 
-    /** The maximum number of entitlements on one phone. */
-    public static final int MAX_RIGHTS = 500;
-
     /**
      * The public part of a new phone.
      *
      * @param key its sign-in key
-     * @param recoveryKey the account of its recovery code
-     * @param sealedLetter a {@link SealedLetter}
+     * @param handover a {@code SetRecoveryKey} for the account of its recovery code, signed with the code that it replaces: the
+     *     letter's, or the previous phone's recovery code
      */
-    public record NewPhone(
-            AccountId key,
-            AccountId recoveryKey,
-            @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) {}
+    public record NewPhone(AccountId key, Signed<Instruction> handover) {}
 
     /** Binds a letter to a phone, once, and announces that phone. Called with the letter's key. */
     public record UseLetter(NewPhone phone) implements Operation.Write<Void> {}
@@ -53,17 +46,15 @@ public final class BeneficiaryOperations {
     /** Like {@link UseLetter}, for the code of the signed-in resident's own request, once an order has granted that. */
     public record ActivateRequestedPhone(AccountId code, NewPhone phone) implements Operation.Write<Void> {}
 
-    /** Relays an {@code Activate}, signed with the letter's key, for entitlements without a card. Called by the letter's phone. */
+    /** Relays an {@code Activate}, signed with the recovery code, for entitlements without a card. Called by the letter's phone. */
     public record LinkRights(
             @MaxItems(Clerk.MAX_BATCH_CALLS) List<Signed<Instruction>> activations) implements Operation.Write<Void> {}
 
     /**
-     * Replaces the letter's phone, and announces the new one. Called with the key of the active phone's recovery code.
-     *
-     * @param moves a {@code Move}, signed with the letter's key, for exactly the {@link CodeStanding#rights}
+     * Replaces the letter's phone, and announces the new one. All keys of the old phone end in the same transaction; the new phone
+     * then sends {@link LinkRights}. Called with the key of the active phone's recovery code.
      */
-    public record RecoverPhone(
-            NewPhone phone, @MaxItems(MAX_RIGHTS) List<Signed<Instruction>> moves) implements Operation.Write<Void> {}
+    public record RecoverPhone(NewPhone phone) implements Operation.Write<Void> {}
 
     /** Atomically relays instructions signed with the caller's entitlement keys. Claims have a separate operation. */
     public record RelayDeeds(
@@ -83,18 +74,8 @@ public final class BeneficiaryOperations {
      *
      * @param phones of the parent's present letter, oldest first
      * @param isRecoverable whether the code is the active phone's recovery code
-     * @param sealedLetter present only for the active phone and its recovery code
-     * @param rights those that a recovery must move; only for that recovery code
      */
-    public record CodeStanding(
-            List<DeviceView> phones,
-            boolean isRecoverable,
-            boolean isBlocked,
-            Optional<Bytes> sealedLetter,
-            List<HeldRight> rights) {}
-
-    /** An entitlement for which the active phone has a key; see {@link OwnRight#keyPurpose}. */
-    public record HeldRight(AccountId id, String keyPurpose) {}
+    public record CodeStanding(List<DeviceView> phones, boolean isRecoverable, boolean isBlocked) {}
 
     /** Immediately blocks the letter and its phone, and opens a complaint. Accepts the same keys as {@link LetterStanding}. */
     public record ReportTakeover() implements Operation.Write<Void> {}
@@ -141,8 +122,8 @@ public final class BeneficiaryOperations {
      * @param free the balance the phone can spend, excluding amounts issued on paper
      * @param awaited refunds that a shop has yet to cover
      * @param keyPurpose used with the phone's secret to derive the phone's key for this right; empty if the parent's letter does
-     *     not unlock it
-     * @param card the key of the parent's phone; empty before the right is linked and after the key is blocked
+     *     not unlock it, or if it has ended without ever being linked
+     * @param card the key of the parent's phone; empty before the right is linked and after the key has ended
      */
     public record OwnRight(
             AccountId id,

@@ -60,7 +60,9 @@ record BeneficiaryViews(Town town, Handsets handsets) {
             SchemeView view = town.schemes().get(right.scheme());
             Rules rules = view.plan().terms().rules();
             Optional<Letter> letter = handsets.letterOf(addressee, id)
-                    .filter(known -> known.phone().map(this::isActive).orElse(true));
+                    .filter(known -> known.phone()
+                            .map(card -> isActive(card) || handsets.isLinkable(known))
+                            .orElse(!view.hasEnded()));
             // The balance on paper would show when a card or coupon is used.
             boolean showsPaper = visibility.showsSharedUse(id);
             return new OwnRight(
@@ -78,7 +80,7 @@ record BeneficiaryViews(Town town, Handsets handsets) {
                     rules.quantity(showsPaper ? right.onPaper() : Amount.ZERO),
                     rules.quantity(view.hasEnded() ? Amount.ZERO : awaited(id, visibility)),
                     letter.map(known -> Handsets.keyPurposeOf(id, known)),
-                    letter.flatMap(Letter::phone));
+                    letter.flatMap(Letter::phone).filter(this::isActive));
         });
     }
 

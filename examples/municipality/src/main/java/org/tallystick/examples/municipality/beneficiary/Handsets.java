@@ -7,6 +7,8 @@ import org.tallystick.application.DeviceLog;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.ResidentDevices;
 import org.tallystick.application.ResidentDevices.CredentialHolder;
+import org.tallystick.contracts.entitlement.RightRecords.CardOf;
+import org.tallystick.contracts.entitlement.RightRecords.CardState;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
@@ -148,10 +150,11 @@ public record Handsets(Town town) {
         return right.hash().toHex() + " " + letter.order().toHex();
     }
 
-    /** Returns the active card of the parent's phone for a right. */
-    Optional<AccountId> cardOf(Addressee addressee, AccountId right) {
-        return letterOf(addressee, right)
-                .flatMap(Letter::phone)
-                .filter(card -> town.households().phoneCard(card).isPresent());
+    /** Whether the parent's phone can get a key for the letter's right: none has had one, or that phone was replaced. */
+    boolean isLinkable(Letter letter) {
+        return letter.phone()
+                .flatMap(card -> town.kit().query(new CardOf(card)))
+                .map(card -> card.state() == CardState.MOVED)
+                .orElse(true);
     }
 }

@@ -92,7 +92,10 @@ record CardScanner(Town town) {
     private List<String> cardsOf(Scheme scheme) {
         String sql = """
                 select c.account from ledger_entitlement_rights r join ledger_entitlement_cards c on c.right_ = r.account
-                where r.scheme_name = ? and not r.blocked and c.state = 'ACTIVE' and c.medium <> 'CARD' order by c.account""";
+                where r.scheme_name = ? and not r.blocked and c.state = 'ACTIVE' and c.medium <> 'CARD'
+                and not exists (select 1 from ledger_entitlement_recovery_keys k where k.replaced
+                  and k.town_name = c.recovery_key_town_name and k.account = c.recovery_key_account)
+                order by c.account""";
         return town.kit().lists().select(sql, row -> row.getString(1).substring(0, LISTED_DIGITS), scheme.name());
     }
 

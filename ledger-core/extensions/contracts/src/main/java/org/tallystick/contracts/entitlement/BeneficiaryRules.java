@@ -10,9 +10,9 @@ import org.tallystick.contracts.entitlement.HolderRecords.Collect;
 import org.tallystick.contracts.entitlement.HolderRecords.Declined;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
 import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
+import org.tallystick.contracts.entitlement.HolderRecords.SetRecoveryKey;
 import org.tallystick.contracts.entitlement.HolderRecords.Withdraw;
 import org.tallystick.contracts.entitlement.PaymentRecords.NoPayment;
 import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
@@ -33,8 +33,8 @@ record BeneficiaryRules(EntitlementTables tables, CardRules cards, BookingRules 
         if (deed instanceof Activate activate) {
             cards.activate(context, signer, activate.phone());
             return;
-        } else if (deed instanceof Move move) {
-            cards.move(context, signer, move.phone());
+        } else if (deed instanceof SetRecoveryKey set) {
+            cards.setRecoveryKey(context, signer, set);
             return;
         }
         Card phone = tables.activeCard(context, signer);

@@ -14,6 +14,7 @@ import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contracts.entitlement.HolderRecords.SetRecoveryKey;
 import org.tallystick.contracts.entitlement.RightRecords.Activated;
 import org.tallystick.contracts.entitlement.RightRecords.BlockCard;
 import org.tallystick.contracts.entitlement.RightRecords.Blocked;
@@ -22,6 +23,7 @@ import org.tallystick.contracts.entitlement.RightRecords.CardEnded;
 import org.tallystick.contracts.entitlement.RightRecords.CardState;
 import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
 import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
+import org.tallystick.contracts.entitlement.RightRecords.KeyStatus;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterId;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
@@ -30,8 +32,10 @@ import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.Pin;
 import org.tallystick.contracts.entitlement.RightRecords.Possession;
 import org.tallystick.contracts.entitlement.RightRecords.PutOnPaper;
+import org.tallystick.contracts.entitlement.RightRecords.RecoveryKeySet;
 import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.RightRecords.TopUp;
+import org.tallystick.contracts.entitlement.RightRecords.TownKey;
 import org.tallystick.contracts.entitlement.RightRecords.WrongLetter;
 import org.tallystick.contracts.entitlement.RightRecords.WrongMedium;
 import org.tallystick.contracts.entitlement.SchemeRecords.AccountInUse;
@@ -46,7 +50,7 @@ import org.tallystick.model.Hash;
 record CardRules(EntitlementTables tables, Authority authority) {
     void issueCoupon(IssueCoupon call, CallContext context) throws ContractRevert {
         Amount cents = earmark(context, call.key().statement().right(), call.value());
-        add(context, call.key(), Medium.COUPON, orderOf(context), Optional.empty());
+        add(context, call.key(), Medium.COUPON, orderOf(context), Optional.empty(), Optional.empty());
         load(context, call.key().signer(), cents, call.value());
     }
 
@@ -57,7 +61,7 @@ record CardRules(EntitlementTables tables, Authority authority) {
         Amount daily =
                 spendableCents(tables.plan(context, tables.right(context, right).scheme()), call.daily());
         Pin pin = new Pin(call.pinKey(), daily, context.today(), Amount.ZERO);
-        add(context, call.key(), Medium.CARD, orderOf(context), Optional.of(pin));
+        add(context, call.key(), Medium.CARD, orderOf(context), Optional.of(pin), Optional.empty());
         load(context, call.key().signer(), cents, call.value());
     }
 
@@ -89,58 +93,80 @@ record CardRules(EntitlementTables tables, Authority authority) {
     }
 
     /** Registers the signer as a card with a zero balance. */
-    private void add(CallContext context, Signed<Possession> key, Medium medium, Hash order, Optional<Pin> pin)
+    private void add(
+            CallContext context,
+            Signed<Possession> key,
+            Medium medium,
+            Hash order,
+            Optional<Pin> pin,
+            Optional<TownKey> recoveryKey)
             throws ContractRevert {
         Possession possession = context.accept(key);
         require(possession.medium() == medium, new WrongMedium());
         tables.register(context, key.signer(), EntitlementTables.Usage.CARD);
-        Card card = new Card(possession.right(), medium, order, CardState.ACTIVE, Amount.ZERO, pin);
+        Card card = new Card(possession.right(), medium, order, CardState.ACTIVE, Amount.ZERO, pin, recoveryKey);
         tables.putCard(context, key.signer(), card);
     }
 
     /**
-     * Activates a phone with an unused letter, whose signature the caller has verified. A clerk must be the sender, so that
+     * Activates a phone with a letter's current key, whose signature the caller has verified. A clerk must be the sender, so that
      * neither the person who printed the code nor the service can activate a right alone.
      */
-    void activate(CallContext context, AccountId letterKey, Signed<Possession> phone) throws ContractRevert {
+    void activate(CallContext context, AccountId signer, Signed<Possession> phone) throws ContractRevert {
         AccountId right = phone.statement().right();
-        Parent parent = parentWith(
-                        context,
-                        right,
-                        letter ->
-                                letter.key().equals(letterKey) && letter.phone().isEmpty())
+        Scheme scheme = tables.rights()
+                .get(context, right)
+                .map(Right::scheme)
                 .orElseThrow(() -> new ContractRevert(new WrongLetter()));
-        Scheme scheme = tables.right(context, right).scheme();
+        TownKey key = new TownKey(scheme.town(), signer);
+        AccountId letterKey = letterOf(context, key);
+        Parent parent = parentWith(context, right, letter -> letter.key().equals(letterKey))
+                .orElseThrow(() -> new ContractRevert(new WrongLetter()));
+        LetterId id = new LetterId(right, parent);
+        Letter letter = tables.letters().get(context, id).orElseThrow();
+        if (letter.phone().isPresent()) {
+            endMovedPhone(context, letter.phone().get());
+        }
         authority.clerk(context, scheme.name(), Amount.ZERO);
-        bindPhone(context, new LetterId(right, parent), phone);
+        // Anyone who reads the letter knows its key, so that key must never authorise payments.
+        require(!phone.signer().equals(letterKey), new AccountInUse(phone.signer()));
+        Optional<TownKey> recoveryKey = signer.equals(letterKey) ? Optional.empty() : Optional.of(key);
+        add(context, phone, Medium.PHONE, letter.order(), Optional.empty(), recoveryKey);
+        // A letter tracks its current phone, so that revocation still applies after the phone is replaced.
+        Instant activated = letter.activated().orElse(context.timestamp());
+        tables.letters()
+                .put(
+                        context,
+                        id,
+                        new Letter(letterKey, letter.order(), Optional.of(phone.signer()), Optional.of(activated)));
         context.emit(new Activated(scheme, right, parent, phone.signer()));
     }
 
-    /** Like {@link #activate}, for a letter whose phone is active. A blocked phone cannot be replaced. */
-    void move(CallContext context, AccountId letterKey, Signed<Possession> phone) throws ContractRevert {
-        AccountId right = phone.statement().right();
-        Parent parent = parentWith(context, right, letter -> letter.key().equals(letterKey))
-                .orElseThrow(() -> new ContractRevert(new WrongLetter()));
-        authority.clerk(context, tables.right(context, right).scheme().name(), Amount.ZERO);
-        AccountId old = tables.letters()
-                .get(context, new LetterId(right, parent))
-                .flatMap(Letter::phone)
-                .orElseThrow(() -> new ContractRevert(new WrongLetter()));
-        tables.activeCard(context, old);
-        bindPhone(context, new LetterId(right, parent), phone);
-        deactivate(context, old, CardState.MOVED);
-        context.emit(new Activated(tables.right(context, right).scheme(), right, parent, phone.signer()));
+    /** Stores the derived state. Reverts for an active or a blocked phone, since no key may replace those. */
+    private void endMovedPhone(CallContext context, AccountId account) throws ContractRevert {
+        Card card = tables.card(context, account);
+        require(card.state() == CardState.MOVED, new WrongLetter());
+        tables.putCard(context, account, card);
+        context.emit(new CardEnded(card.right(), account, CardState.MOVED));
     }
 
-    /** A letter tracks its current phone, so that revocation still applies after the phone is replaced. */
-    private void bindPhone(CallContext context, LetterId id, Signed<Possession> phone) throws ContractRevert {
-        Letter letter = tables.letters().get(context, id).orElseThrow();
-        // Anyone who reads the letter knows its key, so that key must never authorise payments.
-        require(!phone.signer().equals(letter.key()), new AccountInUse(phone.signer()));
-        add(context, phone, Medium.PHONE, letter.order(), Optional.empty());
-        Instant activated = letter.activated().orElse(context.timestamp());
-        Letter used = new Letter(letter.key(), letter.order(), Optional.of(phone.signer()), Optional.of(activated));
-        tables.letters().put(context, id, used);
+    /** The caller has verified the signature. A key can do this only once, and can never become current again. */
+    void setRecoveryKey(CallContext context, AccountId signer, SetRecoveryKey deed) throws ContractRevert {
+        authority.clerk(context, deed.town().name(), Amount.ZERO);
+        TownKey old = new TownKey(deed.town(), signer);
+        TownKey next = new TownKey(deed.town(), deed.next());
+        AccountId letter = letterOf(context, old);
+        tables.recoveryKeys().put(context, old, new KeyStatus(letter, /* replaced= */ true));
+        require(tables.recoveryKeys().get(context, next).isEmpty(), new AccountInUse(deed.next()));
+        tables.recoveryKeys().put(context, next, new KeyStatus(letter, /* replaced= */ false));
+        context.emit(new RecoveryKeySet(deed.town(), letter, deed.next()));
+    }
+
+    /** Returns the key of the letter for which a key acts. Reverts if the key has been replaced. */
+    private AccountId letterOf(StateReader state, TownKey key) throws ContractRevert {
+        KeyStatus status = tables.statusOf(state, key);
+        require(!status.replaced(), new WrongLetter());
+        return status.letter();
     }
 
     /** Finds the parent whose letter for this right matches the predicate. */

@@ -44,6 +44,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Issue;
 import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
 import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
+import org.tallystick.contracts.entitlement.RightRecords.KeyStatus;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterId;
 import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
@@ -52,6 +53,7 @@ import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
 import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.RightRecords.TopUp;
+import org.tallystick.contracts.entitlement.RightRecords.TownKey;
 import org.tallystick.contracts.entitlement.RightRecords.UnblockRight;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admission;
 import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
@@ -174,7 +176,8 @@ public final class Entitlement extends RecordContract {
                 lookup("payouts", PayoutId.class, Payout.class),
                 lookup("entries", EntryId.class, Payee.class),
                 lookup("prices", Sold.class, FixedPrice.class),
-                lookup("dailyUses", DailyUse.class, Boolean.class));
+                lookup("dailyUses", DailyUse.class, Boolean.class),
+                lookup("recoveryKeys", TownKey.class, KeyStatus.class));
     }
 
     private void registerSchemes(SchemeRules schemes, ShopRules shops) {
@@ -236,7 +239,7 @@ public final class Entitlement extends RecordContract {
         query(AdmissionOf.class, (of, state) -> tables.admission(state, new Payee(of.scheme(), of.shop())));
         query(RightOf.class, (of, state) -> tables.rights().get(state, of.right()));
         query(LetterOf.class, (of, state) -> tables.letters().get(state, new LetterId(of.right(), of.parent())));
-        query(CardOf.class, (of, state) -> tables.cards().get(state, of.card()));
+        query(CardOf.class, (of, state) -> tables.findCard(state, of.card()));
         query(PaymentOf.class, (of, state) -> tables.payments().get(state, of.payment()));
         query(ClaimOf.class, (of, state) -> tables.bills().get(state, of.bill()));
         query(BalanceOf.class, (of, state) -> tables.balance(state, of.payee()));

@@ -47,7 +47,7 @@ final class EntitlementDutch {
             PinCheck = De juiste pincode is getypt voor {pass.amount} op pas {card}.
             Instruction = {deed}
             Activate = Activeer recht {phone.statement.right} op telefoon {phone.signer}.
-            Move = Verhuis recht {phone.statement.right} naar telefoon {phone.signer}.
+            SetRecoveryKey = Vervang deze sleutel door herstelsleutel {next} in {town}.
             ReportLost = Pas {card} is kwijt.
             Decline = Ik weiger deze betaling.
             Collect = Ik heb de spullen van {payment} ontvangen.
@@ -62,6 +62,7 @@ final class EntitlementDutch {
             LetterIssued = De {parent} heeft een nieuwe brief voor recht {right}.
             LetterRevoked = De brief van de {parent} voor recht {right} is ingetrokken.
             Activated = De brief van de {parent} heeft recht {right} op een telefoon geactiveerd.
+            RecoveryKeySet = Brief {letter} heeft herstelsleutel {next} in {town}.
             PutOnPaper = {amount} van recht {right} is op een {medium} gezet.
             CardEnded = Pas {card} van recht {right} is {state}.
             Declined = De houder heeft {payment} geweigerd.
@@ -262,6 +263,7 @@ final class EntitlementDutch {
             key = sleutel
             lastPayment = laatste betaling
             leave = afmelden
+            letter = brief
             letterIssued = brief uitgegeven
             letterRevoked = brief ingetrokken
             letters = brieven
@@ -272,8 +274,8 @@ final class EntitlementDutch {
             measure = maat
             medium = drager
             mode = wijze
-            move = verhuizen
             name = naam
+            next = volgende
             noteDebit = afschrijving noteren
             now = nu
             number = nummer
@@ -307,12 +309,16 @@ final class EntitlementDutch {
             product = product
             products = producten
             putOnPaper = op papier gezet
+            recoveryKey = herstelsleutel
+            recoveryKeySet = herstelsleutel ingesteld
+            recoveryKeys = herstelsleutels
             refund = teruggeven
             refunded = teruggegeven
             reinstate = schorsing opheffen
             relay = opdracht doorgeven
             repaid = terugbetaald
             repay = terugbetaling boeken
+            replaced = vervangen
             reportLost = vermissing melden
             request = aanvraag
             reserved = gereserveerd
@@ -331,6 +337,7 @@ final class EntitlementDutch {
             serial = volgnummer
             setLimits = limieten instellen
             setPrice = prijs instellen
+            setRecoveryKey = herstelsleutel instellen
             setScheme = regeling instellen
             setState = status wijzigen
             settle = afhandelen

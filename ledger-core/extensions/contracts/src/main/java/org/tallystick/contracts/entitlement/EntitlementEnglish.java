@@ -45,7 +45,7 @@ final class EntitlementEnglish {
             PinCheck = The right PIN was typed for {pass.amount} on card {card}.
             Instruction = {deed}
             Activate = Activate right {phone.statement.right} on phone {phone.signer}.
-            Move = Move right {phone.statement.right} to phone {phone.signer}.
+            SetRecoveryKey = Replace this key by recovery key {next} in {town}.
             ReportLost = Card {card} is lost.
             Decline = I decline this payment.
             Collect = I have received the goods of {payment}.
@@ -60,6 +60,7 @@ final class EntitlementEnglish {
             LetterIssued = The {parent} has a new letter for right {right}.
             LetterRevoked = The letter of the {parent} for right {right} has ended.
             Activated = The letter of the {parent} has activated right {right} on a phone.
+            RecoveryKeySet = Letter {letter} has recovery key {next} in {town}.
             PutOnPaper = {amount} of right {right} was put on a {medium}.
             CardEnded = Card {card} of right {right} is {state}.
             Declined = The holder has declined {payment}.

@@ -25,10 +25,12 @@ import org.tallystick.contracts.entitlement.PayoutRecords.PeriodId;
 import org.tallystick.contracts.entitlement.RightRecords.Card;
 import org.tallystick.contracts.entitlement.RightRecords.CardState;
 import org.tallystick.contracts.entitlement.RightRecords.CardUnusable;
+import org.tallystick.contracts.entitlement.RightRecords.KeyStatus;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterId;
 import org.tallystick.contracts.entitlement.RightRecords.NoRight;
 import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.RightRecords.TownKey;
 import org.tallystick.contracts.entitlement.SchemeRecords.AccountInUse;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admission;
 import org.tallystick.contracts.entitlement.SchemeRecords.Budget;
@@ -63,7 +65,7 @@ import org.tallystick.model.Amount;
  * @param sold of a limited product: in all under the key without a right, and to each right
  * @param rights by their ids
  * @param letters the current letter of each parent of a right
- * @param cards by their accounts, also those that have ended
+ * @param cards by their accounts, also those that have ended; {@link #findCard} gives their effective state
  * @param payments every payment, also one that was cancelled
  * @param bills the payment of each claim
  * @param deadlines the reservations, in the order in which they become due; only the keys matter
@@ -75,6 +77,7 @@ import org.tallystick.model.Amount;
  * @param entries the marks of the bank entries that were used, and for whom
  * @param prices of the fixed-price products, under the key without a right
  * @param dailyUses the days on which a right bought a fixed-price product; only the keys matter
+ * @param recoveryKeys every recovery key, and every letter's key that one has replaced
  */
 record EntitlementTables(
         StateMap<Scheme, Plan> plans,
@@ -98,7 +101,8 @@ record EntitlementTables(
         StateMap<PayoutId, Payout> payouts,
         StateMap<EntryId, Payee> entries,
         StateMap<Sold, FixedPrice> prices,
-        StateMap<DailyUse, Boolean> dailyUses) {
+        StateMap<DailyUse, Boolean> dailyUses,
+        StateMap<TownKey, KeyStatus> recoveryKeys) {
 
     /** The kind of entity that an account represents. */
     enum Usage {
@@ -130,8 +134,24 @@ record EntitlementTables(
         return rights.get(state, id).orElseThrow(() -> new ContractRevert(new NoRight()));
     }
 
+    /** Derives {@code MOVED} from the recovery key, so that one call ends a phone's keys for any number of rights. */
+    Optional<Card> findCard(StateReader state, AccountId account) {
+        return cards.get(state, account)
+                .map(card -> card.isActive()
+                                && card.recoveryKey()
+                                        .filter(key -> statusOf(state, key).replaced())
+                                        .isPresent()
+                        ? card.with(CardState.MOVED, Amount.ZERO)
+                        : card);
+    }
+
+    /** A key without an entry can only be a letter's own, which has not been replaced. */
+    KeyStatus statusOf(StateReader state, TownKey key) {
+        return recoveryKeys.get(state, key).orElse(new KeyStatus(key.account(), /* replaced= */ false));
+    }
+
     Card card(StateReader state, AccountId account) throws ContractRevert {
-        return cards.get(state, account).orElseThrow(() -> new ContractRevert(new NoRight()));
+        return findCard(state, account).orElseThrow(() -> new ContractRevert(new NoRight()));
     }
 
     Card activeCard(StateReader state, AccountId account) throws ContractRevert {

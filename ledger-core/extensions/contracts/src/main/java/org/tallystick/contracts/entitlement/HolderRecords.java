@@ -11,6 +11,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.RightRecords.Possession;
 import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Town;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -21,17 +22,25 @@ import org.tallystick.model.Hash;
 public final class HolderRecords {
     private HolderRecords() {}
 
-    /** A beneficiary's action. A letter's key signs {@link Activate} and {@link Move}; an active phone of the right signs all others. */
+    /**
+     * A beneficiary's action. A letter's current key signs {@link Activate} and {@link SetRecoveryKey}: that is the letter's own
+     * key at first, and then its latest recovery key. An active phone of the right signs all other actions.
+     */
     public sealed interface Deed {}
 
-    /** Activates a phone with a letter, once. Only a clerk can relay this. */
+    /**
+     * Activates a phone for a right that has none under this letter, or whose phone is {@code MOVED}. Only a clerk can relay this.
+     */
     public record Activate(Signed<Possession> phone) implements Deed {}
 
     /**
-     * Replaces the letter's active phone, and deactivates the old key. Only a clerk can relay this, so that the service learns of
-     * every new key. The old phone takes no part: it may be lost.
+     * Replaces the signer as a letter's current key, permanently and for all rights in a town, including those granted later. Every
+     * phone that a replaced recovery key has activated is {@code MOVED} from this call on. Only a clerk can relay this, so that the
+     * service learns of every new phone.
+     *
+     * @param next a key that has never been a recovery key or been replaced in this town
      */
-    public record Move(Signed<Possession> phone) implements Deed {}
+    public record SetRecoveryKey(Town town, AccountId next) implements Deed {}
 
     /** Permanently blocks a coupon or PIN card of the same right, or the signing phone itself; never the other parent's phone. */
     public record ReportLost(AccountId card) implements Deed {}

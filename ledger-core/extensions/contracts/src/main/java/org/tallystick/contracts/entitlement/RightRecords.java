@@ -17,6 +17,7 @@ import org.tallystick.contract.Unit;
 import org.tallystick.contracts.entitlement.SchemeRecords.Budget;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.Town;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -91,6 +92,16 @@ public final class RightRecords {
      */
     public record Letter(AccountId key, Hash order, Optional<AccountId> phone, Optional<Instant> activated) {}
 
+    /** A letter's key or a recovery key, within one town. */
+    public record TownKey(Town town, AccountId account) {}
+
+    /**
+     * The state of a recovery key, or of a letter's key that a recovery key has replaced.
+     *
+     * @param letter the {@link Letter#key} for which it acts or acted
+     */
+    public record KeyStatus(AccountId letter, boolean replaced) {}
+
     /** The medium that stores a card's key. */
     public enum Medium {
         /** In a beneficiary's phone. */
@@ -109,7 +120,7 @@ public final class RightRecords {
         BLOCKED,
         /** The coupon was redeemed. */
         SPENT,
-        /** The phone's key was replaced. */
+        /** The recovery key that activated the phone was replaced. */
         MOVED
     }
 
@@ -138,6 +149,7 @@ public final class RightRecords {
      * @param order the id of the order that issued the coupon or card, or the letter that activated the phone
      * @param holds the remaining balance of a coupon or card; zero for a phone
      * @param pin present only for {@link Medium#CARD}
+     * @param recoveryKey present for a phone that a recovery key has activated; the phone ends when that key is replaced
      */
     public record Card(
             AccountId right,
@@ -145,18 +157,19 @@ public final class RightRecords {
             Hash order,
             CardState state,
             @Unit(CENTS) Amount holds,
-            Optional<Pin> pin) {
+            Optional<Pin> pin,
+            Optional<TownKey> recoveryKey) {
         /** Whether the card can be used for payments. */
         public boolean isActive() {
             return state == CardState.ACTIVE;
         }
 
         Card with(CardState nextState, Amount nextHolds) {
-            return new Card(right, medium, order, nextState, nextHolds, pin);
+            return new Card(right, medium, order, nextState, nextHolds, pin, recoveryKey);
         }
 
         Card withPin(Pin next) {
-            return new Card(right, medium, order, state, holds, Optional.of(next));
+            return new Card(right, medium, order, state, holds, Optional.of(next), recoveryKey);
         }
     }
 
@@ -261,10 +274,13 @@ public final class RightRecords {
     /** A letter has activated a phone, or that phone's access has moved to a new key. */
     public record Activated(Scheme scheme, AccountId right, Parent parent, AccountId card) implements Event {}
 
+    /** A letter has a new recovery key. */
+    public record RecoveryKeySet(Town town, AccountId letter, AccountId next) implements Event {}
+
     /** A coupon or PIN card was issued or topped up. */
     public record PutOnPaper(AccountId right, AccountId card, Medium medium, Quantity amount) implements Event {}
 
-    /** A card was blocked, or its key was replaced. */
+    /** A card was blocked, or another phone has taken its place. */
     public record CardEnded(AccountId right, AccountId card, CardState state) implements Event {}
 
     /** The right already exists. */
@@ -285,7 +301,7 @@ public final class RightRecords {
     /** The card's medium is wrong for this call, or its PIN key equals its card key. */
     public record WrongMedium() implements Reason {}
 
-    /** The letter is unknown, used or replaced, or both parents would get the same letter. */
+    /** The letter or its recovery key is unknown, used or replaced, or both parents would get the same letter. */
     public record WrongLetter() implements Reason {}
 
     /** The per-right maximum in the terms would be exceeded. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StatementRejected;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
@@ -11,9 +12,9 @@ import org.tallystick.contracts.entitlement.HolderRecords.Claim;
 import org.tallystick.contracts.entitlement.HolderRecords.Collect;
 import org.tallystick.contracts.entitlement.HolderRecords.Decline;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
 import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
+import org.tallystick.contracts.entitlement.HolderRecords.SetRecoveryKey;
 import org.tallystick.contracts.entitlement.HolderRecords.Withdraw;
 import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
 import org.tallystick.contracts.entitlement.PaymentRecords.NoPayment;
@@ -23,11 +24,13 @@ import org.tallystick.contracts.entitlement.RightRecords.Activated;
 import org.tallystick.contracts.entitlement.RightRecords.CardState;
 import org.tallystick.contracts.entitlement.RightRecords.CardUnusable;
 import org.tallystick.contracts.entitlement.RightRecords.Issue;
+import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.NoRight;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.WrongLetter;
 import org.tallystick.contracts.entitlement.RightRecords.WrongMedium;
+import org.tallystick.contracts.entitlement.SchemeRecords.AccountInUse;
 import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -59,24 +62,69 @@ class BeneficiaryRulesTest extends EntitlementFixture {
         harness.call(clerk, relay);
     }
 
-    @Test
-    void aPhoneThatHasMovedStopsWorking() throws Exception {
-        AccountId next = harness.account("next phone");
-        instruct(letter, new Move(possession(next, child, Medium.PHONE)));
-        assertReverts(new CardUnusable(CardState.MOVED), () -> pay(100));
-        assertReverts(new CardUnusable(CardState.MOVED), () -> instruct(phone, new ReportLost(next)));
-        pay(next, shop, Mode.EXACT, Product.ANY, 100);
+    private AccountId activate(AccountId key, AccountId right, String name) throws ContractRevert {
+        AccountId card = harness.account(name);
+        instruct(key, new Activate(possession(card, right, Medium.PHONE)));
+        return card;
     }
 
     @Test
-    void aMoveNeedsTheLetterAndTheServiceAndNeverUndoesABlock() throws Exception {
-        Move move = new Move(possession(thirdParty, child, Medium.PHONE));
-        assertReverts(new WrongLetter(), () -> instruct(phone, move));
-        assertReverts(new WrongLetter(), () -> instruct(clerk, move));
-        Relay relay = new Relay(harness.sign(letter, new Instruction(move, nextNumber(), soon())));
-        assertNeedsRole(Entitlement.CLERK, () -> harness.call(shop, relay));
-        instruct(phone, new ReportLost(phone));
-        assertReverts(new CardUnusable(CardState.BLOCKED), () -> harness.call(clerk, relay));
+    void aUsedLetterIsWorthlessEvenWithTheServiceAndForALaterRight() throws Exception {
+        AccountId recoveryKey = replaceKey(letter, "recovery key");
+        AccountId later = harness.account("later right");
+        order(new Issue(SCHEME, later, cents(100), List.of(letter)));
+
+        assertReverts(new WrongLetter(), () -> replaceKey(letter, "thief's recovery key"));
+        assertReverts(new WrongLetter(), () -> activate(letter, later, "thief"));
+        pay(activate(recoveryKey, later, "own key"), shop, Mode.EXACT, Product.ANY, 100);
+    }
+
+    @Test
+    void aLetterThatHasActivatedAPhoneItselfCannotTakeTheRightBack() throws Exception {
+        AccountId thief = replaceKey(letter, "thief's recovery key");
+
+        assertReverts(new WrongLetter(), () -> activate(thief, child, "thief"));
+        pay(100);
+    }
+
+    @Test
+    void aRecoveryKeyWorksOnceAndEndsAllItsPhonesInOneCall() throws Exception {
+        AccountId first = newRecoveryKey();
+        AccountId sibling = harness.account("sibling");
+        AccountId letterKey =
+                harness.query(new LetterOf(child, Parent.FIRST)).orElseThrow().key();
+        order(new Issue(SCHEME, sibling, cents(100), List.of(letterKey)));
+        List<AccountId> oldKeys = List.of(activate(first, child, "old key"), activate(first, sibling, "other old key"));
+        assertReverts(new WrongLetter(), () -> activate(first, child, "clone"));
+
+        AccountId second = replaceKey(first, "second recovery key");
+
+        for (AccountId old : oldKeys) {
+            assertReverts(new CardUnusable(CardState.MOVED), () -> pay(old, shop, Mode.EXACT, Product.ANY, 100));
+            assertReverts(new CardUnusable(CardState.MOVED), () -> instruct(old, new Decline()));
+        }
+        assertReverts(new WrongLetter(), () -> replaceKey(first, "thief's recovery key"));
+        assertReverts(new WrongLetter(), () -> activate(first, child, "thief"));
+        for (AccountId earlier : List.of(letterKey, first, second)) {
+            assertReverts(
+                    new AccountInUse(earlier), () -> instruct(second, new SetRecoveryKey(SCHEME.town(), earlier)));
+        }
+        pay(activate(second, child, "new key"), shop, Mode.EXACT, Product.ANY, 100);
+    }
+
+    @Test
+    void aRecoveryNeedsTheTownsServiceAndNeverUndoesABlock() throws Exception {
+        AccountId first = newRecoveryKey();
+        AccountId own = activate(first, child, "own key");
+        Relay relay = new Relay(harness.sign(
+                first, new Instruction(new SetRecoveryKey(SCHEME.town(), thirdParty), nextNumber(), soon())));
+        AccountId foreign = harness.grant(harness.account("another service"), Entitlement.CLERK, "elders");
+        assertNeedsRole(Entitlement.CLERK, () -> harness.call(foreign, relay));
+
+        instruct(own, new ReportLost(own));
+        harness.call(clerk, relay);
+
+        assertReverts(new WrongLetter(), () -> activate(thirdParty, child, "next key"));
     }
 
     @Test
@@ -85,7 +133,8 @@ class BeneficiaryRulesTest extends EntitlementFixture {
         AccountId coupon = coupon("coupon", 100);
         PaymentId reserved = reserve(100);
         assertReverts(
-                new WrongLetter(), () -> instruct(neighbour, new Move(possession(thirdParty, child, Medium.PHONE))));
+                new WrongLetter(),
+                () -> instruct(neighbour, new Activate(possession(thirdParty, child, Medium.PHONE))));
         assertReverts(new NoRight(), () -> instruct(neighbour, new ReportLost(coupon)));
         assertReverts(new NoPayment(), () -> instruct(neighbour, new Collect(reserved)));
         assertReverts(new NoPayment(), () -> instruct(neighbour, new Withdraw(reserved)));

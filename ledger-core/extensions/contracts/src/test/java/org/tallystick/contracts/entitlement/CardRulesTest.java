@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StatementRejected;
 import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
+import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
 import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
 import org.tallystick.contracts.entitlement.PaymentRecords.WrongPass;
@@ -19,8 +19,10 @@ import org.tallystick.contracts.entitlement.RightRecords.CardState;
 import org.tallystick.contracts.entitlement.RightRecords.CardUnusable;
 import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
 import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
+import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.NotEnoughLeft;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.Possession;
 import org.tallystick.contracts.entitlement.RightRecords.TopUp;
 import org.tallystick.contracts.entitlement.RightRecords.WrongMedium;
@@ -74,14 +76,16 @@ class CardRulesTest extends EntitlementFixture {
         Signed<Possession> forged =
                 new Signed<>(own.ledger(), own.contract(), own.statement(), thirdParty, own.signatures());
         StatementRejected foreign = new StatementRejected(StatementRejected.Cause.FOREIGN_KEY);
-        assertReverts(foreign, () -> instruct(letter, new Move(forged)));
+        AccountId unused = harness.account("second letter");
+        order(new IssueLetter(child, Parent.SECOND, unused));
+        assertReverts(foreign, () -> instruct(unused, new Activate(forged)));
         assertReverts(foreign, () -> order(new IssueCoupon(forged, cents(100))));
 
         AccountId neighbour = beneficiary("neighbour", SCHEME, cents(100));
-        for (AccountId willing : List.of(shop, neighbour, letter)) {
+        for (AccountId willing : List.of(shop, neighbour, unused)) {
             assertReverts(
                     new AccountInUse(willing),
-                    () -> instruct(letter, new Move(possession(willing, child, Medium.PHONE))));
+                    () -> instruct(unused, new Activate(possession(willing, child, Medium.PHONE))));
         }
         assertReverts(
                 new WrongMedium(),

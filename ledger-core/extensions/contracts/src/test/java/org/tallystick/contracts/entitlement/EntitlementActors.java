@@ -21,9 +21,12 @@ import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.PaidOut;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.contracts.entitlement.RightRecords.RecoveryKeySet;
+import org.tallystick.contracts.entitlement.RightRecords.TownKey;
 import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionSet;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.Town;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.testkit.ContractTestHarness;
@@ -57,6 +60,7 @@ final class EntitlementActors {
     final Map<PayoutId, Settlement> payouts = new LinkedHashMap<>();
     final Map<PaymentId, Bill> bills = new HashMap<>();
 
+    private final Map<TownKey, AccountId> recoveryKeys = new HashMap<>();
     private final ContractTestHarness harness;
 
     EntitlementActors(ContractTestHarness harness) throws ContractRevert {
@@ -81,6 +85,11 @@ final class EntitlementActors {
         return account;
     }
 
+    /** A letter's latest recovery key, or else its own key. */
+    AccountId currentKeyOf(Town town, AccountId letter) {
+        return recoveryKeys.getOrDefault(new TownKey(town, letter), letter);
+    }
+
     /** Learns the ids in a call that has succeeded. */
     void meet(Call<?> call, List<Event> events) {
         for (Event event : events) {
@@ -95,6 +104,8 @@ final class EntitlementActors {
                 }
             } else if (event instanceof AdmissionSet set) {
                 payees.add(new Payee(set.scheme(), set.shop()));
+            } else if (event instanceof RecoveryKeySet set) {
+                recoveryKeys.put(new TownKey(set.town(), set.letter()), set.next());
             } else if (event instanceof PaidOut paidOut) {
                 payouts.put(paidOut.id(), paidOut.payout().settlement());
             }

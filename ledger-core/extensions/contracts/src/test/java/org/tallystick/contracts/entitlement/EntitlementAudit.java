@@ -31,6 +31,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admission;
 import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.contracts.entitlement.SchemeRecords.Town;
 import org.tallystick.model.AccountId;
 
 /**
@@ -103,11 +104,13 @@ record EntitlementAudit(
             assertThat(card.isActive()).isIn(old.isActive(), false);
             return;
         }
+        Town town = before.rights().get(card.right()).scheme().town();
         boolean isFromLetter = before.letters().entrySet().stream()
                 .anyMatch(letter -> letter.getKey().right().equals(card.right())
-                        && statement(letter.getValue().key(), Instruction.class).isPresent());
+                        && statement(cast.currentKeyOf(town, letter.getValue().key()), Instruction.class)
+                                .isPresent());
         assertThat(isFromLetter && sender.equals(cast.clerk))
-                .as("a letter and the service have made the card")
+                .as("a letter's current key and the service have made the card")
                 .isTrue();
         assertThat(statement(account, Possession.class).map(Possession::right)).contains(card.right());
         assertThat(card.medium()).isEqualTo(Medium.PHONE);

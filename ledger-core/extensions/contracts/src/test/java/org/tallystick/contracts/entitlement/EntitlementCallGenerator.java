@@ -17,8 +17,8 @@ import org.tallystick.contract.Statement;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.HolderRecords.SetRecoveryKey;
 import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.PinCheck;
@@ -229,10 +229,8 @@ final class EntitlementCallGenerator {
 
     private static boolean holds(Signed<?> outer, Signed<?> inner) {
         return outer.statement() instanceof Instruction instruction
-                && ((instruction.deed() instanceof Activate activate
-                                && activate.phone().equals(inner))
-                        || (instruction.deed() instanceof Move move
-                                && move.phone().equals(inner)));
+                && instruction.deed() instanceof Activate activate
+                && activate.phone().equals(inner);
     }
 
     private AccountId signerOf(Statement statement) {
@@ -241,7 +239,9 @@ final class EntitlementCallGenerator {
         } else if (statement instanceof PinCheck) {
             return cast.pinKey;
         }
-        return aim == Activate.class || aim == Move.class ? scene.letter : scene.card;
+        return aim == Activate.class || aim == SetRecoveryKey.class
+                ? cast.currentKeyOf(scene.scheme.town(), scene.letter)
+                : scene.card;
     }
 
     private <T> T pick(List<T> all) {

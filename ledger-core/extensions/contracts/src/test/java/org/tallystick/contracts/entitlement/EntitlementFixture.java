@@ -18,8 +18,8 @@ import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.HolderRecords.SetRecoveryKey;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.Confirm;
 import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
@@ -38,7 +38,9 @@ import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.RightRecords.Issue;
 import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
 import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
+import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.Possession;
 import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
@@ -184,8 +186,22 @@ abstract class EntitlementFixture {
 
     /** A third party relays what a key has signed; the service relays activations. */
     void instruct(AccountId key, Deed deed) throws ContractRevert {
-        AccountId sender = deed instanceof Activate || deed instanceof Move ? clerk : thirdParty;
+        AccountId sender = deed instanceof Activate || deed instanceof SetRecoveryKey ? clerk : thirdParty;
         harness.call(sender, new Relay(harness.sign(key, new Instruction(deed, nextNumber(), soon()))));
+    }
+
+    /** Replaces a letter's current key by a new recovery key, and returns that. */
+    AccountId replaceKey(AccountId current, String name) throws ContractRevert {
+        AccountId next = harness.account(name);
+        instruct(current, new SetRecoveryKey(SCHEME.town(), next));
+        return next;
+    }
+
+    /** Gives the child a new letter, which sets a recovery key. Returns that key, which has activated nothing yet. */
+    AccountId newRecoveryKey() throws ContractRevert {
+        AccountId newLetter = harness.account("letter with a recovery key");
+        order(new IssueLetter(child, Parent.FIRST, newLetter));
+        return replaceKey(newLetter, "recovery key");
     }
 
     AccountId coupon(String name, long cents) throws ContractRevert {

@@ -21,9 +21,9 @@ import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Claim;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
 import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
+import org.tallystick.contracts.entitlement.HolderRecords.SetRecoveryKey;
 import org.tallystick.contracts.entitlement.PaymentRecords.ApproveClaim;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booked;
 import org.tallystick.contracts.entitlement.PaymentRecords.Cancel;
@@ -98,7 +98,7 @@ final class EntitlementSimulation {
             RevokeLetter.class,
             BlockCard.class,
             Activate.class,
-            Move.class,
+            SetRecoveryKey.class,
             ApproveClaim.class,
             NoteDebit.class,
             Confirm.class,

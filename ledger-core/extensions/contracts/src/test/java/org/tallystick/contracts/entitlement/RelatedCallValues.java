@@ -8,7 +8,7 @@ import java.util.function.BiPredicate;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Collect;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
+import org.tallystick.contracts.entitlement.HolderRecords.SetRecoveryKey;
 import org.tallystick.contracts.entitlement.HolderRecords.Withdraw;
 import org.tallystick.contracts.entitlement.PaymentRecords.ApproveClaim;
 import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
@@ -30,6 +30,7 @@ import org.tallystick.contracts.entitlement.PayoutRecords.Settle;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.PayoutRecords.WriteOff;
 import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.RightRecords.CardState;
 import org.tallystick.contracts.entitlement.RightRecords.Correct;
 import org.tallystick.contracts.entitlement.RightRecords.Issue;
 import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
@@ -84,8 +85,13 @@ final class RelatedCallValues {
         Optional<Sale> sale = Optional.ofNullable(books.payments().get(payment))
                 .map(Payment::sale)
                 .filter(any -> isAboutPayment(aim));
-        Optional<LetterId> suitable =
-                pick(books.letters(), (id, found) -> found.phone().isPresent() == (aim == Move.class));
+        Optional<LetterId> suitable = pick(
+                books.letters(),
+                (id, found) -> aim == SetRecoveryKey.class
+                        || found.phone()
+                                .map(books.cards()::get)
+                                .map(phone -> phone.state() == CardState.MOVED)
+                                .orElse(true));
         letter = suitable.map(id -> books.letters().get(id).key()).orElse(cast.outsider);
         card = pick(
                         books.cards(),
@@ -93,7 +99,7 @@ final class RelatedCallValues {
                                 && sale.stream().allMatch(own -> own.right().equals(found.right())))
                 .orElse(cast.outsider);
         Optional<Card> known = Optional.ofNullable(books.cards().get(card));
-        right = suitable.filter(any -> aim == Activate.class || aim == Move.class)
+        right = suitable.filter(any -> aim == Activate.class || aim == SetRecoveryKey.class)
                 .map(LetterId::right)
                 .or(() -> sale.map(Sale::right))
                 .or(() -> known.filter(any -> aim != UnblockRight.class).map(Card::right))

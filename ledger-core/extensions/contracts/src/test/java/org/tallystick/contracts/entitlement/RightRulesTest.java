@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.AmountTooLarge;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Claim;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Withdraw;
 import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
@@ -75,9 +74,10 @@ class RightRulesTest extends EntitlementFixture {
 
     @Test
     void aBlockSurvivesAllBeneficiaryActionsAndACorrection() throws Exception {
+        AccountId recoveryKey = newRecoveryKey();
         harness.call(clerk, new BlockRight(child));
         AccountId next = harness.account("next phone");
-        instruct(letter, new Move(possession(next, child, Medium.PHONE)));
+        instruct(recoveryKey, new Activate(possession(next, child, Medium.PHONE)));
         order(new Correct(child, cents(25_000), Ground.MISTAKE));
         assertReverts(new Blocked(), () -> pay(next, shop, Mode.EXACT, Product.ANY, 100));
         assertReverts(new Blocked(), () -> instruct(next, new Claim(hash("bill"), Product.ANY, cents(100))));
@@ -101,10 +101,13 @@ class RightRulesTest extends EntitlementFixture {
 
     @Test
     void revokingALetterReachesAThiefWhoHasMovedToAnotherKey() throws Exception {
-        instruct(letter, new Move(possession(thirdParty, child, Medium.PHONE)));
+        AccountId stolen = newRecoveryKey();
+        instruct(stolen, new Activate(possession(harness.account("own key"), child, Medium.PHONE)));
+        AccountId thiefs = replaceKey(stolen, "thief's recovery key");
+        instruct(thiefs, new Activate(possession(thirdParty, child, Medium.PHONE)));
         harness.call(clerk, new RevokeLetter(child, Parent.FIRST));
         assertReverts(new CardUnusable(CardState.BLOCKED), () -> pay(thirdParty, shop, Mode.EXACT, Product.ANY, 100));
-        assertReverts(new WrongLetter(), () -> instruct(letter, new Activate(possession(pinKey, child, Medium.PHONE))));
+        assertReverts(new WrongLetter(), () -> instruct(thiefs, new Activate(possession(pinKey, child, Medium.PHONE))));
     }
 
     @Test

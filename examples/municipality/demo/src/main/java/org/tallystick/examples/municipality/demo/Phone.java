@@ -8,10 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.ApplicationClient;
-import org.tallystick.application.Operation;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.Secrets;
 import org.tallystick.codec.AccountCodec;
@@ -22,19 +20,18 @@ import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Claim;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.HolderRecords.SetRecoveryKey;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.Possession;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Town;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.CodeStanding;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.NewPhone;
@@ -42,7 +39,6 @@ import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.Ow
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnRight;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
-import org.tallystick.examples.municipality.beneficiary.SealedLetter;
 import org.tallystick.examples.municipality.requests.Complaint.Topic;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
@@ -57,6 +53,8 @@ import org.tallystick.model.Hash;
 /** HTTP client that simulates a parent's web UI. Thread-safe. */
 public final class Phone {
     private static final Duration VALIDITY = Duration.ofMinutes(5);
+
+    private static final int LINKS_PER_REQUEST = 25;
 
     private final DemoTown town;
     private final PrintedCode recoveryCode;
@@ -76,9 +74,10 @@ public final class Phone {
         return Sha256.hash(town.key("phones").sign(Bytes.utf8(code.text()).toArray()));
     }
 
-    private NewPhone describe(PrintedCode letter) {
+    private NewPhone describe(PrivateKey replaced) {
         AccountId recoveryKey = AccountCodec.idOf(recoveryCode.key("").publicKey());
-        return new NewPhone(client.account(), recoveryKey, SealedLetter.seal(letter, recoveryCode));
+        Deed handover = new SetRecoveryKey(new Town(DemoTown.TOWN), recoveryKey);
+        return new NewPhone(client.account(), sign(replaced, instruction(handover)));
     }
 
     /** Activates a letter and links all its rights. Idempotent, since the recovery code is derived from the letter. */
@@ -89,8 +88,9 @@ public final class Phone {
     /** Activates a letter on a phone with the given recovery code. */
     public static Phone activate(DemoTown town, PrintedCode letter, PrintedCode recoveryCode) {
         Phone phone = new Phone(town, recoveryCode);
-        town.client(LetterKeys.signInKey(letter)).call(new UseLetter(phone.describe(letter)));
-        phone.link(() -> letter);
+        PrivateKey key = LetterKeys.signInKey(letter);
+        town.client(key).call(new UseLetter(phone.describe(key)));
+        phone.link();
         return phone;
     }
 
@@ -111,26 +111,14 @@ public final class Phone {
 
     /** Links the rights that have no key yet, as the page does whenever it is opened. */
     public void link() {
-        link(this::letter);
-    }
-
-    private PrintedCode letter() {
-        return client.call(new LetterStanding())
-                .sealedLetter()
-                .flatMap(seal -> SealedLetter.open(seal, recoveryCode))
-                .orElseThrow();
-    }
-
-    private void link(Supplier<PrintedCode> letter) {
-        List<Signed<Possession>> possessions = openRights().stream()
-                .filter(right -> right.card().isEmpty() && !right.hasEnded())
-                .map(right -> possession(right.id()))
+        PrivateKey key = recoveryCode.key("");
+        List<Signed<Instruction>> activations = openRights().stream()
+                .filter(right -> right.card().isEmpty())
+                .map(right -> sign(key, instruction(new Activate(possession(right.id())))))
                 .toList();
-        if (!possessions.isEmpty()) {
-            PrivateKey key = LetterKeys.signInKey(letter.get());
-            client.call(new LinkRights(possessions.stream()
-                    .map(phone -> sign(key, instruction(new Activate(phone))))
-                    .toList()));
+        for (int from = 0; from < activations.size(); from += LINKS_PER_REQUEST) {
+            client.call(
+                    new LinkRights(activations.subList(from, Math.min(activations.size(), from + LINKS_PER_REQUEST))));
         }
     }
 
@@ -159,21 +147,10 @@ public final class Phone {
     /** Enters a recovery code on a new phone. */
     public static Phone recover(DemoTown town, PrintedCode recoveryCode) {
         Phone next = new Phone(town, PrintedCode.random(BeneficiaryOperations.RECOVERY_KIND));
-        town.client(recoveryCode.key("")).call(next.recoveryWith(recoveryCode));
+        PrivateKey key = recoveryCode.key("");
+        town.client(key).call(new RecoverPhone(next.describe(key)));
+        next.link();
         return next;
-    }
-
-    private RecoverPhone recoveryWith(PrintedCode oldCode) {
-        CodeStanding standing = town.client(oldCode.key("")).call(new LetterStanding());
-        PrintedCode letter = standing.sealedLetter()
-                .flatMap(seal -> SealedLetter.open(seal, oldCode))
-                .orElseThrow(() -> Operation.rejection("OldCode"));
-        standing.rights().forEach(right -> keys.put(right.id(), secret.key(right.keyPurpose())));
-        return new RecoverPhone(
-                describe(letter),
-                standing.rights().stream()
-                        .map(right -> sign(LetterKeys.signInKey(letter), instruction(new Move(possession(right.id())))))
-                        .toList());
     }
 
     /** Signs a deed with the key of a right. */

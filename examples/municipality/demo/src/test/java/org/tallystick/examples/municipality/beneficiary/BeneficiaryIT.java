@@ -146,8 +146,7 @@ class BeneficiaryIT {
         rejected("UsedLetter", () -> Phone.activate(town, code, newRecoveryCode()));
         ApplicationClient parent = town.client(LetterKeys.signInKey(code));
         assertThat(parent.call(new LetterStanding()))
-                .matches(
-                        seen -> seen.phones().size() == 1 && seen.sealedLetter().isEmpty());
+                .matches(seen -> seen.phones().size() == 1 && !seen.isRecoverable());
         rejected("NotAllowed", () -> parent.call(new MyFamily()));
         parent.call(new ReportTakeover());
         parent.call(new ReportTakeover());

@@ -21,8 +21,9 @@ import org.tallystick.contract.members.MembersContract.AdmitOrganisation;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Decline;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
+import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.HolderRecords.SetRecoveryKey;
 import org.tallystick.contracts.entitlement.RightRecords.Issue;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
@@ -49,6 +50,7 @@ import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
 import org.tallystick.examples.municipality.till.CheckoutOperations.VoidPass;
+import org.tallystick.examples.municipality.till.CheckoutOperations.WorkingCards;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -60,7 +62,7 @@ class HandsetsTest {
     private final Scheme scheme = people.scheme("Kindpakket");
     private final Family family = people.family("Bakker", scheme);
     private final AccountId code = people.code(family.letter());
-    private final UseLetter theft = new UseLetter(people.newPhone(town.account("thief")));
+    private final UseLetter theft = new UseLetter(people.newPhone(code, town.account("thief")));
 
     @Test
     void aUsedLetterStaysUsed() {
@@ -79,7 +81,7 @@ class HandsetsTest {
 
     private AccountId recover(AccountId phone, String name) {
         AccountId next = town.account(name);
-        town.call(people.recoveryKeyOf(phone), new RecoverPhone(people.newPhone(next), List.of()));
+        town.call(people.recoveryKeyOf(phone), people.recovery(phone, next));
         return next;
     }
 
@@ -97,8 +99,8 @@ class HandsetsTest {
         assertThat(notifications.unsent(recipient)).hasSize(1);
         AccountId notice = LetterKeys.accountOf(notices().get(0).code());
         assertRejected("NotAllowed", () -> town.call(notice, new MyFamily()));
-        assertRejected("OldCode", () -> town.call(notice, new RecoverPhone(theft.phone(), List.of())));
-        assertThat(town.call(notice, new LetterStanding()).sealedLetter()).isEmpty();
+        assertRejected(
+                "OldCode", () -> town.call(notice, new RecoverPhone(people.newPhone(notice, town.account("thief")))));
         town.call(notice, new ReportTakeover());
         assertRejected("NotAllowed", () -> town.call(second, new MyFamily()));
         assertRejected("BlockedLetter", () -> recover(second, "third phone"));
@@ -110,17 +112,51 @@ class HandsetsTest {
         AccountId phone = people.phone(family.letter());
         AccountId passkey = town.account("passkey");
         town.call(phone, new SetPasskey(Optional.of(new Passkey(passkey, Bytes.utf8("code")))));
-        assertRejected("RightsChanged", () -> recover(phone, "phone that moves nothing"));
-        assertRejected("OldCode", () -> town.call(phone, new RecoverPhone(theft.phone(), List.of())));
+        assertRejected("WrongSignature", () -> town.call(people.recoveryKeyOf(phone), new RecoverPhone(theft.phone())));
 
-        Move move = new Move(people.possession(town.account("next key"), family.right(scheme), Medium.PHONE));
-        town.call(
-                people.recoveryKeyOf(phone), new RecoverPhone(theft.phone(), List.of(people.instruction(code, move))));
+        recover(phone, "next phone");
 
         for (AccountId old : List.of(oldKey, phone)) {
             assertRejected("NotAllowed", () -> town.call(old, new MyFamily()));
         }
         assertRejected("NotAllowed", () -> town.call(passkey, new SealedRecoveryCode()));
+    }
+
+    @Test
+    void theServiceKeyTakesNothingWithAUsedLetterOrAUsedRecoveryCode() {
+        AccountId first = people.phone(family.letter());
+        people.key(family, scheme);
+        recover(first, "second phone");
+        AccountId thief = town.account("thief");
+
+        for (AccountId used : List.of(code, people.recoveryKeyOf(first))) {
+            Activate activate = new Activate(people.possession(thief, family.right(scheme), Medium.PHONE));
+            for (Deed deed : List.of(activate, new SetRecoveryKey(town.town().id(), thief))) {
+                assertRejected("WrongLetter", () -> town.clerk().call(new Relay(people.instruction(used, deed))));
+            }
+        }
+    }
+
+    @Test
+    void oneTransactionEndsTheOldKeysEvenIfTheNewPhoneLinksNothing() {
+        AccountId shop = people.shop("Toys", scheme);
+        AccountId oldKey = people.key(family, scheme);
+        assertThat(offlineList(shop)).hasSize(1);
+
+        AccountId next = recover(people.phone(family.letter()), "next phone");
+
+        assertRejected("CardUnusable", () -> people.pay(oldKey, shop, 100));
+        assertThat(offlineList(shop)).isEmpty();
+        assertThat(town.call(next, new MyFamily()).rights())
+                .singleElement()
+                .matches(right -> right.card().isEmpty() && right.keyPurpose().isPresent());
+        AccountId newKey = town.account("next key");
+        people.link(next, newKey, family.right(scheme));
+        people.pay(newKey, shop, 100);
+    }
+
+    private List<String> offlineList(AccountId shop) {
+        return town.call(shop, new WorkingCards()).get(0).cards();
     }
 
     @Test

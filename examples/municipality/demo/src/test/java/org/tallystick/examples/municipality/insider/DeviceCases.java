@@ -25,9 +25,7 @@ import org.tallystick.examples.municipality.audit.FindingRule;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyPhones;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.NewPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.PhonesOf;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ReportTakeover;
 import org.tallystick.examples.municipality.demo.AuditDesk;
 import org.tallystick.examples.municipality.demo.DemoResident;
@@ -39,7 +37,6 @@ import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 
 /** Somebody who has a parent's recovery code, and employees who try to act as a signed-in resident. */
 abstract class DeviceCases {
@@ -77,14 +74,12 @@ abstract class DeviceCases {
         assertRejected("NotAllowed", () -> withCode.call(new MyFamily()));
         assertThat(isActive(stolen.key(own.family().rights().get(0).keyPurpose().orElseThrow())))
                 .isFalse();
-        NewPhone clone = new NewPhone(newClient().account(), newClient().account(), Bytes.utf8("sealed"));
-        assertRejected("RightsChanged", () -> withCode.call(new RecoverPhone(clone, List.of())));
 
         Phone thief = Phone.recover(town, stolen);
         PrivateKey thiefsKey = thief.keyOf(right);
         assertThat(isActive(ownKey)).isFalse();
         assertRejected("NotAllowed", own::family);
-        assertRejected("OldCode", () -> withCode.call(new RecoverPhone(clone, List.of())));
+        assertRejected("OldCode", () -> Phone.recover(town, stolen));
         assertThat(town.mail().await("recovery@example.org", 2).subject()).containsAnyOf("device", "apparaat");
         assertThat(own.client().call(new LetterStanding()).phones())
                 .extracting(DeviceView::origin)
@@ -92,9 +87,7 @@ abstract class DeviceCases {
 
         own.client().call(new ReportTakeover());
         assertThat(isActive(thiefsKey)).isFalse();
-        assertRejected(
-                "BlockedLetter",
-                () -> town.client(thief.recoveryCode().key("")).call(new RecoverPhone(clone, List.of())));
+        assertRejected("BlockedLetter", () -> thief.moveToNewPhone());
         assertThat(town.officer(0).call(new PhonesOf(family.id())).get(0).phones())
                 .extracting(DeviceView::isContested)
                 .containsExactly(false, true);

@@ -10,9 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.application.DeviceLog.DeviceOrigin;
 import org.tallystick.application.DeviceLog.DeviceView;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.RightRecords.CardOf;
-import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.HarnessPeople;
 import org.tallystick.examples.municipality.HarnessPeople.Family;
@@ -20,7 +18,6 @@ import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.PhoneRequest.PhoneRequestState;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ActivateRequestedPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ContestPhone;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyPhones;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
@@ -70,7 +67,7 @@ class PhoneRequestsTest {
     @Test
     void twoOfficersReplaceTheOldPhoneAndOnlyHerSessionCanUseTheCode() {
         AccountId oldKey = people.key(family, scheme);
-        ActivateRequestedPhone activate = new ActivateRequestedPhone(code, people.newPhone(phone));
+        ActivateRequestedPhone activate = new ActivateRequestedPhone(code, people.newPhone(code, phone));
         Draft order = town.officer(new GrantPhoneRequest(request(session)));
         assertThat(town.officer(new ListPhoneRequests())).isEmpty();
         assertThat(state()).isEqualTo(PhoneRequestState.WAITING);
@@ -80,12 +77,11 @@ class PhoneRequestsTest {
 
         assertThat(state()).isEqualTo(PhoneRequestState.GRANTED);
         assertThat(town.query(new CardOf(oldKey)).orElseThrow().isActive()).isFalse();
-        assertRejected("UnknownCode", () -> town.call(code, new UseLetter(people.newPhone(phone))));
+        assertRejected("UnknownCode", () -> town.call(code, new UseLetter(people.newPhone(code, phone))));
         assertRejected("UnknownCode", () -> town.call(town.signIn("999990019"), activate));
         town.call(session, activate);
         AccountId key = town.account("her key");
-        Activate link = new Activate(people.possession(key, family.right(scheme), Medium.PHONE));
-        town.call(phone, new LinkRights(List.of(people.instruction(code, link))));
+        people.link(phone, key, family.right(scheme));
 
         assertThat(town.call(phone, new MyFamily()).rights().get(0).card()).contains(key);
         assertThat(town.call(session, new MyPhones()).get(0).phones())

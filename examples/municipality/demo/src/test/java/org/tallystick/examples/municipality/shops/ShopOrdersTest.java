@@ -27,7 +27,6 @@ import org.tallystick.examples.municipality.HarnessPeople;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.harness.HarnessKit;
@@ -298,7 +297,7 @@ class ShopOrdersTest {
         town.carryOut(succession(DETAILS));
         AccountId phone = people.phone(people.family("Finder", scheme).letter());
 
-        town.call(people.recoveryKeyOf(phone), new RecoverPhone(people.newPhone(shop), List.of()));
+        town.call(people.recoveryKeyOf(phone), people.recovery(phone, shop));
 
         assertThat(town.call(shop, new MyRequests()).questions()).isEmpty();
         assertThat(town.call(shop, new OwnPayouts()).toString()).doesNotContain(DETAILS.iban());

@@ -18,15 +18,12 @@ import {
   read,
   redraw,
   refuse,
-  session,
-  signFreshStatement,
   storageKey,
   write,
 } from '../kit/kit.js';
 import { offersPasskeys, sealCode, unsealCode, usePasskey } from './passkeys.js';
-import { connectAsPhone, describePhone, isOnThisPhone, keepPhone, keptPhone, newPhone, possessionOf } from './phone.js';
+import { connectAsPhone, describePhone, isOnThisPhone, keepPhone, keptPhone, newPhone } from './phone.js';
 import { drawNewRecoveryCode } from './recovery.js';
-import { openLetter } from './sealed-letter.js';
 import { t } from './texts.js';
 import { t as common } from '../common/texts.js';
 
@@ -36,8 +33,6 @@ import { t as common } from '../common/texts.js';
  * @property {DeviceView[]} phones
  * @property {boolean} isRecoverable
  * @property {boolean} isBlocked
- * @property {string} [sealedLetter]
- * @property {{id: string, keyPurpose: string}[]} rights
  */
 
 const LETTER = 'A';
@@ -167,20 +162,10 @@ async function useLetter(letter) {
  * @param {BufferSource} [passkey]
  */
 async function recover(via, passkey) {
-  const { sealedLetter, rights } = await standingOf(via);
-  if (!sealedLetter && keptPhone()?.via === via && (await isAccepted())) {
-    return finish();
-  }
-  const letter = await openLetter(sealedLetter ?? refuse('OldCode'), via);
-  const letterKey = await keyOfCode(letter);
+  // Check before this browser's phone is overwritten.
+  ensure(keptPhone()?.via === via || (await standingOf(via)).isRecoverable, 'OldCode');
   const phone = await preparePhone(via);
-  const moves = await Promise.all(
-    rights.map(async (right) => {
-      const deed = { _type: 'Move', phone: await possessionOf(right) };
-      return signFreshStatement(session.client, 'entitlement', 'Instruction', { deed }, letterKey);
-    }),
-  );
-  await write('RecoverPhone', { phone: await describePhone(phone, letter), moves }, { client: await clientOf(via) });
+  await write('RecoverPhone', { phone: await describePhone(phone, via) }, { client: await clientOf(via) });
   if (passkey) {
     await sealCode(passkey, phone.code);
   }

@@ -97,11 +97,9 @@ export default {
   'reason.BlockedLetter': 'This code is blocked. Call us for a new letter.',
   'reason.OldCode': 'This is an old recovery code. Use the newest one, or call us.',
   'reason.TooManyPhones': 'You have changed phones very often. Call us for a new letter.',
-  'reason.AlteredSeal': 'The copy of your letter that we keep is damaged. Call us for a new letter.',
   'reason.PhoneInUse': 'This phone belongs to another letter. Call us.',
   'reason.NoPasskey': 'The passkey did not work here. Use your recovery code.',
   'reason.UnknownPasskey': 'This passkey no longer counts. Use your recovery code.',
-  'reason.RightsChanged': 'Your credit has just changed. Try again.',
   'reason.TooManyPhoneRequests': 'You have asked this too often today. Try again tomorrow.',
   'request.title': 'Pay with this phone',
   'request.intro':

@@ -96,11 +96,9 @@ export default {
   'reason.BlockedLetter': 'Deze code is geblokkeerd. Bel ons voor een nieuwe brief.',
   'reason.OldCode': 'Dit is een oude herstelcode. Gebruik de nieuwste, of bel ons.',
   'reason.TooManyPhones': 'U bent heel vaak van telefoon gewisseld. Bel ons voor een nieuwe brief.',
-  'reason.AlteredSeal': 'Onze kopie van uw brief is beschadigd. Bel ons voor een nieuwe brief.',
   'reason.PhoneInUse': 'Deze telefoon hoort bij een andere brief. Bel ons.',
   'reason.NoPasskey': 'De passkey werkte hier niet. Gebruik uw herstelcode.',
   'reason.UnknownPasskey': 'Deze passkey geldt niet meer. Gebruik uw herstelcode.',
-  'reason.RightsChanged': 'Uw tegoed is net veranderd. Probeer het opnieuw.',
   'reason.TooManyPhoneRequests': 'U hebt dit vandaag te vaak gevraagd. Probeer het morgen opnieuw.',
   'request.title': 'Betalen met deze telefoon',
   'request.intro':

@@ -1,7 +1,9 @@
 // This phone and its family. The sign-in key and one key per entitlement are derived from a secret that never
-// leaves it, so shops cannot link entitlements. The recovery code gives no key: it can only replace the phone.
+// leaves it, so shops cannot link entitlements. The recovery code pays nothing: it links entitlements to these
+// keys, and can replace the phone.
 /** @import { Client, SignedStatement } from '../../tallystick.js' */
 /** @import { Offer, Quantity, SchemeName } from '../common/town.js' */
+import { town } from '../common/town.js';
 import { TILL_FORMS } from '../common/words.js';
 import { Key } from '../../tallystick.js';
 import {
@@ -18,7 +20,6 @@ import {
   write,
 } from '../kit/kit.js';
 import { residentClient } from '../kit/resident.js';
-import { openLetter, sealLetter } from './sealed-letter.js';
 
 /**
  * As `BeneficiaryOperations.OwnRight`.
@@ -79,12 +80,22 @@ export function newPhone() {
 
 /**
  * @param {KeptPhone} phone
- * @param {string} letter its code
+ * @param {string} replaced the letter's code, or the old phone's recovery code
  * @returns {Promise<object>} as `BeneficiaryOperations.NewPhone`
  */
-export async function describePhone({ secret, code }, letter) {
+export async function describePhone({ secret, code }, replaced) {
   const [key, recovery] = await Promise.all([keyOfCode(secret), keyOfCode(code)]);
-  return { key: key.account, recoveryKey: recovery.account, sealedLetter: await sealLetter(letter, code) };
+  const deed = { _type: 'SetRecoveryKey', town: { name: town.organisation }, next: recovery.account };
+  return { key: key.account, handover: await signWithCode(replaced, deed) };
+}
+
+/**
+ * @param {string} code
+ * @param {object} deed
+ * @returns {Promise<SignedStatement>}
+ */
+async function signWithCode(code, deed) {
+  return signFreshStatement(session.client, 'entitlement', 'Instruction', { deed }, await keyOfCode(code));
 }
 
 /** @returns {boolean} whether the last `loadFamily` has found the credit on this phone, and not through a sign-in */
@@ -187,25 +198,23 @@ async function activateRequestedPhone(client) {
     return false;
   }
   const { letter, phone } = request;
-  const fields = { code: (await keyOfCode(letter)).account, phone: await describePhone(phone, letter) };
   keepPhone(phone);
   await connectAsPhone();
+  const fields = { code: (await keyOfCode(letter)).account, phone: await describePhone(phone, letter) };
   await write('ActivateRequestedPhone', fields, { client });
   localStorage.removeItem(storageKey('phone request'));
   return true;
 }
 
 /**
- * Links new entitlements.
+ * Links new entitlements, and after a recovery those of the old phone.
  * @param {OwnRight[]} rights
  * @returns {Promise<boolean>} whether there were any
  */
 async function takeRights(rights) {
   const { secret, code, isNoted } = keptPhone() ?? refuse('NotAllowed');
   keepPhone({ secret, code, isNoted });
-  const keys = await Promise.all(
-    rights.filter(({ keyPurpose, card, hasEnded }) => keyPurpose && !card && !hasEnded).map(possessionOf),
-  );
+  const keys = await Promise.all(rights.filter(({ keyPurpose, card }) => keyPurpose && !card).map(possessionOf));
   for (let start = 0; start < keys.length; start += DEEDS_IN_A_REQUEST) {
     await activate(keys.slice(start, start + DEEDS_IN_A_REQUEST), code);
   }
@@ -216,22 +225,18 @@ async function takeRights(rights) {
  * @param {{id: string, keyPurpose?: string}} right
  * @returns {Promise<SignedStatement>} the proof that this phone has its key for the right
  */
-export function possessionOf(right) {
+function possessionOf(right) {
   return signWithRight(right, 'Possession', { right: right.id, medium: 'PHONE' });
 }
 
 /**
- * Uses the letter's key to transfer entitlements to this phone's keys.
+ * Uses the recovery code to transfer entitlements to this phone's keys.
  * @param {SignedStatement[]} possessions
  * @param {string} recoveryCode
  */
 async function activate(possessions, recoveryCode) {
-  const { sealedLetter } = await read('LetterStanding');
-  const key = await keyOfCode(await openLetter(sealedLetter ?? refuse('NotAllowed'), recoveryCode));
   const activations = await Promise.all(
-    possessions.map((phone) =>
-      signFreshStatement(session.client, 'entitlement', 'Instruction', { deed: { _type: 'Activate', phone } }, key),
-    ),
+    possessions.map((phone) => signWithCode(recoveryCode, { _type: 'Activate', phone })),
   );
   await write('LinkRights', { activations });
 }

@@ -6,8 +6,8 @@ import org.tallystick.application.PrintedCode;
 import org.tallystick.application.Secrets;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
-import org.tallystick.contracts.entitlement.HolderRecords.Move;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
 import org.tallystick.contracts.entitlement.RightRecords.Ground;
@@ -151,7 +151,7 @@ final class DishonestParent {
         judge.newAttempt("parent/strangers-account", "Make a stranger's account the card of a right")
                 .mustBeRejected(
                         "WrongLetter",
-                        () -> people.toyShop().till().send(new Relay(phone.instruct(right, new Move(forged)))));
+                        () -> people.toyShop().till().send(new Relay(phone.instruct(right, new Activate(forged)))));
     }
 
     private void usesTheLetterAgain() {
