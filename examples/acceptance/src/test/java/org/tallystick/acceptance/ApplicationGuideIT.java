@@ -73,7 +73,7 @@ class ApplicationGuideIT extends InBrowser {
 
         enter(anna, SECOND_ACCOUNT, "This waits for a colleague.");
         openWaitingOrder(bram);
-        see(bram, "Supplier: Bakkerij Smit");
+        see(bram, "Bakkerij Smit");
         assertThat(bram.locator("del").allTextContents()).containsExactly(FIRST_ACCOUNT);
         assertThat(bram.locator("ins").allTextContents()).containsExactly(SECOND_ACCOUNT);
         bram.screenshot(

@@ -127,6 +127,50 @@ class TownBeneficiaryIT extends TownBrowser {
     }
 
     @Test
+    void aSpotCheckAsksForTheBillAndReclaimsThePayment() throws IOException {
+        speak("nl");
+        Scheme scheme = scheme(SchemeDesk.offer("Steekproef", Form.ON_REQUEST, Quantity.cents(12_500)));
+        Resident family = Residents.household(town, scheme);
+        Phone first = Phone.activate(town, family.letter());
+        claimUntilDrawn(first, family.right(scheme));
+        Page phone = open("holder");
+        enter(phone, first.recoveryCode().text());
+        press(phone, "Ga verder op deze telefoon");
+        keepCode(phone);
+        go(phone, "holder/spent");
+        look(phone, "het zit in een steekproef", "spot-check");
+        choose(phone, "bill.jpg", Caseworker.newPhoto().toArray());
+        press(phone, "Stuur de rekening");
+        read(phone, "en controleren de rekening");
+
+        Page office = officer(0);
+        go(office, "office/inbox");
+        Locator check = office.locator("section:has(h2:has-text('Steekproef'))").last();
+        check.locator("[name=reason]").fill("De rekening is van vorig jaar.");
+        look(office, "Steekproef: ", "spot-check-inbox");
+        check.getByText("Terugvorderen").click();
+        press(office, "Wacht op een tweede medewerker");
+        office.waitForSelector(".order-items canvas");
+        look(office, "De betaling wordt teruggevorderd", "spot-check-order");
+        assertThat(approveLatest().failed()).isZero();
+        DemoWait.await("the outcome", () -> {
+            go(phone, "holder/spent");
+            return phone.innerText("main").contains("Teruggevorderd");
+        });
+        look(phone, "De rekening is van vorig jaar.", "spot-check-reclaimed");
+    }
+
+    /** One claim in ten is drawn. */
+    private void claimUntilDrawn(Phone phone, AccountId right) {
+        ClaimView claim;
+        do {
+            ClaimTerms terms = new ClaimTerms(Secrets.random(), Expense.TRIP, town.today(), 50);
+            claim = phone.client().call(phone.claimOf(right, terms, Bytes.EMPTY));
+            assertThat(claim.advice()).isEqualTo(Advice.PAID_AUTOMATICALLY);
+        } while (claim.spotCheck().isEmpty());
+    }
+
+    @Test
     void aParentGetsBackInWithoutTheOfficeAndWithoutEd25519() throws IOException {
         speak("nl");
         Resident family = Residents.household(town, scheme(SchemeDesk.bills("Terug")));

@@ -187,14 +187,23 @@ abstract class TownBrowser extends InBrowser {
 
     /** Saves the town's print station, and opens the file of a letter in it. Returns when the letter is shown. */
     Page printStation(PostalLetter letter) {
-        Page station = printStation(town.printService().fileOf(letter));
+        return printStation(town.uri(), letter);
+    }
+
+    /** The same for a letter of any organisation. */
+    Page printStation(URI gateway, PostalLetter letter) {
+        Page station = printStation(gateway, town.printService().fileOf(letter));
         station.waitForSelector(".letter");
         return station;
     }
 
     /** The same for any file, without waiting. */
     Page printStation(Path batch) {
-        Page page = open("print");
+        return printStation(town.uri(), batch);
+    }
+
+    private Page printStation(URI gateway, Path batch) {
+        Page page = open(gateway, "print");
         Path saved = town.directory().resolve("print-station.html");
         page.waitForDownload(() -> press(page, "Save the print station|Bewaar het printstation"))
                 .saveAs(saved);
@@ -214,10 +223,18 @@ abstract class TownBrowser extends InBrowser {
         see(page, text(both));
     }
 
-    /** The same; then checks the page with axe-core, and writes {@code target/screenshots/town-NAME-LANGUAGE.png}. */
+    /**
+     * The same; then checks the page with axe-core, and writes {@code target/screenshots/town-NAME-LANGUAGE.png}. An order must
+     * have one table, and show no hash.
+     */
     void look(Page page, String both, String name) throws IOException {
         read(page, both);
+        page.waitForFunction("() => [...document.images].every(image => image.complete)");
         inspect(page, "town-" + name + "-" + language);
+        if (page.locator(".order-items").count() > 0) {
+            assertThat(page.locator("main table:visible").count()).as(name).isOne();
+            assertThat(page.innerText("main")).as(name).doesNotContainPattern("[0-9a-f]{32}");
+        }
     }
 
     static Locator first(Locator all) {

@@ -90,7 +90,7 @@ class TownSuppliersIT extends TownBrowser {
                 .get(0)
                 .order();
         go(desk, "contracts/order?id=" + order);
-        look(desk, GARDENER.name() + " becomes an outside supplier", "supplier-order");
+        look(desk, "Becomes an outside supplier", "supplier-order");
         client.budgetHolder(1).approve(order);
     }
 

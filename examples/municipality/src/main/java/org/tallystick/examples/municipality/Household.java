@@ -136,6 +136,11 @@ public record Household(
         return parents.get(0).name();
     }
 
+    /** Returns the name and the client number, as an approver sees them. */
+    public String label() {
+        return name() + " (" + clientNumber + ")";
+    }
+
     /** Returns the given parent, if present. */
     public Optional<Guardian> guardian(Parent parent) {
         return parents.stream().skip(parent.ordinal()).findFirst();
@@ -184,7 +189,7 @@ public record Household(
     }
 
     private List<String> searchTerms() {
-        List<String> terms = new ArrayList<>(List.of(clientNumber, address.street(), address.postcode()));
+        List<String> terms = new ArrayList<>(List.of(label(), address.street(), address.postcode()));
         parents.forEach(parent -> terms.add(parent.name()));
         members.forEach(member -> terms.add(member.name()));
         return terms;

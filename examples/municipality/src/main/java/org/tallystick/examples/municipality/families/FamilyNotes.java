@@ -107,9 +107,9 @@ record FamilyNotes(Town town) {
                                 "name",
                                 member.name(),
                                 "from",
-                                HouseholdNotes.label(from),
+                                from.label(),
                                 "to",
-                                HouseholdNotes.label(to))));
+                                to.label())));
             }
         }
     }
@@ -221,7 +221,7 @@ record FamilyNotes(Town town) {
         erased.stream()
                 .flatMap(id -> town.dossiers().find(id, Household.class).stream())
                 .forEach(household -> {
-                    notes.add(Note.of("families.erasedFamily", "name", HouseholdNotes.label(household.value())));
+                    notes.add(Note.of("families.erasedFamily", "name", household.value().label()));
                     boolean isWhole = Annexes.of(town, household.id()).stream()
                             .allMatch(annex -> erased.containsAll(annex.dossiers()));
                     if (!isWhole || !new Erasures(town).obstacles(household).isEmpty()) {

@@ -109,16 +109,12 @@ final class HouseholdNotes {
             Predicate<Adoption<Household>> applies) {
         List<String> names = adoptions.stream()
                 .filter(applies)
-                .map(adoption -> label(adoption.after().value()))
+                .map(adoption -> adoption.after().value().label())
                 .toList();
         if (!names.isEmpty()) {
             String first = names.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
             Object[] values = {"count", names.size(), "names", names.size() > MAX_NAMED ? first + ", …" : first};
             notes.add(isWarning ? Note.warning(key, values) : Note.of(key, values));
         }
-    }
-
-    static String label(Household household) {
-        return household.name() + " (" + household.clientNumber() + ")";
     }
 }

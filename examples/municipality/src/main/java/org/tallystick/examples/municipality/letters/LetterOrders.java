@@ -66,7 +66,7 @@ final class LetterOrders {
     private final Town town;
     private final Decisions decisions;
     private final Printings printings;
-    private final OrderKind printing = Town.orderKind("print-letters").notes(this::notesOfPrinting);
+    private final OrderKind printing = Town.orderKind("print-letters").notes(this::notesOfMailing);
     private final OrderKind replacing;
 
     LetterOrders(Town town, Decisions decisions, Printings printings) {
@@ -323,6 +323,21 @@ final class LetterOrders {
         return order.adoptions(PrintRun.class).stream()
                 .flatMap(run -> run.after().value().envelopes().stream())
                 .toList();
+    }
+
+    private List<Note> notesOfMailing(Content order) {
+        Stream<Note> addressees = envelopesOf(order).stream()
+                .filter(envelope -> town.isOperator())
+                .flatMap(envelope -> town.dossiers().find(envelope.household(), Household.class).stream()
+                        .flatMap(Households::addressees)
+                        .filter(addressee -> addressee.guardian().letter().equals(envelope.letter())))
+                .map(addressee -> Note.of(
+                        "LetterFor",
+                        "name",
+                        addressee.guardian().name(),
+                        "clientNumber",
+                        addressee.household().value().clientNumber()));
+        return Stream.concat(addressees, notesOfPrinting(order).stream()).toList();
     }
 
     private List<Note> notesOfPrinting(Content order) {

@@ -158,15 +158,16 @@ final class SpotChecks {
     private List<Note> notes(Content order) {
         String key = order.calls(Refund.class).isEmpty() ? "SpotCheckPassed" : "SpotCheckReclaimed";
         return claimsIn(order.calls(WhileCurrent.class))
-                .map(Version::value)
                 .map(claim -> Note.of(
                         key,
                         "name",
-                        claims.nameOf(claim.bill().right()),
+                        claims.nameOf(claim.value().bill().right()),
                         "cents",
-                        claim.terms().cents(),
+                        claim.value().terms().cents(),
                         "reason",
-                        claim.spotCheck().flatMap(SpotCheck::reason).orElse("")))
+                        claim.value().spotCheck().flatMap(SpotCheck::reason).orElse(""),
+                        "bill",
+                        claims.view(claim, Optional.empty()).hasPhoto() ? claim.id().toHex() : ""))
                 .toList();
     }
 

@@ -147,8 +147,8 @@ export default {
   'notice.sure': 'I know that notice cannot be undone',
   'notice.give': 'End on this day',
   'notice.given': '{name} gave notice on {at:day}. The last day is {lastDay:day}.',
-  'call.propose': 'Propose and sign this text:',
-  'call.sign': 'Sign this text:',
+  'call.propose': 'Propose and sign the text below.',
+  'call.sign': 'Sign the text below.',
   'call.notice': 'Give notice, with {lastDay:day} as the last day unless the period of notice ends later:',
 
   'form.new': 'New agreement',

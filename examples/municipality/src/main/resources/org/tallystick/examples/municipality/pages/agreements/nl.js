@@ -151,8 +151,8 @@ export default {
   'notice.sure': 'Ik weet dat een opzegging niet ongedaan kan worden gemaakt',
   'notice.give': 'Op deze dag beëindigen',
   'notice.given': '{name} heeft op {at:day} opgezegd. De laatste dag is {lastDay:day}.',
-  'call.propose': 'Stel deze tekst voor en teken hem:',
-  'call.sign': 'Teken deze tekst:',
+  'call.propose': 'Stel de tekst hieronder voor en onderteken die.',
+  'call.sign': 'Onderteken de tekst hieronder.',
   'call.notice': 'Zeg op, met {lastDay:day} als laatste dag tenzij de opzegtermijn later eindigt:',
 
   'form.new': 'Nieuwe overeenkomst',

@@ -1,5 +1,5 @@
 // Shows an order's approver the full text, verified against the call that this browser decoded.
-import { el, ensure, link, pathInRole, read } from '../kit/kit.js';
+import { ensure, link, pathInRole, read } from '../kit/kit.js';
 import { defineCallSentences } from '../kit/oversight.js';
 import { hashOfTerms } from './commitment.js';
 import { checked, checkedText } from './contract-text.js';
@@ -8,16 +8,19 @@ import { t } from './texts.js';
 defineCallSentences({
   async 'agreement.ProposeTerms'({ agreement, version, terms }) {
     const change = await read('ShowTerms', { agreement, version, terms });
-    return el('div', el('p', t('call.propose')), await checkedText(agreement, change, await hashOfTerms(terms)));
+    const document = await checkedText(agreement, change, await hashOfTerms(terms));
+    return { name: change.after.wording.title, what: t('call.propose'), document };
   },
   async 'agreement.SignTerms'({ agreement, version, hash }) {
     const change = await read('ShowTerms', { agreement, version });
     ensure(change.after.hash === hash, 'NoSuchProposal');
-    return el('div', el('p', t('call.sign')), await checkedText(agreement, change, hash));
+    const document = await checkedText(agreement, change, hash);
+    return { name: change.after.wording.title, what: t('call.sign'), document };
   },
   async 'agreement.EndAgreement'({ agreement, lastDay }) {
     const { shown, row } = await read('ShowAgreement', { id: agreement });
     const { wording } = await checked(row && shown.after.version > row.version ? shown.before : shown.after);
-    return [t('call.notice', { lastDay }), ' ', link(pathInRole('agreement', { id: agreement }), wording.title)];
+    const what = [t('call.notice', { lastDay }), ' ', link(pathInRole('agreement', { id: agreement }), wording.title)];
+    return { name: wording.title, what };
   },
 });

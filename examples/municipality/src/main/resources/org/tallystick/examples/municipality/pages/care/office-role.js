@@ -3,6 +3,7 @@
 import { oversightScreens } from '../kit/oversight.js';
 import { staffList } from '../kit/sign-in/staff-screen.js';
 import { withWorkList } from '../kit/work-list.js';
+import '../roles/order-texts.js';
 import { drawCase } from './office-case.js';
 import { drawCases } from './office-list.js';
 import { drawNewCase, drawTakeOver } from './office-new.js';

@@ -89,7 +89,7 @@ export default {
   'kinds.none': 'The town has no kind of certificate yet.',
   'kinds.terms': 'Version {version}; valid for at most {days} days.',
   'kinds.derived': 'Yes if “{date}” is at least {years} years before the issue',
-  'kinds.defines': 'Define “{title}”, valid for at most {days} days, with:',
+  'kinds.defines': 'A new kind of certificate, valid for at most {days} days, with:',
   'kinds.identifying': '{type}; names the person',
   'kinds.change': 'Make a new version',
   'kind.heading': 'Define a kind',
@@ -268,7 +268,7 @@ export default {
     'Certificates of key {key} that become valid again: {count:number}. The last was filed on {last:moment}.',
   'note.certificates.withoutDossier':
     'Certificates in this order without a dossier: {count:number}. They may be forged.',
-  'note.certificates.issues': 'Issues “{title}” for {subject}, valid for {days} days. It then appears under Issued.',
+  'note.certificates.issues': 'Gets “{title}”, valid for {days} days. It then appears under Issued.',
   'note.certificates.typed': '{label}: “{value}” was typed, and is not from the register. Look at the evidence.',
   'note.certificates.differs': '{label}: “{value}” was typed, but the register says “{registered}”.',
   'note.certificates.concern.FOR_A_PHONE':
@@ -280,7 +280,7 @@ export default {
   'note.certificates.concern.UNDER_INVESTIGATION': 'The register is investigating one of these details.',
   'note.certificates.requestEnded': 'The request was turned down or has lapsed, so this order issues nothing.',
   'note.certificates.revokes': 'Certificates that become invalid for good: {count:number}. The first 50 are named.',
-  'note.certificates.revokesOf': '{subject}; issued on {issued:day}.',
+  'note.certificates.revokesOf': 'The certificate of {issued:day} becomes invalid.',
   'note.certificates.voids':
     'All certificates of key {key} become invalid. The town issues nothing until you approve or reject this.',
   'orderKind.define-certificate': 'Define a kind of certificate',

@@ -88,7 +88,7 @@ export default {
   'kinds.none': 'De gemeente heeft nog geen soort verklaring.',
   'kinds.terms': 'Versie {version}; ten hoogste {days} dagen geldig.',
   'kinds.derived': 'Ja als “{date}” minstens {years} jaar vóór de afgifte ligt',
-  'kinds.defines': '“{title}” vastleggen, ten hoogste {days} dagen geldig, met:',
+  'kinds.defines': 'Een nieuwe soort verklaring, hoogstens {days} dagen geldig, met:',
   'kinds.identifying': '{type}; duidt de persoon aan',
   'kinds.change': 'Nieuwe versie maken',
   'kind.heading': 'Soort vastleggen',
@@ -277,8 +277,7 @@ export default {
     'Verklaringen van sleutel {key} die weer geldig worden: {count:number}. De laatste is van {last:moment}.',
   'note.certificates.withoutDossier':
     'Verklaringen in deze opdracht zonder dossier: {count:number}. Ze kunnen vervalst zijn.',
-  'note.certificates.issues':
-    'Geeft “{title}” af voor {subject}, {days} dagen geldig. Daarna staat de verklaring bij Afgegeven.',
+  'note.certificates.issues': 'Krijgt “{title}”, {days} dagen geldig. Daarna staat de verklaring bij Afgegeven.',
   'note.certificates.typed': '{label}: “{value}” is getypt en komt niet uit de basisregistratie. Bekijk het bewijs.',
   'note.certificates.differs': '{label}: “{value}” is getypt, maar de basisregistratie zegt “{registered}”.',
   'note.certificates.concern.FOR_A_PHONE':
@@ -292,7 +291,7 @@ export default {
   'note.certificates.concern.UNDER_INVESTIGATION': 'Een van deze gegevens is in onderzoek.',
   'note.certificates.requestEnded': 'De aanvraag is afgewezen of vervallen, dus deze opdracht geeft niets af.',
   'note.certificates.revokes': 'Verklaringen die voorgoed ongeldig worden: {count:number}. De eerste 50 staan erbij.',
-  'note.certificates.revokesOf': '{subject}; afgegeven op {issued:day}.',
+  'note.certificates.revokesOf': 'De verklaring van {issued:day} wordt ongeldig.',
   'note.certificates.voids':
     'Alle verklaringen van sleutel {key} worden ongeldig. De gemeente geeft niets af tot u dit goedkeurt of afwijst.',
   'orderKind.define-certificate': 'Soort verklaring vastleggen',

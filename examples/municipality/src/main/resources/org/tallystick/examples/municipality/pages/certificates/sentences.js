@@ -48,7 +48,7 @@ function describeDefinition({ definition: { title, longest, fields } }) {
     inBothLanguages(field.label),
     el('small.soft', describeType(field, fields)),
   ]);
-  return el('div', el('p', t('kinds.defines', { title: inBothLanguages(title), days })), lines(described));
+  return { name: inBothLanguages(title), what: [t('kinds.defines', { days }), lines(described)] };
 }
 
 defineCallSentences({ 'certificates.Define': describeDefinition });

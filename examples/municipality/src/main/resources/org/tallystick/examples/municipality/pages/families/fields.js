@@ -1,17 +1,16 @@
 // Formats family dossier fields for the before/after view, and grants for an order's step list.
 import { schemeTitle } from '../common/town.js';
 import { quantityText } from '../common/words.js';
-import { defineFieldFormats, formatDay, short } from '../kit/kit.js';
+import { defineFieldFormats, formatDay } from '../kit/kit.js';
 import { defineCallSentences, defineOrderItems } from '../kit/oversight.js';
 import { placeOptions } from './member.js';
 import { t } from './texts.js';
 
 defineCallSentences({
-  'entitlement.Issue': async ({ scheme, amount }) =>
-    t('call.issue', {
-      amount: quantityText({ ...amount, units: Number(amount.units) }),
-      scheme: await schemeTitle(scheme),
-    }),
+  'entitlement.Issue': async ({ scheme, amount }) => {
+    const name = await schemeTitle(scheme);
+    return { name, what: t('call.issue', { amount: quantityText({ ...amount, units: Number(amount.units) }), scheme: name }) };
+  },
 });
 
 defineOrderItems({
@@ -22,7 +21,4 @@ defineOrderItems({
 defineFieldFormats({
   'Household.born': formatDay,
   'Household.self': (place) => placeOptions()[place],
-  'Household.salt': short,
-  'Household.letter': short,
-  'ErasedGrants.marks': short,
 });

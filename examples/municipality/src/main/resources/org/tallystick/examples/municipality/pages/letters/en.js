@@ -77,7 +77,7 @@ export default {
     'auditor is told.',
   'note.ReplaceLetter':
     'A parent’s phone stops, and a new code opens the rights ({count}). Check that the parent asked for this.',
-  'note.LetterFor': 'The letter is for {name}, client number {clientNumber}.',
+  'note.LetterFor': 'Gets a letter.',
   'note.LetterAtDesk':
     'This code is printed at the desk. Approve only while the parent is with you, since you hand over part 2 ' +
     'yourself.',

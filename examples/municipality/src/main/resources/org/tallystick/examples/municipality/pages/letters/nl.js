@@ -82,7 +82,7 @@ export default {
   'note.ReplaceLetter':
     'De telefoon van een ouder stopt en een nieuwe code opent de tegoeden ({count}). Controleer of de ouder ' +
     'hierom vroeg.',
-  'note.LetterFor': 'De brief is voor {name}, klantnummer {clientNumber}.',
+  'note.LetterFor': 'Krijgt een brief.',
   'note.LetterAtDesk':
     'Deze code wordt aan de balie afgedrukt. Keur alleen goed als de ouder bij u is, want u geeft deel 2 zelf.',
   'dossier.PrintRun': 'Afgedrukte brieven',

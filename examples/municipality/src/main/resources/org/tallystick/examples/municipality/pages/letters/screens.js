@@ -6,7 +6,6 @@ import { badge, card, confirmation, el, form, lines, read, saveAndRedraw, write 
 import { showShare } from '../kit/print/shares.js';
 import { drawLetters, drawRuns, languageField, sendAction } from './runs.js';
 import { t } from './texts.js';
-import './fields.js';
 
 /** @typedef {{parent: string, name: string, issued?: string, used?: string, isBlocked: boolean}} ParentLetter */
 

@@ -1,15 +1,14 @@
 // The screens that this feature contributes to a role, and the call descriptions shown to approvers.
 /** @import { Screen } from '../kit/router.js' */
-import { el } from '../kit/kit.js';
 import { defineCallSentences } from '../kit/oversight.js';
 import { drawOrganisation } from './organisation.js';
 import { particularsFacts } from './particulars.js';
 import { t } from './texts.js';
 
 defineCallSentences({
-  'agreement.PublishParticulars': ({ version, particulars }) =>
-    el('div', el('p', t('call.publish', { version })), particularsFacts(particulars)),
-  'agreement.SetYearBudget': ({ year, maximum }) => t('call.budget', { year, maximum }),
+  'agreement.PublishParticulars': ({ version, particulars }) => ({
+name: particulars.name, what: [t('call.publish', { version }), particularsFacts(particulars)] }),
+  'agreement.SetYearBudget': ({ year, maximum }) => ({ name: String(year), what: t('call.budget', { year, maximum }) }),
 });
 
 /** @type {Record<string, Screen>} */

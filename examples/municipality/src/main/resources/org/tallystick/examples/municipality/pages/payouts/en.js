@@ -190,7 +190,7 @@ export default {
   'note.payouts.inDoubt.unnamed': 'Payee {pseudonym}: an earlier transfer is still being checked.',
   'note.payouts.again': '{name}: this pays again what was booked as rejected or returned.',
   'note.payouts.again.unnamed': 'Payee {pseudonym}: this pays again what was booked as rejected or returned.',
-  'note.payouts.concerns': '{name}: we ordered {cents:money} to {iban}.',
+  'note.payouts.concerns': 'We ordered {cents:money} to {iban}.',
   'note.payouts.concerns.unnamed': 'Payee {pseudonym}: we ordered {cents:money}.',
   'note.payouts.provesNothing':
     'This makes money payable again. Anyone can write a bank file: check it on the bank’s own site.',

@@ -196,7 +196,7 @@ export default {
   'note.payouts.again': '{name}: dit betaalt opnieuw wat als geweigerd of teruggekomen is geboekt.',
   'note.payouts.again.unnamed':
     'Ontvanger {pseudonym}: dit betaalt opnieuw wat als geweigerd of teruggekomen is geboekt.',
-  'note.payouts.concerns': '{name}: wij droegen {cents:money} op naar {iban}.',
+  'note.payouts.concerns': 'Wij droegen {cents:money} op naar {iban}.',
   'note.payouts.concerns.unnamed': 'Ontvanger {pseudonym}: wij droegen {cents:money} op.',
   'note.payouts.provesNothing':
     'Dit geld wordt opnieuw betaald. Iedereen kan een bankbestand schrijven: kijk op de site van de bank.',

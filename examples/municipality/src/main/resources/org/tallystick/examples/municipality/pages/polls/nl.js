@@ -117,9 +117,7 @@ export default {
   'poll.dropHelp': 'Het concept verdwijnt uit de lijst. De namen worden 60 dagen na het uploaden gewist.',
   'poll.drop': 'Verwijderen',
   'poll.dropped': 'Het concept is verwijderd.',
-  'proposal.proposes':
-    'Houd de peiling ‘{name}’. Na uw goedkeuring is er niets meer aan te wijzigen. De brieven worden verstuurd ' +
-    'zodra de sleutelhouders klaar zijn.',
+  'proposal.proposes': 'Houd de peiling hieronder. Na uw goedkeuring is er niets meer aan te veranderen, en de brieven gaan weg zodra de sleutelhouders klaar zijn.',
   'proposal.spares': 'Reservecodes',
   'proposal.trustees': '{threshold} van {names}',
   'proposal.look': 'Zoek stemmers op, of probeer een proefstembiljet',
@@ -262,11 +260,8 @@ export default {
     'De basisregistratie bevestigt {voters:number} inwoners van {minAge} jaar of ouder. Adressen: ' +
     '{addresses:number}. Afgevallen regels: {leftOut:number}. Alleen u kunt nagaan of de lijst iedereen uit deze ' +
     'wijken bevat, en niemand anders.',
-  'note.polls.replacesCode':
-    'Dit blokkeert de code van {voter} in ‘{name}’, en stuurt een nieuwe brief naar het geregistreerde adres. Ga na ' +
-    'of de stemmer erom heeft gevraagd.',
-  'note.polls.cancelsCode':
-    'Dit blokkeert de code van {voter} in ‘{name}’. Volgens de basisregistratie is de stemmer overleden.',
+  'note.polls.replacesCode': 'De code voor ‘{name}’ wordt geblokkeerd, en een nieuwe brief gaat naar het geregistreerde adres. Ga na of de stemmer erom heeft gevraagd.',
+  'note.polls.cancelsCode': 'De code voor ‘{name}’ wordt geblokkeerd. Volgens de basisregistratie is de stemmer overleden.',
   'note.polls.annuls':
     'Dit verklaart de peiling ‘{name}’ definitief nietig, en maakt de reden openbaar. Is het tellen begonnen, dan ' +
     'blijft de uitslag openbaar.',
@@ -279,7 +274,7 @@ export default {
   'note.polls.noRoll':
     'Bij deze opdracht hoort geen lijst van stemmers die past bij de {codes:number} codes. Keur de opdracht niet ' +
     'goed.',
-  'note.polls.withdraws': 'Dit beëindigt de peiling ‘{name}’ definitief. De brieven worden ongeldig.',
+  'note.polls.withdraws': 'De peiling stopt definitief. De brieven worden ongeldig.',
   'note.polls.replacedBefore': 'Deze brief is al eerder vervangen. Vraag waarom hij opnieuw nodig is.',
   'orderKind.propose-poll': 'Peiling houden',
   'orderKind.withdraw-poll': 'Peiling intrekken',

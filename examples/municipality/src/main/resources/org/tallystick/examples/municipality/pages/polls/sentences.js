@@ -1,12 +1,14 @@
 // Shows an approver the full content of a proposal, decoded from the call data.
 /** @import { Terms } from './types.js' */
-import { disclosure, el, formatNumber, link, organisationNames, pathTo } from '../kit/kit.js';
+import { defineFieldFormats, disclosure, el, formatDay, formatNumber, link, organisationNames, pathTo } from '../kit/kit.js';
 import { defineCallSentences, omitTotalsOf } from '../kit/oversight.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { town } from '../common/town.js';
 import { votersOf } from '../results/standing.js';
 import { outlineText } from './parts.js';
 import { t } from './texts.js';
+
+const SHOWN_ID_LENGTH = 8;
 
 /**
  * @param {Terms} decoded whose numbers are strings
@@ -31,9 +33,8 @@ function withNumbers(decoded) {
 function describeProposal(call) {
   const terms = withNumbers(call.terms);
   const trustees = t('proposal.trustees', { threshold: terms.threshold, names: organisationNames(terms.trustees) });
-  return el(
+  const document = el(
     'div',
-    el('p', el('b', t('proposal.proposes', { name: terms.name }))),
     outlineText(
       terms,
       [t('progress.voters'), formatNumber(votersOf(terms))],
@@ -43,7 +44,9 @@ function describeProposal(call) {
     town.subjects.includes('POLLS') && el('p', link(pathTo('polls/poll', { id: terms.poll }), t('proposal.look'))),
     disclosure(promisesTitle(), promises(terms)),
   );
+  return { name: terms.name, what: t('proposal.proposes'), document };
 }
 
 defineCallSentences({ 'poll.Propose': describeProposal });
 omitTotalsOf('poll.Propose');
+defineFieldFormats({ 'VoterRoll.firstDay': formatDay, 'VoterRoll.poll': (id) => id.slice(0, SHOWN_ID_LENGTH) });

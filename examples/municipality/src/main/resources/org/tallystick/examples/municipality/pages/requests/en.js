@@ -121,7 +121,7 @@ export default {
   'task.SpotChecks.one': 'One spot check',
   'orderKind.close-spot-check': 'Close a spot check',
   'operation.CloseSpotCheck': 'Prepared to close a spot check',
-  'note.SpotCheckPassed': 'Finds the request of {cents:money} for {name} correct: {reason}',
-  'note.SpotCheckReclaimed': 'Reclaims {cents:money} that was paid for {name}: {reason}',
+  'note.SpotCheckPassed': 'The request is found correct: {reason}',
+  'note.SpotCheckReclaimed': 'The payment is reclaimed: {reason}',
   'reason.BillUsedBefore': 'We have had this photo before. Send the bill of this request.',
 };

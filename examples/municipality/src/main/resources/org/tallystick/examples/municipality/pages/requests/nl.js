@@ -123,7 +123,7 @@ export default {
   'task.SpotChecks.one': 'Eén steekproef',
   'orderKind.close-spot-check': 'Steekproef afsluiten',
   'operation.CloseSpotCheck': 'Afsluiten van een steekproef voorbereid',
-  'note.SpotCheckPassed': 'Keurt de aanvraag van {cents:money} voor {name} goed: {reason}',
-  'note.SpotCheckReclaimed': 'Vordert {cents:money} terug die voor {name} is betaald: {reason}',
+  'note.SpotCheckPassed': 'De aanvraag is in orde: {reason}',
+  'note.SpotCheckReclaimed': 'De betaling wordt teruggevorderd: {reason}',
   'reason.BillUsedBefore': 'Deze foto hebben wij al eerder gehad. Stuur de rekening van deze aanvraag.',
 };

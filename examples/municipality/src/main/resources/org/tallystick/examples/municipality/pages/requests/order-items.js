@@ -1,4 +1,4 @@
-// The rows of an order that pays school costs.
+// The rows of an order that pays school costs, or closes a spot check.
 import { el, formatDay, read } from '../kit/kit.js';
 import { defineCallAmounts, defineOrderItems } from '../kit/oversight.js';
 import { t } from './texts.js';
@@ -7,6 +7,12 @@ defineCallAmounts({
   'entitlement.ApproveClaim': ({ amount }) => amount.units,
   'entitlement.EnterBill': ({ amount }) => amount.units,
 });
+
+/** @param {string} bill the id of the request, or empty without a photo */
+const evidenceOf = (bill) => (bill ? [() => read('ShowBill', { id: bill })] : []);
+
+/** @param {Record<string, any>} values */
+const spotCheckItem = ({ name, cents, bill }) => ({ name, cents, evidence: evidenceOf(bill) });
 
 defineOrderItems({
   ClaimFor: ({ name, expense, date, cents, reason, bill }) => ({
@@ -17,6 +23,8 @@ defineOrderItems({
       reason && el('small', t('claim.ruling', { reason })),
     ],
     cents,
-    evidence: bill ? [() => read('ShowBill', { id: bill })] : [],
+    evidence: evidenceOf(bill),
   }),
+  SpotCheckPassed: spotCheckItem,
+  SpotCheckReclaimed: spotCheckItem,
 });

@@ -31,3 +31,4 @@ import '../books/order-items.js';
 import '../applications/order-items.js';
 import '../shops/order-items.js';
 import '../families/fields.js';
+import './order-items.js';

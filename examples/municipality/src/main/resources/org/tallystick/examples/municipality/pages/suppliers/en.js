@@ -92,8 +92,8 @@ export default {
   'operation.TurnDownSuppliers': 'Turned down suppliers',
   'operation.SuspendOutsider': 'Suspended a supplier',
   'operation.ReinstateOutsider': 'Prepared the end of a supplier’s suspension',
-  'note.suppliers.new': '{name} becomes an outside supplier.',
-  'note.suppliers.changes': 'The details of {name} change.',
+  'note.suppliers.new': 'Becomes an outside supplier.',
+  'note.suppliers.changes': 'The details change.',
   'note.suppliers.reinstates': '{name} was suspended, and can sign again.',
   'note.suppliers.notAsShown': 'The ledger would get another key or other details than those shown. Reject this order.',
   'note.suppliers.otherKey':

@@ -95,8 +95,8 @@ export default {
   'operation.TurnDownSuppliers': 'Wees leveranciers af',
   'operation.SuspendOutsider': 'Schorste een leverancier',
   'operation.ReinstateOutsider': 'Bereidde het einde van de schorsing van een leverancier voor',
-  'note.suppliers.new': '{name} wordt externe leverancier.',
-  'note.suppliers.changes': 'De gegevens van {name} veranderen.',
+  'note.suppliers.new': 'Wordt externe leverancier.',
+  'note.suppliers.changes': 'De gegevens veranderen.',
   'note.suppliers.reinstates': '{name} was geschorst en kan weer tekenen.',
   'note.suppliers.notAsShown':
     'Het grootboek zou een andere sleutel of andere gegevens krijgen dan hier staan. Wijs deze opdracht af.',

@@ -17,7 +17,7 @@ import { t } from './texts.js';
 const fieldFormats = new Map();
 
 const ABSENT = '–';
-const HASH = /^[0-9a-f]{64}$/;
+const HASH = /^(ed25519:)?[0-9a-f]{64}$/;
 
 /** @param {unknown} value */
 function isComposite(value) {
@@ -106,12 +106,66 @@ export function differenceTable(found, kind) {
   }
   const isNew = found.every(({ before }) => before == null);
   const rows = found.map(({ path, before, after }) => {
-    const field = String(path.findLast((step) => typeof step === 'string'));
-    const show = fieldFormats.get(`${kind}.${field}`) ?? fieldFormats.get(field) ?? plainValue;
+    const show = formatOf(path, kind) ?? plainValue;
     /** @type {(mark: 'del' | 'ins', value: any) => Child} */
     const cell = (mark, value) => (value == null ? ABSENT : el(mark, [show(value)]));
     return [pathLabel(path, kind), ...(isNew ? [] : [cell('del', before)]), cell('ins', after)];
   });
   const versions = isNew ? [t('changes.new')] : [t('changes.before'), t('changes.after')];
   return el('div.changes', table(t('changes.title'), [t('changes.field'), ...versions], rows));
+}
+
+/**
+ * @param {Difference['path']} path
+ * @param {string} [kind]
+ */
+function formatOf(path, kind) {
+  const field = String(path.findLast((step) => typeof step === 'string'));
+  return fieldFormats.get(`${kind}.${field}`) ?? fieldFormats.get(field);
+}
+
+/**
+ * Groups differences by the record or list item that they are part of. A hash or key without a format is only
+ * reported as changed, and is omitted from a new record, since a reader cannot check its value.
+ * @param {Difference[]} found
+ * @param {boolean} isNew
+ * @param {string} [kind]
+ * @returns {Map<string, (Difference & {label: string, isOpaque: boolean})[]>} by label; '' has the top-level fields
+ */
+export function groupDifferences(found, isNew, kind) {
+  const groups = new Map();
+  for (const difference of found) {
+    const { path, before, after } = difference;
+    const isOpaque = !formatOf(path, kind) && [before, after].every((value) => value == null || HASH.test(value));
+    if (!isOpaque || !isNew) {
+      const depth = Math.min(path.length - 1, typeof path[1] === 'number' ? 2 : 1);
+      const split = typeof path[depth] === 'number' ? 0 : depth;
+      const group = pathLabel(path.slice(0, split), kind);
+      groups.set(group, [...(groups.get(group) ?? []), { ...difference, label: pathLabel(path.slice(split), kind), isOpaque }]);
+    }
+  }
+  return groups;
+}
+
+/**
+ * The differences in a compact form, with one line for each group.
+ * @param {Difference[]} found
+ * @param {boolean} isNew whether the record has no earlier version
+ * @param {string} [kind]
+ * @returns {HTMLElement}
+ */
+export function differenceLines(found, isNew, kind) {
+  /** @param {Difference & {isOpaque: boolean}} difference */
+  const values = ({ path, before, after, isOpaque }) => {
+    const show = formatOf(path, kind) ?? plainValue;
+    if (isOpaque) {
+      return after == null ? el('del', t('changes.removed')) : el('ins', t('changes.newValue'));
+    }
+    const added = after == null ? ABSENT : el(isNew ? 'span' : 'ins', [show(after)]);
+    return before == null ? added : [el('del', [show(before)]), ' → ', added];
+  };
+  const lines = Array.from(groupDifferences(found, isNew, kind), ([group, members]) =>
+    el('div', group && el('b', group), members.map((member) => el('span', el('span.soft', member.label), ' ', values(member)))),
+  );
+  return el('div.changes.compact', found.length > 0 ? lines : t('changes.none'));
 }

@@ -74,6 +74,8 @@ export default {
   'changes.after': 'After',
   'changes.new': 'New',
   'changes.emptyText': '(empty)',
+  'changes.newValue': 'new value',
+  'changes.removed': 'removed',
   'changes.none': 'Nothing changes.',
 
   'table.empty': 'There is nothing here yet.',

@@ -75,6 +75,8 @@ export default {
   'changes.after': 'Wordt',
   'changes.new': 'Nieuw',
   'changes.emptyText': '(leeg)',
+  'changes.newValue': 'nieuwe waarde',
+  'changes.removed': 'verwijderd',
   'changes.none': 'Er verandert niets.',
 
   'table.empty': 'Hier staat nog niets.',

@@ -1,10 +1,9 @@
 // One order: who has signed, the application's warnings, what it does, and the reader's decision.
-import { card, disclosure, el, facts, link, note, session } from '../../../parts.js';
+import { card, disclosure, el, facts, fill, link, note, session } from '../../../parts.js';
 import { pathInRole } from '../address.js';
 import { explain } from '../errors.js';
 import { formatMoment } from '../formats.js';
 import { confirmation, form } from '../forms.js';
-import { wordsFor } from '../language.js';
 import { read } from '../operations.js';
 import { approveOrder, checkedCalls, rejectOrder } from '../orders.js';
 import { secondShareCard } from '../print/shares.js';
@@ -12,9 +11,9 @@ import { aboutKit } from '../requests.js';
 import { redraw } from '../router.js';
 import { SECOND, pause } from '../time.js';
 import { progressBar, spread } from '../widgets.js';
-import { orderTable } from './items.js';
+import { noteText, orderTable } from './items.js';
 import { kindOf, nameOf, stateBadge } from './parts.js';
-import { renderSteps, stepsTitle } from './steps.js';
+import { readSteps, stepsTitle } from './steps.js';
 import { itemTable } from './table.js';
 import { t } from './texts.js';
 import { callTotals, dossierTotals, otherCallsLine } from './totals.js';
@@ -40,7 +39,7 @@ import { callTotals, dossierTotals, otherCallsLine } from './totals.js';
 let lastChecked;
 
 /**
- * @param {Record<string, string>} parameters `id`, and those of `renderSteps`
+ * @param {Record<string, string>} parameters `id`, and those of `readSteps`
  * @param {AbortSignal} signal
  * @returns {Promise<Child>}
  */
@@ -49,7 +48,7 @@ export async function drawOrder(parameters, signal) {
   const view = await read('ShowOrder', { order: parameters.id });
   const { summary } = view;
   const { calls, content } = await contentOf(view, parameters);
-  const warnings = view.notes.filter(({ isWarning }) => isWarning).map((each) => note('warn', el('b', textOf(each))));
+  const warnings = view.notes.filter(({ isWarning }) => isWarning).map((each) => note('warn', el('b', noteText(each))));
   return [
     headCard(summary, signal),
     await secondShareCard(summary),
@@ -80,40 +79,29 @@ async function contentOf(view, parameters) {
 }
 
 /**
- * The contracts' own sentences are shown only if the application does not describe the order, or its rows do not add
- * up. Otherwise the browser still names each kind of call, so that none goes unmentioned.
+ * One table has the dossier changes, the calls and the notes. The contracts' own sentences are in it only if the notes
+ * do not describe the order. Otherwise the browser still names each kind of call, so that none goes unmentioned.
  * @param {OrderView} view
  * @param {ReadOrder} calls
  * @param {Record<string, string>} parameters
  */
 async function contentCard(view, calls, parameters) {
   const table = orderTable(view.notes, calls.steps.flat());
-  const isDescribed = table.items.length + table.remarks.length > 0 && table.difference === 0;
-  const steps = await renderSteps(view.summary, calls, parameters, isDescribed);
+  const steps = await readSteps(view.summary, calls, parameters, table.isDescribed);
+  const items = [...steps.items, ...(steps.isFirstPage ? table.items : [])];
   const totals = callTotals(view, calls);
+  const fingerprint = el('p.soft', t('order.fingerprint'), ' ', el('code', calls.hash));
+  const place = el('div');
+  const details = disclosure(t('order.details'), place);
+  const draw = () => fill(place, fingerprint, table.isDescribed && totals, steps.details());
+  details.addEventListener('toggle', draw, { once: true });
   return card(
     stepsTitle(view.summary.state, view.summary.failed),
-    itemTable(table),
-    table.remarks.map((remark) => el('p', textOf(remark))),
-    !isDescribed && totals,
-    dossierTotals(view, calls),
-    steps.inWords,
-    isDescribed && otherCallsLine(calls, table.items.length > 0),
-    disclosure(
-      t('order.details'),
-      el('p.soft', t('order.fingerprint'), ' ', el('code', calls.hash)),
-      isDescribed && totals,
-      steps.details,
-    ),
+    itemTable(items, table, steps.isComplete),
+    !steps.isComplete && [steps.navigation, dossierTotals(view, calls)],
+    table.isDescribed ? otherCallsLine(calls) : totals,
+    details,
   );
-}
-
-/**
- * A note without a label is shown raw, so that no warning is lost.
- * @param {Note} remark
- */
-function textOf({ key, values }) {
-  return wordsFor('note', key, values) ?? `${key} ${JSON.stringify(values)}`;
 }
 
 /** @param {SignedBy} [signed] */

@@ -1,10 +1,11 @@
 // Components shared by the order and journal screens.
 import { badge, el } from '../../../parts.js';
-import { differenceTable, parsePath } from '../changes.js';
+import { differenceLines, differenceTable, parsePath } from '../changes.js';
 import { wordsFor } from '../language.js';
 import { t } from './texts.js';
 
 /** @import { Child } from '../../../parts.js' */
+/** @import { OrderItem } from './items.js' */
 /** @import { Staff, Summary } from '../orders.js' */
 
 /**
@@ -58,15 +59,40 @@ export function versionChange({ dossier, visibility, kind, title, isNew, fields 
     'p',
     el(
       'b',
-      wordsFor('dossier', kind) ?? kind ?? t('change.file'),
+      dossierLabel(kind),
       title ? [': ', el('bdi', title)] : ` ${shortId(dossier)}`,
     ),
     ' ',
-    isNew ? badge('good', t('change.new')) : badge('warn', t('change.changed')),
+    changeBadge(isNew),
   );
   if (visibility !== 'SHOWN') {
     return [heading, el('p.soft', t(`change.${visibility}`))];
   }
-  const found = fields.map(({ path, before, after }) => ({ path: parsePath(path), before, after }));
-  return [heading, differenceTable(found, kind)];
+  return [heading, differenceTable(parsed(fields), kind)];
+}
+
+/**
+ * The same change as an item of an order's table.
+ * @param {VersionChange} change
+ * @returns {OrderItem}
+ */
+export function dossierItem({ visibility, kind, title, isNew, fields }) {
+  const category = dossierLabel(kind);
+  const content = visibility === 'SHOWN' ? differenceLines(parsed(fields), isNew, kind) : el('small', t(`change.${visibility}`));
+  return { name: title, category, isDossier: true, what: [title && [category, ' '], changeBadge(isNew), content] };
+}
+
+/** @param {string} [kind] */
+function dossierLabel(kind) {
+  return wordsFor('dossier', kind) ?? kind ?? t('change.file');
+}
+
+/** @param {boolean} isNew */
+function changeBadge(isNew) {
+  return isNew ? badge('good', t('change.new')) : badge('warn', t('change.changed'));
+}
+
+/** @param {VersionChange['fields']} fields */
+function parsed(fields) {
+  return fields.map(({ path, before, after }) => ({ path: parsePath(path), before, after }));
 }

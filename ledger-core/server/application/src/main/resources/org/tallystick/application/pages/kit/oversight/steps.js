@@ -1,18 +1,19 @@
-// Renders an order's steps as text. The browser decodes and hashes the calls itself; the server adds only the dossier
+// Turns an order's steps into items. The browser decodes and hashes the calls itself; the server adds only the dossier
 // contents and each step's outcome.
-import { el, fields, link, note, sentence } from '../../../parts.js';
+import { el, fields, link, note, sentence, title } from '../../../parts.js';
 import { language } from '../../../words.js';
 import { pathInRole } from '../address.js';
 import { wordsFor } from '../language.js';
 import { read } from '../operations.js';
 import { linkButton, row } from '../widgets.js';
 import { isAdoption, isChangeOf, withoutBookkeeping } from './calls.js';
-import { versionChange } from './parts.js';
+import { dossierItem, versionChange } from './parts.js';
 import { t } from './texts.js';
 
 /** @import { Child } from '../../../parts.js' */
 /** @import { ContractRecord, ReadOrder } from '../../../tallystick.js' */
 /** @import { Summary } from '../orders.js' */
+/** @import { OrderItem } from './items.js' */
 /** @import { VersionChange } from './parts.js' */
 
 /**
@@ -23,15 +24,24 @@ import { t } from './texts.js';
  * @property {{reason: string, text: Record<string, string>}} [failure]
  */
 
-/** @typedef {(value: any) => Child | Promise<Child>} CallSentence gets the call's fields; numbers are strings */
+/** @typedef {(value: any) => OrderItem | Promise<OrderItem>} CallSentence gets the call's fields; numbers are strings */
+
+/**
+ * @typedef {object} StepPage
+ * @property {OrderItem[]} items
+ * @property {boolean} isFirstPage false also if the steps are filtered
+ * @property {boolean} isComplete whether it has all steps of the order
+ * @property {Child} navigation to the other steps
+ * @property {() => Child} details renders all fields of its calls and dossier changes
+ */
 
 /** @type {Map<string, CallSentence>} */
 const callSentences = new Map();
 
 /**
  * Registers application-specific call descriptions, which show names instead of ids. Other calls use their contract's
- * description. A `div` can hold longer text. If a function throws, the order shows the error and can only be rejected.
- * @param {Record<string, CallSentence>} sentences by `contract.Call`; one that gives nothing leaves it to the contract
+ * description. If a function throws, the order shows the error and can only be rejected.
+ * @param {Record<string, CallSentence>} sentences by `contract.Call`
  */
 export function defineCallSentences(sentences) {
   Object.entries(sentences).forEach(([call, describe]) => callSentences.set(call, describe));
@@ -42,9 +52,9 @@ export function defineCallSentences(sentences) {
  * @param {ReadOrder} calls
  * @param {Record<string, string>} parameters the first step, and the filters of `ShowSteps`
  * @param {boolean} isDescribed whether the order's table makes the contracts' own sentences redundant
- * @returns {Promise<{inWords: Child, details: Child}>} one page of steps; the details have all fields of all calls
+ * @returns {Promise<StepPage>}
  */
-export async function renderSteps({ order }, calls, { from = '0', call, field, failed }, isDescribed) {
+export async function readSteps({ order }, calls, { from = '0', call, field, failed }, isDescribed) {
   const start = Number(from);
   /** @type {{steps: StepView[], next?: number}} */
   const page = await read('ShowSteps', { order, from: start, call, field, failed: failed ? true : undefined });
@@ -52,28 +62,34 @@ export async function renderSteps({ order }, calls, { from = '0', call, field, f
   const views = new Map(page.steps.map((view) => [view.index, view]));
   const unfiltered = calls.steps.slice(start, page.next ?? undefined).map((_, offset) => start + offset);
   const indexes = isFiltered ? [...views.keys()] : unfiltered;
-  const isBrief = isDescribed && !isFiltered && start === 0;
+  const isFirstPage = !isFiltered && start === 0;
   const items = await Promise.all(
-    indexes.map((index) => stepItem(index, calls.steps[index], views.get(index), isBrief)),
+    indexes.map((index) => stepItems(index, calls.steps[index], views.get(index), isDescribed && isFirstPage)),
   );
   const further = page.next && pathInRole('order', { id: order, from: page.next, call, field, failed });
-  const all = link(pathInRole('order', { id: order }), t('order.allSteps'));
-  /** @param {Child[]} steps */
-  const listOf = (steps) => [
-    (isFiltered || start > 0 || page.next != null) &&
-      el('p.soft', t('order.onlySome'), ' ', (isFiltered || start > 0) && all.cloneNode(true)),
-    el(calls.steps.length > 1 ? 'ol.steps' : 'ol.steps.single', steps),
-    further ? row(linkButton(further, t('order.moreSteps'))) : null,
-  ];
   return {
-    inWords: (items.some(Boolean) || !isBrief) && listOf(items),
-    details: listOf(indexes.map((index) => el('li', { value: index + 1 }, calls.steps[index].map(callDetails)))),
+    items: items.flat(),
+    isFirstPage,
+    isComplete: isFirstPage && page.next == null,
+    navigation: [
+      el('p.soft', t('order.onlySome'), ' ', !isFirstPage && link(pathInRole('order', { id: order }), t('order.allSteps'))),
+      further ? row(linkButton(further, t('order.moreSteps'))) : null,
+    ],
+    details: () =>
+      el('ol.steps', indexes.map((index) => el('li', { value: index + 1 }, stepDetails(calls.steps[index], views.get(index))))),
   };
 }
 
-/** @param {ContractRecord} call */
-function callDetails(call) {
-  return [el('p', el('code', `${call.contract}.${call.name}`)), fields(call)];
+/**
+ * @param {ContractRecord[]} step
+ * @param {StepView} [view]
+ */
+function stepDetails(step, view) {
+  return step.map((call, index) => {
+    const change = view?.calls[index]?.change;
+    const isShown = isAdoption(call) && isChangeOf(change, call);
+    return [el('p', el('code', `${call.contract}.${call.name}`)), fields(call), isShown && versionChange(change)];
+  });
 }
 
 /**
@@ -89,35 +105,44 @@ export function stepsTitle(state, failures) {
 }
 
 /**
+ * If a step changes one dossier with a title, its calls are listed under that title.
  * @param {number} index
  * @param {ContractRecord[]} step
  * @param {StepView | undefined} view
- * @param {boolean} isBrief
- * @returns {Promise<Child>} nothing if the step has nothing to tell
+ * @param {boolean} isBrief omits the contracts' own sentences, unless the step has failed
+ * @returns {Promise<OrderItem[]>}
  */
-async function stepItem(index, step, view, isBrief) {
-  const told = await Promise.all(
-    withoutBookkeeping(step).map((call) => callInWords(call, view?.calls[step.indexOf(call)]?.change, isBrief)),
-  );
+async function stepItems(index, step, view, isBrief) {
   const failure = view?.failure;
-  const reason = failure && (failure.text[language] ?? wordsFor('reason', failure.reason) ?? failure.reason);
-  const content = [...told, reason && note('bad', t('order.stepFailed', { reason }))];
-  return content.some(Boolean) && el('li', { value: index + 1 }, content);
+  const essential = withoutBookkeeping(step);
+  const calls = essential.length > 0 || isBrief ? essential : step;
+  const ofCalls = await Promise.all(
+    calls.map((call) => callItems(call, view?.calls[step.indexOf(call)]?.change, isBrief && !failure)),
+  );
+  const items = ofCalls.flat();
+  if (failure) {
+    const reason = failure.text[language] ?? wordsFor('reason', failure.reason) ?? failure.reason;
+    items.push({ category: t('order.step', { number: index + 1 }), what: note('bad', t('order.stepFailed', { reason })) });
+  }
+  const titled = items.filter(({ isDossier, name }) => isDossier && name);
+  return titled.length === 1 ? items.map((item) => (item.isDossier ? item : { ...item, name: titled[0].name })) : items;
 }
 
 /**
  * @param {ContractRecord} call
  * @param {VersionChange | undefined} change
  * @param {boolean} isBrief omits the contract's own sentence
- * @returns {Promise<Child>}
+ * @returns {Promise<OrderItem[]>}
  */
-async function callInWords(call, change, isBrief) {
+async function callItems(call, change, isBrief) {
   if (isAdoption(call)) {
-    return isChangeOf(change, call) ? versionChange(change) : note('bad', t('order.unseen'));
+    const unseen = () => ({ category: t('change.file'), isDossier: true, what: note('bad', t('order.unseen')) });
+    return [isChangeOf(change, call) ? dossierItem(change) : unseen()];
   }
-  const own = await callSentences.get(`${call.contract}.${call.name}`)?.(call.value);
-  if (own) {
-    return own instanceof HTMLDivElement ? own : el('p', own);
+  const category = title(call.schema, call.name);
+  const describe = callSentences.get(`${call.contract}.${call.name}`);
+  if (describe) {
+    return [{ category, ...(await describe(call.value)) }];
   }
-  return !isBrief && el('p', sentence(call));
+  return isBrief ? [] : [{ category, what: sentence(call) }];
 }

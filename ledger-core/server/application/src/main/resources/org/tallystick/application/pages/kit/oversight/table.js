@@ -5,11 +5,12 @@ import { filePreview } from '../files.js';
 import { formatMoney } from '../formats.js';
 import { dataTable } from '../tables.js';
 import { spread } from '../widgets.js';
+import { orderRows } from './items.js';
 import { t } from './texts.js';
 
 /** @import { Child } from '../../../parts.js' */
 /** @import { Column } from '../tables.js' */
-/** @import { OrderItem, OrderTable } from './items.js' */
+/** @import { OrderItem, OrderRow, OrderTable } from './items.js' */
 
 const ROWS_PER_PAGE = 100;
 
@@ -17,11 +18,11 @@ const ROWS_PER_PAGE = 100;
 const MAX_OPEN_EVIDENCE = 3;
 
 /**
- * @param {OrderItem} item
+ * @param {OrderRow} row
  * @param {boolean} isOpen
  * @returns {Child}
  */
-function evidenceOf({ name, evidence = [] }, isOpen) {
+function evidenceOf({ name, evidence }, isOpen) {
   if (evidence.length === 0) {
     return null;
   }
@@ -36,28 +37,29 @@ function evidenceOf({ name, evidence = [] }, isOpen) {
 }
 
 /**
- * @param {OrderTable} table
- * @returns {Child} nothing without items
+ * @param {OrderItem[]} items
+ * @param {OrderTable} table for its total
+ * @param {boolean} isComplete whether the items are those of all steps
+ * @returns {Child}
  */
-export function itemTable({ items, total, difference }) {
-  if (items.length === 0) {
-    return null;
-  }
-  const isShort = items.length <= MAX_OPEN_EVIDENCE;
-  /** @type {Column<OrderItem>[]} */
+export function itemTable(items, { total, difference }, isComplete) {
+  const rows = orderRows(items, isComplete && difference === 0);
+  const isShort = rows.filter(({ evidence }) => evidence.length > 0).length <= MAX_OPEN_EVIDENCE;
+  /** @type {Column<OrderRow>[]} */
   const columns = [
-    { title: t('journal.who'), value: ({ name }) => name, show: ({ name }) => el('bdi', name) },
-    { title: t('common.what'), show: (item) => [item.what, evidenceOf(item, isShort)] },
+    { title: t('order.concerns'), value: ({ name }) => name, show: ({ name }) => el('bdi', name) },
+    { title: t('common.what'), show: (row) => [row.lines.map((line) => el('div.effect', line)), evidenceOf(row, isShort)] },
   ];
-  if (items.some(({ cents }) => cents !== undefined)) {
-    /** @param {OrderItem} item */
+  if (rows.some(({ cents }) => cents !== undefined)) {
+    /** @param {OrderRow} row */
     const show = ({ cents }) => cents !== undefined && formatMoney(cents);
     columns.push({ title: t('order.amount'), numeric: true, value: ({ cents }) => cents, show });
   }
   return el(
     'div.order-items',
-    dataTable({ name: t('order.title'), columns, rows: items, pageSize: ROWS_PER_PAGE }),
+    dataTable({ name: t('order.title'), columns, rows, pageSize: ROWS_PER_PAGE }),
     total !== undefined && spread(el('b', t('order.totals')), el('span.figure', formatMoney(total))),
     difference !== 0 && note('warn', el('b', t('order.difference', { difference: Math.abs(difference) }))),
+    items.map(({ document }) => document),
   );
 }

@@ -80,12 +80,11 @@ export function dossierTotals({ summary, created, changedFields }, { steps }) {
 /**
  * One line that names every kind of call that is not part of the table's total.
  * @param {ReadOrder} order
- * @param {boolean} hasTable
  * @returns {Child}
  */
-export function otherCallsLine(order, hasTable) {
+export function otherCallsLine(order) {
   const named = countCalls(order)
-    .filter(({ call }) => !(hasTable && hasAmount(call)))
+    .filter(({ call }) => !hasAmount(call))
     .map(({ call, count }) => `${t('order.times', { count })}\u00a0${title(call.schema, call.name)}`);
   return named.length > 0 && el('p', el('small', t('order.otherCalls', { calls: named.join(', ') })));
 }
