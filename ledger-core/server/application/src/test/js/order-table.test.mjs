@@ -17,11 +17,16 @@ const pay = (amount) => ({ contract: 'club', name: 'Pay', value: { amount } });
 const NOTES = [note('Pays', { name: 'Anna', cents: 100 }), note('Pays', { name: 'Bram', cents: 250 })];
 
 /** @type {(items: any[], isComplete?: boolean) => unknown[]} */
-const rows = (items, isComplete = true) => orderRows(items, isComplete).map(({ name, lines }) => [name, ...lines.flat()]);
+const rows = (items, isComplete = true) =>
+  orderRows(items, isComplete).map(({ name, lines }) => [name, ...lines.flat()]);
 
 test('every note is in the table unless it only warns', () => {
   const table = orderTable([...NOTES, note('Period'), note('Changed', {}, true)], [pay('100'), pay('250')]);
-  assert.deepEqual(rows(table.items), [['Anna', 'fee'], ['Bram', 'fee'], ['Whole order', 'Period {}']]);
+  assert.deepEqual(rows(table.items), [
+    ['Anna', 'fee'],
+    ['Bram', 'fee'],
+    ['Whole order', 'Period {}'],
+  ]);
   assert.deepEqual([table.total, table.difference, table.isDescribed], [350, 0, true]);
 });
 
@@ -34,7 +39,10 @@ test('the calls are spelled out if the notes only warn, or leave out an amount',
 test('items with one name share a row, unless both have an amount or are dossiers', () => {
   const dossier = { name: 'Anna', what: 'new', isDossier: true };
   const grant = { name: 'Anna', what: 'grant' };
-  assert.deepEqual(rows([dossier, grant, grant, dossier]), [['Anna', 'new', '2\u00a0×', ' ', 'grant'], ['Anna', 'new']]);
+  assert.deepEqual(rows([dossier, grant, grant, dossier]), [
+    ['Anna', 'new', '2\u00a0×', ' ', 'grant'],
+    ['Anna', 'new'],
+  ]);
   assert.equal(rows(orderTable([NOTES[0], NOTES[0]], []).items).length, 2);
 });
 
@@ -45,11 +53,24 @@ test('an item without a name concerns the only subject of a complete order', () 
 });
 
 test('a row has every changed field, and omits only the hashes of a new dossier', () => {
-  const member = { salt: 'a'.repeat(64), fee: 9, account: { iban: 'NL1' }, children: [{ name: 'Bo' }], clubs: ['chess'] };
+  const member = {
+    salt: 'a'.repeat(64),
+    fee: 9,
+    account: { iban: 'NL1' },
+    children: [{ name: 'Bo' }],
+    clubs: ['chess'],
+  };
   /** @type {(before: unknown, after: unknown) => unknown[]} */
   const labels = (before, after) =>
-    Array.from(groupDifferences(differences(before, after), !before), ([group, fields]) => [group, ...fields.map(({ label }) => label)]);
-  assert.deepEqual(labels(undefined, member), [['', 'fee', 'clubs 1'], ['account', 'iban'], ['children 1', 'name']]);
+    Array.from(groupDifferences(differences(before, after), !before), ([group, fields]) => [
+      group,
+      ...fields.map(({ label }) => label),
+    ]);
+  assert.deepEqual(labels(undefined, member), [
+    ['', 'fee', 'clubs 1'],
+    ['account', 'iban'],
+    ['children 1', 'name'],
+  ]);
   assert.deepEqual(labels(member, { ...member, salt: 'b'.repeat(64) }), [['', 'salt']]);
 });
 

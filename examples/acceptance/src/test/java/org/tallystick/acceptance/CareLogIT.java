@@ -32,6 +32,9 @@ import org.tallystick.examples.municipality.care.CareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
 import org.tallystick.examples.municipality.care.CarePart;
+import org.tallystick.examples.municipality.care.MotherNotices;
+import org.tallystick.examples.municipality.care.MotherNotices.RemindedVisit;
+import org.tallystick.examples.municipality.care.MotherNotices.ReminderValues;
 import org.tallystick.examples.municipality.demo.BooksDesk;
 import org.tallystick.examples.municipality.demo.CareDesk;
 import org.tallystick.examples.municipality.demo.DemoOrganisation;
@@ -114,6 +117,9 @@ class CareLogIT extends TownBrowser {
         look(office, "Who gives the care", "care-new");
         press(office, "Open the case and order the letter");
         read(office, "A letter waits for a colleague");
+        go(office, "care/approvals");
+        press(office, "A letter for a mother");
+        look(office, "The code goes by post", "care-order");
         ApplicationClient colleague = home.staff(CarePart.OFFICE, 1);
         colleague.approve(colleague
                 .call(new ListOrders(
@@ -127,13 +133,33 @@ class CareLogIT extends TownBrowser {
                 .orders()
                 .get(0)
                 .order());
-        return town.printService()
+        PostalLetter posted = town.printService()
                 .await(
                         home.id(),
                         CareLetter.TEMPLATE,
-                        letter -> letter.recipient().contains(NAME))
-                .code()
-                .text();
+                        letter -> letter.recipient().contains(NAME));
+        Page station = printStation(home.uri(), posted);
+        look(station, STREET + " 7", "care-letter");
+        assertThat(station.innerText(".letter .sender")).contains(home.member().name());
+        String code = station.innerText(".letter .code").replace(" ", "");
+        station.close();
+        lookAtReminder(posted.recipient());
+        return code;
+    }
+
+    /** A reminder is posted only after days, so the page renders one directly. */
+    private void lookAtReminder(List<String> recipient) throws IOException {
+        ReminderValues values = new ReminderValues(List.of(new RemindedVisit(town.now(), 22, "Karin")), town.now());
+        PostalLetter reminder = PostalLetter.of(MotherNotices.REMINDER_TEMPLATE, recipient, values);
+        Page page = open(home.uri(), "print");
+        read(page, "Save the print station");
+        page.evaluate("""
+            async ([template, recipient, json]) => {
+              const [paper] = await Promise.all([import('/app/kit/paper.js'), import('/app/print/templates.js')]);
+              paper.showForPrinting(await paper.renderLetter({ template, recipient, values: JSON.parse(json), codes: [] }, 'en'));
+            }""", List.of(reminder.template(), recipient, reminder.json()));
+        look(page, "5 hours 30 minutes", "care-reminder");
+        page.close();
     }
 
     private void enterVisit(Page carer, int day, String until) {

@@ -11,14 +11,25 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.application.Secrets;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.Offer.Form;
 import org.tallystick.examples.municipality.demo.Caseworker;
 import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
+import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.requests.CostClaim.Advice;
+import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
+import org.tallystick.examples.municipality.requests.CostClaim.Expense;
+import org.tallystick.examples.municipality.requests.RequestOperations.ClaimView;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 
 /** From the letter to a parent's phone, back in after a loss, and school costs and complaints to the office and the auditor. */
 class TownBeneficiaryIT extends TownBrowser {

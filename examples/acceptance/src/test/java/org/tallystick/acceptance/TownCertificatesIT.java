@@ -185,6 +185,8 @@ class TownCertificatesIT extends TownBrowser {
         desk.fill("[name=address]", "P. Papierman\nBurgemeester Kerflaan 12\n9999 AB Kerfstede");
         press(desk, "Show the page");
         look(desk, "How to check this certificate", "certificates-sheet");
+        assertThat(desk.locator(".letter .logo").evaluate("logo => logo.naturalWidth > 0"))
+                .isEqualTo(true);
         String[] viewBox = desk.getAttribute("svg.qr", "viewBox").split(" ", -1);
         assertThat(Integer.parseInt(viewBox[2]) - MARGINS).isLessThanOrEqualTo(SIDE_OF_VERSION_15);
 

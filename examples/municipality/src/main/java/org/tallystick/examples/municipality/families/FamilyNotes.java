@@ -103,13 +103,7 @@ record FamilyNotes(Town town) {
                 Optional.ofNullable(homes.get(member.salt()))
                         .filter(from -> !adoption.before().map(Version::value).equals(Optional.of(from)))
                         .ifPresent(from -> notes.add(Note.warning(
-                                "families.moves",
-                                "name",
-                                member.name(),
-                                "from",
-                                from.label(),
-                                "to",
-                                to.label())));
+                                "families.moves", "name", member.name(), "from", from.label(), "to", to.label())));
             }
         }
     }
@@ -221,7 +215,8 @@ record FamilyNotes(Town town) {
         erased.stream()
                 .flatMap(id -> town.dossiers().find(id, Household.class).stream())
                 .forEach(household -> {
-                    notes.add(Note.of("families.erasedFamily", "name", household.value().label()));
+                    notes.add(Note.of(
+                            "families.erasedFamily", "name", household.value().label()));
                     boolean isWhole = Annexes.of(town, household.id()).stream()
                             .allMatch(annex -> erased.containsAll(annex.dossiers()));
                     if (!isWhole || !new Erasures(town).obstacles(household).isEmpty()) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Page;

@@ -167,7 +167,9 @@ final class SpotChecks {
                         "reason",
                         claim.value().spotCheck().flatMap(SpotCheck::reason).orElse(""),
                         "bill",
-                        claims.view(claim, Optional.empty()).hasPhoto() ? claim.id().toHex() : ""))
+                        claims.view(claim, Optional.empty()).hasPhoto()
+                                ? claim.id().toHex()
+                                : ""))
                 .toList();
     }
 

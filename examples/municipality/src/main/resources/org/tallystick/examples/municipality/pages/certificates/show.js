@@ -4,12 +4,14 @@
 import { challengeOf } from '../check/challenge.js';
 import { readCertificate } from '../check/format/certificate.js';
 import { base45Picture } from '../common/qr-picture.js';
+import { town } from '../common/town.js';
 import { scanQr } from '../common/scan.js';
 import {
   buttons,
   card,
   codeField,
   disclosure,
+  documentLogo,
   download,
   el,
   ensure,
@@ -102,6 +104,7 @@ async function presentation(certificate, names, proof) {
   const hint = namesSubject(kind, names) ? note('good', t('show.bringCard')) : note('warn', t('show.notProven'));
   return card(
     worded(line.title),
+    el('p.issuer', documentLogo(), town.name),
     el('div.certificate-code', base45Picture(text)),
     proof ? note('good', t('show.isProven')) : hint,
     certificateFacts(certificate, names),

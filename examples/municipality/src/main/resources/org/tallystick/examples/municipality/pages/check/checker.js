@@ -1,7 +1,20 @@
 // Certificate input and the verification result. The input is only displayed, never sent or stored.
 import { qrPicture } from '../common/qr-picture.js';
 import { readQrPhoto, scanQr } from '../common/scan.js';
-import { MINUTE, card, codeBlock, disclosure, el, ensure, explain, fill, output, row, showStep } from '../kit/kit.js';
+import {
+  MINUTE,
+  card,
+  codeBlock,
+  disclosure,
+  el,
+  ensure,
+  explain,
+  fill,
+  form,
+  output,
+  row,
+  showStep,
+} from '../kit/kit.js';
 import { newChallenge } from './challenge.js';
 import { MAX_TEXT_LENGTH } from './format/certificate.js';
 import { checkCertificate } from './format/verdict.js';
@@ -118,15 +131,13 @@ class Checker {
 
   #pasteForm() {
     const field = el('textarea', { name: 'certificate', rows: 3, required: true, ...PRIVATE_FIELD });
-    /** @param {Event} event */
-    const submit = (event) => {
-      event.preventDefault();
+    const run = () => {
       const text = withoutLineBreaks(field.value);
       field.value = '';
       this.#offer(() => text);
+      return null;
     };
-    const fields = [el('label', t('check.text'), field), row(el('button', t('check.submit')))];
-    return disclosure(t('check.paste'), el('form', { onsubmit: submit }, fields));
+    return disclosure(t('check.paste'), form(el('label', t('check.text'), field), { label: t('check.submit'), run }));
   }
 
   #openChallenge() {

@@ -9,7 +9,10 @@ import { t } from './texts.js';
 defineCallSentences({
   'entitlement.Issue': async ({ scheme, amount }) => {
     const name = await schemeTitle(scheme);
-    return { name, what: t('call.issue', { amount: quantityText({ ...amount, units: Number(amount.units) }), scheme: name }) };
+    return {
+      name,
+      what: t('call.issue', { amount: quantityText({ ...amount, units: Number(amount.units) }), scheme: name }),
+    };
   },
 });
 

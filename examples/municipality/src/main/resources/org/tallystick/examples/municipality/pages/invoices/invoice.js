@@ -3,6 +3,7 @@
 /** @import { Progress } from './parts.js' */
 /** @import { InvoiceId } from './paths.js' */
 /** @import { InvoiceDocument } from './sheet.js' */
+import { town } from '../common/town.js';
 import {
   actionButton,
   card,
@@ -17,6 +18,7 @@ import {
   formatMoney,
   fromBase64,
   link,
+  messageOf,
   note,
   output,
   pathInRole,
@@ -61,7 +63,7 @@ export async function drawInvoice({ supplier, year, number }) {
       download(name, fromBase64(content));
       return null;
     };
-    return actionButton(text, failure, save, false, (error) => note('bad', explain(error)));
+    return actionButton(text, failure, save, false, explain);
   };
   const files = printBar(
     saveButton(t('invoice.peppol'), 'DownloadInvoice', { profile: 'PEPPOL' }),
@@ -71,7 +73,7 @@ export async function drawInvoice({ supplier, year, number }) {
   return [
     files,
     el('div.screen', failure, relations(view)),
-    invoiceSheet(view.document),
+    invoiceSheet(view.document, supplier === town.organisation),
     el('div.screen', proofCard(id, view)),
   ];
 }
@@ -105,7 +107,7 @@ function proofCard(id, view) {
         note('good', t('proof.holds', { signers: signers.length, validators, height })),
         recoveries.map((recovery) => note('warn', t('proof.recovery', { height: recovery.height }))),
       ),
-    (error) => fill(verdict, note('bad', t('proof.fails'), ' ', explain(error))),
+    (error) => fill(verdict, note('bad', t('proof.fails'), ' ', messageOf(error))),
   );
   const command = el('code.invoice-command', 'tallystick check-proof FILE.proof --genesis genesis.json');
   return card(

@@ -42,9 +42,10 @@ import { t } from './texts.js';
 
 /**
  * @param {InvoiceDocument} invoice
+ * @param {boolean} isOwn whether this organisation is the seller
  * @returns {HTMLElement}
  */
-export function invoiceSheet(invoice) {
+export function invoiceSheet(invoice, isOwn) {
   const { number, credits, dates, seller, buyer } = invoice;
   const heading = {
     sender: [seller.name, `${seller.street}, ${seller.postcode} ${seller.town}`, numbersOf(seller, invoice)],
@@ -55,6 +56,7 @@ export function invoiceSheet(invoice) {
       credits ? [t('sheet.credits'), credits] : [t('sheet.due'), formatDay(dates.due)],
     ],
     subject: `${t(credits ? 'sheet.creditNote' : 'sheet.invoice')} ${number}`,
+    isThirdParty: !isOwn,
   };
   const sheet = letter(
     heading,

@@ -7,7 +7,9 @@ import { t } from './texts.js';
 
 defineCallSentences({
   'agreement.PublishParticulars': ({ version, particulars }) => ({
-name: particulars.name, what: [t('call.publish', { version }), particularsFacts(particulars)] }),
+    name: particulars.name,
+    what: [t('call.publish', { version }), particularsFacts(particulars)],
+  }),
   'agreement.SetYearBudget': ({ year, maximum }) => ({ name: String(year), what: t('call.budget', { year, maximum }) }),
 });
 

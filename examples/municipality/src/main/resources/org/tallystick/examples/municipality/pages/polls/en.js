@@ -117,7 +117,8 @@ export default {
   'poll.dropHelp': 'The draft leaves the list. Its names are erased 60 days after their upload.',
   'poll.drop': 'Delete',
   'poll.dropped': 'The draft is deleted.',
-  'proposal.proposes': 'Hold the poll below. After your approval nothing of it can be changed, and the letters are sent as soon as the key holders are ready.',
+  'proposal.proposes':
+    'Hold the poll below. After your approval nothing of it can be changed, and the letters are sent as soon as the key holders are ready.',
   'proposal.spares': 'Spare codes',
   'proposal.trustees': 'any {threshold} of {names}',
   'proposal.look': 'Look up voters, or try a sample ballot',
@@ -249,8 +250,10 @@ export default {
     'The population register confirms {voters:number} residents aged {minAge} or more. Addresses: ' +
     '{addresses:number}. Lines left out: {leftOut:number}. Only you can check that the list has everybody in these ' +
     'districts, and nobody else.',
-  'note.polls.replacesCode': 'The code for “{name}” is cancelled, and a new letter goes to the registered address. Check that the voter has asked for it.',
-  'note.polls.cancelsCode': 'The code for “{name}” is cancelled. The population register shows that the voter has died.',
+  'note.polls.replacesCode':
+    'The code for “{name}” is cancelled, and a new letter goes to the registered address. Check that the voter has asked for it.',
+  'note.polls.cancelsCode':
+    'The code for “{name}” is cancelled. The population register shows that the voter has died.',
   'note.polls.annuls':
     'This annuls the poll “{name}” for good, and publishes the reason. If the count has begun, the result stays ' +
     'public.',

@@ -117,7 +117,8 @@ export default {
   'poll.dropHelp': 'Het concept verdwijnt uit de lijst. De namen worden 60 dagen na het uploaden gewist.',
   'poll.drop': 'Verwijderen',
   'poll.dropped': 'Het concept is verwijderd.',
-  'proposal.proposes': 'Houd de peiling hieronder. Na uw goedkeuring is er niets meer aan te veranderen, en de brieven gaan weg zodra de sleutelhouders klaar zijn.',
+  'proposal.proposes':
+    'Houd de peiling hieronder. Na uw goedkeuring is er niets meer aan te veranderen, en de brieven gaan weg zodra de sleutelhouders klaar zijn.',
   'proposal.spares': 'Reservecodes',
   'proposal.trustees': '{threshold} van {names}',
   'proposal.look': 'Zoek stemmers op, of probeer een proefstembiljet',
@@ -260,8 +261,10 @@ export default {
     'De basisregistratie bevestigt {voters:number} inwoners van {minAge} jaar of ouder. Adressen: ' +
     '{addresses:number}. Afgevallen regels: {leftOut:number}. Alleen u kunt nagaan of de lijst iedereen uit deze ' +
     'wijken bevat, en niemand anders.',
-  'note.polls.replacesCode': 'De code voor ‘{name}’ wordt geblokkeerd, en een nieuwe brief gaat naar het geregistreerde adres. Ga na of de stemmer erom heeft gevraagd.',
-  'note.polls.cancelsCode': 'De code voor ‘{name}’ wordt geblokkeerd. Volgens de basisregistratie is de stemmer overleden.',
+  'note.polls.replacesCode':
+    'De code voor ‘{name}’ wordt geblokkeerd, en een nieuwe brief gaat naar het geregistreerde adres. Ga na of de stemmer erom heeft gevraagd.',
+  'note.polls.cancelsCode':
+    'De code voor ‘{name}’ wordt geblokkeerd. Volgens de basisregistratie is de stemmer overleden.',
   'note.polls.annuls':
     'Dit verklaart de peiling ‘{name}’ definitief nietig, en maakt de reden openbaar. Is het tellen begonnen, dan ' +
     'blijft de uitslag openbaar.',

@@ -1,6 +1,15 @@
 // Shows an approver the full content of a proposal, decoded from the call data.
 /** @import { Terms } from './types.js' */
-import { defineFieldFormats, disclosure, el, formatDay, formatNumber, link, organisationNames, pathTo } from '../kit/kit.js';
+import {
+  defineFieldFormats,
+  disclosure,
+  el,
+  formatDay,
+  formatNumber,
+  link,
+  organisationNames,
+  pathTo,
+} from '../kit/kit.js';
 import { defineCallSentences, omitTotalsOf } from '../kit/oversight.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { town } from '../common/town.js';

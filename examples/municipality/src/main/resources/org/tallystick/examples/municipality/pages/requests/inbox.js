@@ -84,7 +84,7 @@ function decisionForm(id, advisesApproval, advisedReason) {
     label: approved ? t('inbox.approve') : t('inbox.decline'),
     run({ reason }) {
       if (approved !== advisesApproval && reason === advisedReason) {
-        return note('warn', t('inbox.ownReasonNeeded'));
+        return note('bad', t('inbox.ownReasonNeeded'));
       }
       return approved
         ? saveAndRedraw('ApproveClaims', { claims: [{ id, reason }] })

@@ -92,7 +92,8 @@ export default {
   'orderKind.withdraw-pass-offer': 'Withdraw an offer',
   'operation.AddPassOffer': 'Prepared an offer',
   'operation.WithdrawPassOffer': 'Prepared to withdraw an offer',
-  'note.schemes.newOffer': 'Gets {priceCents:money} for “{title}”: at most {each:number}× a person, and {all:number}× in all.',
+  'note.schemes.newOffer':
+    'Gets {priceCents:money} for “{title}”: at most {each:number}× a person, and {all:number}× in all.',
   'note.schemes.withdrawsOffer': 'Nobody can use this offer any more.',
   'reason.NotAPassProvider': 'Choose a shop that takes part in this pass.',
   'reason.BadOfferPrice': 'Enter a price between €0.02 and {max:money}, the credit on the pass.',

@@ -68,7 +68,8 @@ export default {
   'note.schemes.closes': '{title} stopt voorgoed. Al het tegoed dat over is, vervalt.',
   'note.schemes.extended': 'Krijgt dit budget en loopt tot en met {lastDay:day}.',
   'note.schemes.present': 'Nu is dat {budgetCents:money}, tot en met {lastDay:day}.',
-  'rules.terms': 'Loopt van {firstDay} tot en met {lastDay}. Budget: {budget}; na correcties hoogstens {each} per persoon.',
+  'rules.terms':
+    'Loopt van {firstDay} tot en met {lastDay}. Budget: {budget}; na correcties hoogstens {each} per persoon.',
   'reason.BadPeriod': 'De laatste dag ligt voor de eerste, of is al voorbij. Kies een andere dag.',
   'reason.BadBudget': 'De bedragen moeten boven nul zijn en in het budget passen.',
   'reason.BadLimits': 'De eerste leeftijd of inkomensgrens mag niet hoger zijn dan de tweede.',
@@ -94,7 +95,8 @@ export default {
   'orderKind.withdraw-pass-offer': 'Aanbod intrekken',
   'operation.AddPassOffer': 'Aanbod voorbereid',
   'operation.WithdrawPassOffer': 'Intrekken van aanbod voorbereid',
-  'note.schemes.newOffer': 'Krijgt {priceCents:money} voor ‘{title}’: hoogstens {each:number}× per persoon, en {all:number}× in totaal.',
+  'note.schemes.newOffer':
+    'Krijgt {priceCents:money} voor ‘{title}’: hoogstens {each:number}× per persoon, en {all:number}× in totaal.',
   'note.schemes.withdrawsOffer': 'Niemand kan dit aanbod nog gebruiken.',
   'reason.NotAPassProvider': 'Kies een winkel die meedoet aan deze pas.',
   'reason.BadOfferPrice': 'Vul een prijs in tussen € 0,02 en {max:money}, het tegoed op de pas.',

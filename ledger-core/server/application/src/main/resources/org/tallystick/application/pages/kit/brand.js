@@ -6,14 +6,28 @@ import { t } from './texts.js';
 
 /** @import { Language } from './language.js' */
 
-/** @returns {string | undefined} the address of the organisation's logo, if it has set one */
-export function logoAddress() {
-  return brand.logo;
-}
-
 /** The logo for a page's header. It is decorative, since the organisation's name follows it. */
 export function logo() {
-  return el('img', { src: logoAddress() ?? '../icon.svg', alt: '' });
+  return el('img', { src: brand.logo ?? '../icon.svg', alt: '' });
+}
+
+/** @returns {HTMLElement | false} the logo for a letter, card or certificate, if the organisation has set one */
+export function documentLogo() {
+  return Boolean(brand.logo) && el('img.logo', { src: brand.logo, alt: '' });
+}
+
+/**
+ * Adds the logo and the statements to a page in the kit's own folder, which has no frame.
+ * @param {HTMLElement} main
+ */
+export function addBranding(main) {
+  if (brand.logo) {
+    main.before(el('header', el('div.top', el('span.brand', el('img', { src: `../${brand.logo}`, alt: '' })))));
+  }
+  const links = statementLinks({ root: '../' });
+  if (links) {
+    main.after(el('footer', links));
+  }
 }
 
 /**
@@ -44,12 +58,15 @@ export function organisationNames(ids) {
 
 /**
  * The links to the privacy and accessibility statements, for a footer. They open in a new tab, which preserves input.
- * @param {{chosen?: Language, isSaved?: boolean}} [options] a saved page omits the statements that its server serves
+ * @param {{chosen?: Language, isSaved?: boolean, root?: string}} [options] a saved page omits the statements that its
+ *   server serves; `root` is the path from the page to the application's folder
  * @returns {HTMLElement | false}
  */
-export function statementLinks({ chosen = language, isSaved = false } = {}) {
+export function statementLinks({ chosen = language, isSaved = false, root = '' } = {}) {
+  /** @param {string} [address] */
+  const resolved = (address = '') => (address.startsWith('https:') ? address : root + address);
   const links = /** @type {const} */ (['privacy', 'accessibility'])
     .filter((name) => (isSaved ? brand[name]?.startsWith('https:') : brand[name]))
-    .map((name) => el('a', { href: brand[name], target: '_blank' }, t.in(chosen)(`statement.${name}`)));
+    .map((name) => el('a', { href: resolved(brand[name]), target: '_blank' }, t.in(chosen)(`statement.${name}`)));
   return links.length > 0 && el('p.statements', links);
 }

@@ -141,7 +141,10 @@ export function groupDifferences(found, isNew, kind) {
       const depth = Math.min(path.length - 1, typeof path[1] === 'number' ? 2 : 1);
       const split = typeof path[depth] === 'number' ? 0 : depth;
       const group = pathLabel(path.slice(0, split), kind);
-      groups.set(group, [...(groups.get(group) ?? []), { ...difference, label: pathLabel(path.slice(split), kind), isOpaque }]);
+      groups.set(group, [
+        ...(groups.get(group) ?? []),
+        { ...difference, label: pathLabel(path.slice(split), kind), isOpaque },
+      ]);
     }
   }
   return groups;
@@ -165,7 +168,11 @@ export function differenceLines(found, isNew, kind) {
     return before == null ? added : [el('del', [show(before)]), ' → ', added];
   };
   const lines = Array.from(groupDifferences(found, isNew, kind), ([group, members]) =>
-    el('div', group && el('b', group), members.map((member) => el('span', el('span.soft', member.label), ' ', values(member)))),
+    el(
+      'div',
+      group && el('b', group),
+      members.map((member) => el('span', el('span.soft', member.label), ' ', values(member))),
+    ),
   );
   return el('div.changes.compact', found.length > 0 ? lines : t('changes.none'));
 }

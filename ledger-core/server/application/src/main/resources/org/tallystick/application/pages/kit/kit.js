@@ -3,7 +3,7 @@
 export * from '../../parts.js';
 export { language } from '../../words.js';
 export { pathInRole, pathTo } from './address.js';
-export { findOrganisationName, organisationName, organisationNames } from './brand.js';
+export { documentLogo, findOrganisationName, organisationName, organisationNames } from './brand.js';
 export { keepsStorage } from './browser.js';
 export { browserQrDecoder, scanWithCamera } from './camera.js';
 export { beforeAndAfter, defineFieldFormats, differences } from './changes.js';

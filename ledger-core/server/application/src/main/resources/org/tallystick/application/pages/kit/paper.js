@@ -1,6 +1,6 @@
 // Letters, cards and coupons. On paper, paper.css hides the frame and everything with the class `screen`.
 import { el, facts } from '../../parts.js';
-import { logoAddress } from './brand.js';
+import { documentLogo } from './brand.js';
 import { refuse } from './errors.js';
 import { redraw } from './router.js';
 import { t } from './texts.js';
@@ -15,6 +15,7 @@ import { codeBlock, find, showStep } from './widgets.js';
  * @property {Child[][]} [references] each `[name, value]`, such as the date; printed next to the window
  * @property {string} subject
  * @property {string} [language] of the letter, if that is not the reader's
+ * @property {boolean} [isThirdParty] whether the sender is another organisation, so that the logo is omitted
  */
 
 /**
@@ -23,13 +24,13 @@ import { codeBlock, find, showStep } from './widgets.js';
  * @param {...Child} body
  * @returns {HTMLElement}
  */
-export function letter({ sender, recipient, references = [], subject, language }, ...body) {
+export function letter({ sender, recipient, references = [], subject, language, isThirdParty }, ...body) {
   /** @param {string[]} texts */
   const asLines = (texts) => texts.map((text) => el('div', text));
   return el(
     'article.letter',
     { lang: language },
-    logoAddress() && el('img.logo', { src: logoAddress(), alt: '' }),
+    !isThirdParty && documentLogo(),
     el('div.sender', asLines(sender)),
     el('div.heading', el('address', asLines(recipient)), references.length > 0 && facts(...references)),
     el('h2', subject),
@@ -56,7 +57,7 @@ export function codeBox(caption, code, picture) {
  * @returns {HTMLElement}
  */
 export function ticket(heading, ...body) {
-  return el('section.ticket', el('h2', heading), body);
+  return el('section.ticket', documentLogo(), el('h2', heading), body);
 }
 
 /**

@@ -91,7 +91,7 @@ export function orderTable(notes, calls) {
   const ofItems = new Set(paying.map(({ key }) => key)).size === 1 ? listed : undefined;
   const total = amounts.length > 0 ? sum(amounts.map(Number)) : ofItems;
   const difference = total !== undefined && paying.length > 0 ? total - listed : 0;
-  const coversAmounts = amounts.length === 0 || (paying.length > 0 && difference === 0);
+  const coversAmounts = amounts.length === 0 || total === listed;
   return { items, total, difference, isDescribed: coversAmounts && notes.some(({ isWarning }) => !isWarning) };
 }
 

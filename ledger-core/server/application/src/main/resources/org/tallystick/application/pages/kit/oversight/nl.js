@@ -41,8 +41,7 @@ export default {
   'order.amount': 'Bedrag',
   'order.evidence': 'Bon of bewijsstuk',
   'order.evidenceOf': 'Bon of bewijsstuk van {name}',
-  'order.difference':
-    'De regels wijken {difference:money} af van het totaal waarvoor u tekent. Controleer elke regel.',
+  'order.difference': 'De regels wijken {difference:money} af van het totaal waarvoor u tekent. Controleer elke regel.',
   'order.otherCalls': 'De getekende opdracht bevat: {calls}.',
   'order.details': 'Technische gegevens',
   'order.willHappen': 'Wat er gebeurt',

@@ -57,11 +57,7 @@ export function stateBadge(summary) {
 export function versionChange({ dossier, visibility, kind, title, isNew, fields }) {
   const heading = el(
     'p',
-    el(
-      'b',
-      dossierLabel(kind),
-      title ? [': ', el('bdi', title)] : ` ${shortId(dossier)}`,
-    ),
+    el('b', dossierLabel(kind), title ? [': ', el('bdi', title)] : ` ${shortId(dossier)}`),
     ' ',
     changeBadge(isNew),
   );
@@ -78,7 +74,8 @@ export function versionChange({ dossier, visibility, kind, title, isNew, fields 
  */
 export function dossierItem({ visibility, kind, title, isNew, fields }) {
   const category = dossierLabel(kind);
-  const content = visibility === 'SHOWN' ? differenceLines(parsed(fields), isNew, kind) : el('small', t(`change.${visibility}`));
+  const content =
+    visibility === 'SHOWN' ? differenceLines(parsed(fields), isNew, kind) : el('small', t(`change.${visibility}`));
   return { name: title, category, isDossier: true, what: [title && [category, ' '], changeBadge(isNew), content] };
 }
 

@@ -72,11 +72,19 @@ export async function readSteps({ order }, calls, { from = '0', call, field, fai
     isFirstPage,
     isComplete: isFirstPage && page.next == null,
     navigation: [
-      el('p.soft', t('order.onlySome'), ' ', !isFirstPage && link(pathInRole('order', { id: order }), t('order.allSteps'))),
+      el(
+        'p.soft',
+        t('order.onlySome'),
+        ' ',
+        !isFirstPage && link(pathInRole('order', { id: order }), t('order.allSteps')),
+      ),
       further ? row(linkButton(further, t('order.moreSteps'))) : null,
     ],
     details: () =>
-      el('ol.steps', indexes.map((index) => el('li', { value: index + 1 }, stepDetails(calls.steps[index], views.get(index))))),
+      el(
+        'ol.steps',
+        indexes.map((index) => el('li', { value: index + 1 }, stepDetails(calls.steps[index], views.get(index)))),
+      ),
   };
 }
 
@@ -122,7 +130,10 @@ async function stepItems(index, step, view, isBrief) {
   const items = ofCalls.flat();
   if (failure) {
     const reason = failure.text[language] ?? wordsFor('reason', failure.reason) ?? failure.reason;
-    items.push({ category: t('order.step', { number: index + 1 }), what: note('bad', t('order.stepFailed', { reason })) });
+    items.push({
+      category: t('order.step', { number: index + 1 }),
+      what: note('bad', t('order.stepFailed', { reason })),
+    });
   }
   const titled = items.filter(({ isDossier, name }) => isDossier && name);
   return titled.length === 1 ? items.map((item) => (item.isDossier ? item : { ...item, name: titled[0].name })) : items;

@@ -48,7 +48,10 @@ export function itemTable(items, { total, difference }, isComplete) {
   /** @type {Column<OrderRow>[]} */
   const columns = [
     { title: t('order.concerns'), value: ({ name }) => name, show: ({ name }) => el('bdi', name) },
-    { title: t('common.what'), show: (row) => [row.lines.map((line) => el('div.effect', line)), evidenceOf(row, isShort)] },
+    {
+      title: t('common.what'),
+      show: (row) => [row.lines.map((line) => el('div.effect', line)), evidenceOf(row, isShort)],
+    },
   ];
   if (rows.some(({ cents }) => cents !== undefined)) {
     /** @param {OrderRow} row */

@@ -1,6 +1,7 @@
 // The script of resident-sign-in.html. A tab passes through it on its way to the identity broker and back.
 import { card, el, fill, lines, note } from '../../../parts.js';
 import { language } from '../../../words.js';
+import { addBranding } from '../brand.js';
 import { browserObstacle } from '../browser.js';
 import { ensure, explain } from '../errors.js';
 import { form, inputField } from '../forms.js';
@@ -109,4 +110,5 @@ async function start() {
 }
 
 document.documentElement.lang = language;
+addBranding(main);
 start().catch(showProblem);

@@ -1,6 +1,7 @@
 // The script of sign-in.html. A tab passes through it on its way to the provider and back, and to sign out.
 import { currentSignIn, el, fill, note, sharedSignIn, takeSignOutWish } from '../../../parts.js';
 import { language } from '../../../words.js';
+import { addBranding } from '../brand.js';
 import { browserObstacle } from '../browser.js';
 import { ensure, explain } from '../errors.js';
 import { find, row } from '../widgets.js';
@@ -133,4 +134,5 @@ async function start() {
 }
 
 document.documentElement.lang = language;
+addBranding(main);
 start().catch(showProblem);
