@@ -59,11 +59,9 @@ public record DeviceLog(
 
     /** How the resident was told of a device. */
     public enum Announcement {
-        /** By e-mail. */
-        MAIL,
         /** By a notice from the print service. */
         POST,
-        /** Both. */
+        /** By that notice, and by e-mail. */
         MAIL_AND_POST
     }
 

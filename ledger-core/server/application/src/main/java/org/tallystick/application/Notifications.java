@@ -149,6 +149,15 @@ public final class Notifications {
         return find(recipient).flatMap(version -> version.value().contact()).isPresent();
     }
 
+    /** Returns whether the mail server has accepted all mail for a recipient, who still has an address. */
+    public boolean isDelivered(Hash recipient) {
+        return find(recipient)
+                .map(Version::value)
+                .filter(mailbox ->
+                        mailbox.contact().isPresent() && mailbox.unsent().isEmpty())
+                .isPresent();
+    }
+
     /** Sets an address without verifying it. Use it only for one that the recipient or the node's operator vouches for. */
     public void setContact(Clerk clerk, Hash recipient, Contact contact) {
         update(clerk, recipient, mailbox -> mailbox.withContact(Optional.of(contact)));

@@ -22,8 +22,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The devices of residents. Every device has its own key, and is announced to the resident before it works: by e-mail, or else by
- * a notice on paper with a code to contest it. No new device lifts a block. The application authenticates the caller, and passes
+ * The devices of residents. Every device has its own key, and is announced to the resident before it works: by e-mail if possible, and
+ * by a notice on paper with a code to contest it. No new device lifts a block. The application authenticates the caller, and passes
  * the calls that give or take the device's rights on the ledger.
  *
  * <p>Thread-safe; methods block. A change that loses a race is rejected with {@code Overtaken}.
@@ -169,16 +169,12 @@ public final class ResidentDevices {
         }
         // The service can derive this code, which is harmless: it can block anyway.
         PrintedCode code = PrintedCode.of(NOTICE_KIND, kit.secret("kit device notice " + place));
-        boolean isPosted = !isMailed || origin == DeviceOrigin.DESK || origin == DeviceOrigin.SIGN_IN;
-        if (isPosted) {
-            PostalLetter notice =
-                    PostalLetter.of(NOTICE_TEMPLATE, holder.address(), new DeviceNotice(origin, now, holder.route()));
-            kit.printService().send(clerk, event, List.of(notice.withCode(code)));
-        }
-        Announcement byPost = isMailed ? Announcement.MAIL_AND_POST : Announcement.POST;
+        PostalLetter notice =
+                PostalLetter.of(NOTICE_TEMPLATE, holder.address(), new DeviceNotice(origin, now, holder.route()));
+        kit.printService().send(clerk, event, List.of(notice.withCode(code)));
+        Announcement announcement = isMailed ? Announcement.MAIL_AND_POST : Announcement.POST;
         AccountId noticeKey = AccountCodec.idOf(code.key("").publicKey());
-        return log.plus(new DeviceEntry(
-                device.key(), device.recoveryKey(), noticeKey, origin, isPosted ? byPost : Announcement.MAIL, now));
+        return log.plus(new DeviceEntry(device.key(), device.recoveryKey(), noticeKey, origin, announcement, now));
     }
 
     /** Sets or removes the passkey of the active device with this key. Rejects other keys with {@code NotAllowed}. */

@@ -73,7 +73,8 @@ public record DecisionAnnouncer(Town town) {
         String event = (isAnswer ? "answer " : "decision ") + version.id().toHex() + " " + decision.at();
         Hash recipient = town.kit().residents().pseudonymOf(submission.bsn());
         boolean isMailed = town.kit().notifications().send(clerk, recipient, event, isAnswer ? ANSWER : DECISION);
-        if (!isMailed || submission.wantsPaper()) {
+        boolean isPosted = !isMailed || submission.wantsPaper();
+        if (isPosted) {
             Address to = decision.address();
             List<String> envelope =
                     List.of(submission.name(), to.street() + " " + to.number(), to.postcode() + "  " + to.place());
@@ -81,6 +82,9 @@ public record DecisionAnnouncer(Town town) {
                     submission.name(), submission.at(), new ApplicationViews(town).decision(application));
             town.kit().printService().send(clerk, event, List.of(PostalLetter.of(TEMPLATE, envelope, values)));
         }
-        clerk.file(version.revise(application.announced()));
+        // The news stays while the mail can still be rejected, so that the next attempt then posts the letter.
+        if (isPosted || town.kit().notifications().isDelivered(recipient)) {
+            clerk.file(version.revise(application.announced()));
+        }
     }
 }

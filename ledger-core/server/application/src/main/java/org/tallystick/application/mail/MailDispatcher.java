@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Page;
@@ -39,14 +40,16 @@ final class MailDispatcher {
     private final Kit kit;
     private final MailTransport transport;
     private final InternetAddress sender;
+    private final Set<String> teamRoles;
     private final Map<Hash, Instant> retryTimes = new LinkedHashMap<>();
     private long cursor;
     private Instant pausedUntil = Instant.MIN;
     private volatile Optional<String> failure = Optional.empty();
     private volatile int deferred;
 
-    MailDispatcher(Kit kit, MailTransport transport, InternetAddress sender) {
+    MailDispatcher(Kit kit, MailTransport transport, InternetAddress sender, Set<String> teamRoles) {
         this.kit = kit;
+        this.teamRoles = teamRoles;
         this.transport = transport;
         this.sender = sender;
     }
@@ -80,7 +83,11 @@ final class MailDispatcher {
             return;
         }
         Outcome outcome = transport.send(messageOf(mail));
-        if (outcome == Outcome.DEFERRED && kit.now().isBefore(mail.queued().plus(MAX_AGE))) {
+        // A team has no letter to fall back on. Its address is a setting, which the operator can correct.
+        boolean isTeam = teamRoles.stream().map(kit.notifications()::team).anyMatch(recipient::equals);
+        boolean isRetried = outcome == Outcome.DEFERRED || (isTeam && outcome == Outcome.NO_SUCH_RECIPIENT);
+        boolean keepsAddress = outcome == Outcome.ACCEPTED || isTeam;
+        if (isRetried && kit.now().isBefore(mail.queued().plus(MAX_AGE))) {
             retryTimes.put(mail.id(), kit.now().plus(RETRY_DELAY));
             return;
         }
@@ -93,7 +100,7 @@ final class MailDispatcher {
                                         .filter(other -> !other.id().equals(mail.id()))
                                         .toList())
                                 .withContact(mailbox.contact()
-                                        .filter(contact -> outcome == Outcome.ACCEPTED || !contact.equals(mail.to()))));
+                                        .filter(contact -> keepsAddress || !contact.equals(mail.to()))));
     }
 
     @SuppressWarnings("JavaUtilDate") // the mail library's type
@@ -127,7 +134,7 @@ final class MailDispatcher {
                                 + " mail server, its certificate, and the settings application.mail.*."),
                         Optional.of(deferred)
                                 .filter(count -> count > 0)
-                                .map(count -> "The mail server does not accept the recipients of " + count
+                                .map(count -> "The mail server does not accept " + count
                                         + " e-mails. Its log has the reason. They are retried for five days."))
                 .flatMap(Optional::stream)
                 .toList();

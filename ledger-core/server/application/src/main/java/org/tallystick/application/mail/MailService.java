@@ -75,7 +75,11 @@ public final class MailService {
     }
 
     private static void addTasks(Definition application, MailSettings settings) {
-        MailDispatcher dispatcher = new MailDispatcher(application.kit(), settings.transport(), settings.sender());
+        MailDispatcher dispatcher = new MailDispatcher(
+                application.kit(),
+                settings.transport(),
+                settings.sender(),
+                settings.teams().keySet());
         TeamReminders reminders = new TeamReminders(application.kit(), application.staffRoles(), settings.teams());
         AtomicBoolean hasStarted = new AtomicBoolean();
         application.every(DISPATCH_INTERVAL, clerk -> {

@@ -12,10 +12,10 @@ interface MailTransport {
         ACCEPTED,
         /** It will never accept mail for this recipient. */
         NO_SUCH_RECIPIENT,
-        /** It cannot accept mail for this recipient now. */
+        /** It cannot accept this message now. */
         DEFERRED
     }
 
-    /** Sends one message; throws if the failure is not specific to its recipient. */
+    /** Sends one message; throws if the failure is not specific to that message. */
     Outcome send(MimeMessage message) throws MessagingException, IOException;
 }

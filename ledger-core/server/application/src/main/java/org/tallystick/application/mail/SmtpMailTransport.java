@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocketFactory;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
-import org.tallystick.model.Outcome;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
 /** Submits messages to an SMTP server (RFC 6409). Requires TLS with a verified host name, except on this machine. */
 final class SmtpMailTransport implements MailTransport {
@@ -22,6 +22,7 @@ final class SmtpMailTransport implements MailTransport {
     /** The enhanced status codes of RFC 3463 for a mailbox or domain that does not exist, is malformed, or has moved. */
     private static final Pattern NO_SUCH_RECIPIENT = Pattern.compile("5\\d\\d[ -]5\\.1\\.(1|2|3|6|10)\\b");
 
+    private static final String END_OF_DATA = ".";
     private static final int SUBMISSION_PORT = 587;
     private static final int IMPLICIT_TLS_PORT = 465;
     private static final String TIMEOUT_MILLIS = "20000";
@@ -65,6 +66,9 @@ final class SmtpMailTransport implements MailTransport {
             transport.sendMessage(message, message.getAllRecipients());
             return Outcome.ACCEPTED;
         } catch (SendFailedException e) {
+            if (e instanceof SMTPSendFailedException failed && END_OF_DATA.equals(failed.getCommand())) {
+                return Outcome.DEFERRED; // such as by a content filter, which must not hold up other mail
+            }
             if (!(e.getNextException() instanceof SMTPAddressFailedException rejected)) {
                 throw e;
             }

@@ -30,6 +30,7 @@ class SmtpIT {
             smtp.options().forEach(fixture::option);
             String wrongName = smtp.options().get("mail.server").replace("127.0.0.1", "localhost");
             fixture.option("mail.from", "Club <club@example.org>")
+                    .option("mail.staff", "officer=unknown@example.org")
                     .option("mail.server", wrongName)
                     .open(mandate -> mandate);
             fixture.nonMember(0).call(new Notify("news", Optional.of(ADDRESS)));
@@ -46,6 +47,7 @@ class SmtpIT {
             assertThat(awaitMail(ADDRESS, 1, smtp.received()))
                     .contains("Subject: Nieuws", "Auto-Submitted: auto-generated");
 
+            fixture.nonMember(0).call(new Notify("news", Optional.of("filtered@example.org")));
             ApplicationClient full = fixture.nonMember(0);
             ApplicationClient unknown = fixture.nonMember(0);
             full.call(new Notify("news", Optional.of("full@example.org")));
@@ -53,7 +55,7 @@ class SmtpIT {
             KitFixture.await(
                     "the bounce",
                     () -> unknown.call(new ShowEmailAddress()).verified().isEmpty());
-            awaitWarning(fixture, "does not accept the recipients of 1 e-mails");
+            awaitWarning(fixture, "does not accept 3 e-mails");
             assertThat(full.call(new ShowEmailAddress()).verified()).isPresent();
             assertThat(mailsTo(ADDRESS, smtp.received())).hasSize(1);
         }

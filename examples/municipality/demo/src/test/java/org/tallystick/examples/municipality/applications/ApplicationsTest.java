@@ -173,10 +173,29 @@ class ApplicationsTest {
         assertThat(town.letters()).isEmpty();
         assertThat(sanne.decision()).containsExactly("Mila de Boer EXPLAINED");
 
+        notifications.update(town.clerk(), recipient, mailbox -> mailbox.withUnsent(List.of()));
+        town.runTasks();
+        assertThat(town.letters()).isEmpty();
         town.advance(Duration.ofDays(43));
         Draft erasure = town.officer(new EraseApplication(sanne.latest().id()));
         assertThat(town.content(erasure).erasures())
                 .contains(notifications.find(recipient).orElseThrow().id());
+    }
+
+    @Test
+    void aDecisionWhoseMailBouncesIsPosted() {
+        Notifications notifications = town.town().kit().notifications();
+        Hash recipient = town.town().kit().residents().pseudonymOf(mother.bsn());
+        notifications.setContact(town.clerk(), recipient, new Contact("gone@example.org", "nl"));
+        town.officer(rejection(sanne.apply(scheme)));
+
+        notifications.update(
+                town.clerk(),
+                recipient,
+                mailbox -> mailbox.withUnsent(List.of()).withContact(Optional.empty()));
+        town.runTasks();
+
+        assertThat(town.letters()).hasSize(1);
     }
 
     @Test

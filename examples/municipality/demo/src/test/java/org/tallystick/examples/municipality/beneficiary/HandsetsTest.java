@@ -86,7 +86,7 @@ class HandsetsTest {
     }
 
     @Test
-    void aNewPhoneIsAnnouncedByMailOrElseByANoticeThatCanOnlyContest() {
+    void aNewPhoneIsAnnouncedByMailAndByANoticeThatCanOnlyContest() {
         AccountId first = people.phone(family.letter());
         assertThat(notices()).hasSize(1);
         Hash recipient = town.town().households().mailRecipientOf(family.letter());
@@ -95,7 +95,7 @@ class HandsetsTest {
 
         AccountId second = recover(first, "second phone");
 
-        assertThat(notices()).hasSize(1);
+        assertThat(notices()).hasSize(2);
         assertThat(notifications.unsent(recipient)).hasSize(1);
         AccountId notice = LetterKeys.accountOf(notices().get(0).code());
         assertRejected("NotAllowed", () -> town.call(notice, new MyFamily()));

@@ -10,7 +10,7 @@ import { t } from './resident/texts.js';
  * As `DeviceLog.DeviceView`.
  * @typedef {object} DeviceView
  * @property {'LETTER' | 'NEW_LETTER' | 'DESK' | 'SIGN_IN' | 'RECOVERY'} origin
- * @property {'MAIL' | 'POST' | 'MAIL_AND_POST'} announcement
+ * @property {'POST' | 'MAIL_AND_POST'} announcement
  * @property {string} since
  * @property {boolean} isActive
  * @property {boolean} isContested

@@ -20,7 +20,6 @@ export default {
   'origin.DESK': 'A device got access on {at:moment}, with a code from the desk.',
   'origin.SIGN_IN': 'A device got access on {at:moment}, after signing in.',
   'origin.RECOVERY': 'A device got access on {at:moment}, with the recovery code or passkey.',
-  'announced.MAIL': 'Announced by e-mail',
   'announced.POST': 'Announced by post',
   'announced.MAIL_AND_POST': 'Announced by e-mail and by post',
   'device.active': 'In use',

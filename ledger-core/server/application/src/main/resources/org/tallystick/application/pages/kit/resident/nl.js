@@ -20,7 +20,6 @@ export default {
   'origin.DESK': 'Op {at:moment} kreeg een apparaat toegang, met een code van de balie.',
   'origin.SIGN_IN': 'Op {at:moment} kreeg een apparaat toegang, na inloggen.',
   'origin.RECOVERY': 'Op {at:moment} kreeg een apparaat toegang, met de herstelcode of passkey.',
-  'announced.MAIL': 'Gemeld per e-mail',
   'announced.POST': 'Gemeld per post',
   'announced.MAIL_AND_POST': 'Gemeld per e-mail en per post',
   'device.active': 'In gebruik',
