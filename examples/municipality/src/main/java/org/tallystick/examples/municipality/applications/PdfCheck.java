@@ -18,16 +18,34 @@ final class PdfCheck {
     private static final int MAX_INFLATED_BYTES = 4 << 20;
     private static final int MAX_OBJECT_STREAMS = 1_000;
     private static final int MAX_TRAILER_BYTES = 1_024;
+    private static final int MAX_DICTIONARY_BYTES = 256;
     private static final int BUFFER_BYTES = 8_192;
 
     private static final Pattern HEADER = Pattern.compile("%PDF-[12]\\.\\d");
     private static final Pattern TRAILER = Pattern.compile("startxref\\s+(\\d{1,9})\\s+%%EOF[\\s\\x00]*\\z");
     private static final Pattern CROSS_REFERENCE = Pattern.compile("\\s{0,4}(xref|\\d{1,9}\\s\\d{1,5}\\sobj)");
     private static final Pattern STREAM = Pattern.compile("stream\\r?\\n");
+
+    /** The dictionary of an object stream whose only filter is one Flate, so that {@link #inflate} sees what a viewer sees. */
+    private static final Pattern PLAIN_DICTIONARY = Pattern.compile(
+            "obj\\s*<<(?=[^>]*/Filter)(?:\\s*(?:/Type\\s*/ObjStm|/Filter\\s*(?:/FlateDecode|\\[\\s*/FlateDecode\\s*])"
+                    + "|/(?:N|First|Length|Extends)\\s+\\d+(?:\\s+\\d+\\s+R)?)){1,6}\\s*>>\\s*stream\\r?\\n\\z");
+
     private static final Pattern OBJECT_STREAM = anyName("ObjStm");
     private static final Pattern CATALOG = anyName("Catalog");
     private static final Pattern FORBIDDEN = anyName(
-            "JavaScript", "Launch", "EmbeddedFile", "EmbeddedFiles", "RichMedia", "Rendition", "XFA", "Encrypt");
+            "JavaScript",
+            "Launch",
+            "EmbeddedFile",
+            "EmbeddedFiles",
+            "RichMedia",
+            "Rendition",
+            "XFA",
+            "Encrypt",
+            "GoToR",
+            "GoToE",
+            "SubmitForm",
+            "ImportData");
 
     private PdfCheck() {}
 
@@ -53,14 +71,19 @@ final class PdfCheck {
                 && CROSS_REFERENCE.matcher(text).region(position, text.length()).lookingAt();
     }
 
-    /** Returns the content of all object streams; empty if one is not deflated, or if they exceed the limits. */
+    /** Returns the content of all object streams; empty if one is not deflated exactly once, or if they exceed the limits. */
     private static Optional<String> compressedObjects(String text, byte[] bytes) {
         StringBuilder objects = new StringBuilder();
         Matcher type = OBJECT_STREAM.matcher(text);
         Matcher stream = STREAM.matcher(text);
         int position = 0;
         for (int count = 0; type.find(position); count++) {
-            if (count == MAX_OBJECT_STREAMS || !stream.find(type.end())) {
+            if (count == MAX_OBJECT_STREAMS
+                    || !stream.find(type.end())
+                    || !PLAIN_DICTIONARY
+                            .matcher(text)
+                            .region(Math.max(0, stream.end() - MAX_DICTIONARY_BYTES), stream.end())
+                            .find()) {
                 return Optional.empty();
             }
             OptionalInt length = inflate(bytes, stream.end(), objects);

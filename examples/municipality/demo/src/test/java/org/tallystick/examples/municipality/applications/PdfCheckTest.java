@@ -13,13 +13,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.examples.municipality.demo.SampleEvidence;
 
 class PdfCheckTest {
-    private static String objectStream(byte[] content) throws IOException {
+    private static byte[] deflate(byte[] content) throws IOException {
         ByteArrayOutputStream deflated = new ByteArrayOutputStream();
         try (DeflaterOutputStream out = new DeflaterOutputStream(deflated)) {
             out.write(content);
         }
-        return "<</Type/ObjStm/Filter/FlateDecode>>stream\n" + deflated.toString(StandardCharsets.ISO_8859_1)
-                + "\nendstream";
+        return deflated.toByteArray();
+    }
+
+    private static String objectStream(byte[] content) throws IOException {
+        return "<</Type/ObjStm/N 1/First 4/Length 9 0 R/Filter/FlateDecode>>stream\n"
+                + new String(deflate(content), StandardCharsets.ISO_8859_1) + "\nendstream";
     }
 
     private static boolean accepts(String... objects) {
@@ -45,11 +49,27 @@ class PdfCheckTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"/S/JavaScript", "/S /J#61va#53cript", "/S/#4caunch", "/Type/EmbeddedFile", "/Encrypt 2 0 R"})
+            strings = {
+                "/S/JavaScript",
+                "/S /J#61va#53cript",
+                "/S/#4caunch",
+                "/Type/EmbeddedFile",
+                "/Encrypt 2 0 R",
+                "/S/GoToR",
+                "/S/SubmitForm"
+            })
     void rejectsActiveContentAlsoIfItIsEscapedOrCompressed(String entry) throws IOException {
         String object = "<<" + entry + ">>";
         assertThat(accepts("<</Type/Catalog>>", object)).isFalse();
         assertThat(accepts("<</Type/Catalog>>", objectStream(object.getBytes(StandardCharsets.US_ASCII))))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[/FlateDecode/FlateDecode]", "7 0 R", "/FlateDecode/DecodeParms<</Predictor 12>>"})
+    void rejectsObjectsBehindAFurtherFilter(String filter) throws IOException {
+        String hidden = objectStream(deflate("<</S/JavaScript>>".repeat(9).getBytes(StandardCharsets.US_ASCII)));
+        assertThat(accepts("<</Type/Catalog>>", hidden.replace("/FlateDecode", " " + filter)))
                 .isFalse();
     }
 
