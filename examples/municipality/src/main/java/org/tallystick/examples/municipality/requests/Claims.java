@@ -64,15 +64,14 @@ record Claims(Town town) {
                 terms.cents() >= scheme.plan().terms().rules().smallest().units(), "BadAmount");
         Operation.require(terms.cents() <= right.free().units(), "ClaimAboveLeft", "left", right.free());
         Operation.require(right.claims() < MAX_PER_RIGHT, "TooManyRequests");
-        Operation.require(
-                town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, household.id()).size() < MAX_PER_HOUSEHOLD,
-                "TooManyRequests");
+        List<Version<CostClaim>> earlier = town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, household.id());
+        Operation.require(earlier.size() < MAX_PER_HOUSEHOLD, "TooManyRequests");
         Optional<Hash> photoHash = photo.size() == 0 ? Optional.empty() : Optional.of(Sha256.hash(photo));
-        Advice advice = advise(scheme, terms, photoHash);
+        Advice advice = advise(scheme, terms, photoHash, earlier);
         return new CostClaim(household.id(), bill, terms, photoHash, advice, Optional.empty(), true, Optional.empty());
     }
 
-    private Advice advise(SchemeView scheme, ClaimTerms terms, Optional<Hash> photo) {
+    private Advice advise(SchemeView scheme, ClaimTerms terms, Optional<Hash> photo, List<Version<CostClaim>> earlier) {
         if (terms.expense() == Expense.OTHER) {
             return Advice.NOT_COVERED;
         }
@@ -82,7 +81,12 @@ record Claims(Town town) {
         if (photo.filter(this::isInUse).isPresent()) {
             return Advice.SAME_PHOTO;
         }
-        return scheme.offer().form() == Form.BILLS ? Advice.MEETS_RULES : Advice.PAID_AUTOMATICALLY;
+        if (scheme.offer().form() == Form.BILLS) {
+            return Advice.MEETS_RULES;
+        }
+        return earlier.stream().anyMatch(claim -> claim.value().isReclaimed())
+                ? Advice.EARLIER_CLAIM_RECLAIMED
+                : Advice.PAID_AUTOMATICALLY;
     }
 
     /** The photo from a declined request may be resubmitted. */

@@ -56,7 +56,9 @@ public record CostClaim(
         PAID_AUTOMATICALLY,
         NOT_COVERED,
         OUTSIDE_YEAR,
-        SAME_PHOTO;
+        SAME_PHOTO,
+        /** A spot check found an earlier claim of the household wrong. */
+        EARLIER_CLAIM_RECLAIMED;
 
         /** Whether payment is recommended. */
         public boolean isInFavour() {
@@ -113,6 +115,10 @@ public record CostClaim(
 
     boolean hasOpenCheck() {
         return spotCheck.filter(SpotCheck::isOpen).isPresent();
+    }
+
+    boolean isReclaimed() {
+        return spotCheck.filter(check -> check.stage() == CheckStage.RECLAIMED).isPresent();
     }
 
     CostClaim withCheck(SpotCheck next) {

@@ -47,17 +47,20 @@ class SpotChecksTest {
     private Family family;
     private AccountId key;
 
+    private ClaimView claim() {
+        ClaimTerms terms = new ClaimTerms(Secrets.random(), Expense.TRIP, town.today(), 200);
+        Claim deed = new Claim(
+                terms.request(family.right(scheme), Bytes.EMPTY), Trade.SCHOOL.product(), Quantity.cents(200));
+        return town.call(key, new ClaimCosts(terms, Blob.of(Bytes.EMPTY), people.instruction(key, deed)));
+    }
+
     private ClaimView claimUntilDrawn() {
         for (int count = 0; count < MAX_FAMILIES * CLAIMS_PER_FAMILY; count++) {
             if (count % CLAIMS_PER_FAMILY == 0) {
                 family = people.family("Aal" + count, scheme);
                 key = people.key(family, scheme);
             }
-            ClaimTerms terms = new ClaimTerms(Secrets.random(), Expense.TRIP, town.today(), 200);
-            Claim deed = new Claim(
-                    terms.request(family.right(scheme), Bytes.EMPTY), Trade.SCHOOL.product(), Quantity.cents(200));
-            ClaimView claim =
-                    town.call(key, new ClaimCosts(terms, Blob.of(Bytes.EMPTY), people.instruction(key, deed)));
+            ClaimView claim = claim();
             assertThat(claim.booking()).contains(Booking.PAID);
             if (claim.spotCheck().isPresent()) {
                 return claim;
@@ -107,5 +110,15 @@ class SpotChecksTest {
         assertThat(town.notes(order)).extracting(Note::key).containsExactly("SpotCheckReclaimed");
         assertThat(checkOf(claim)).isEqualTo(new SpotCheck(CheckStage.RECLAIMED, Optional.of("There is no bill.")));
         assertThat(people.left(claim.right())).isEqualTo(left + claim.cents());
+    }
+
+    @Test
+    void afterAReclaimNothingIsPaidAutomatically() {
+        town.carryOut(new CloseSpotCheck(claimUntilDrawn().id(), false, "There is no bill."));
+
+        ClaimView again = claim();
+
+        assertThat(again.advice()).isEqualTo(CostClaim.Advice.EARLIER_CLAIM_RECLAIMED);
+        assertThat(again.booking()).isNotEqualTo(Optional.of(Booking.PAID));
     }
 }

@@ -21,6 +21,7 @@ export default {
   'advice.NOT_COVERED': 'We only pay for the school fund, trips, and clothes that the school asks for.',
   'advice.OUTSIDE_YEAR': 'The bill is not of this school year.',
   'advice.SAME_PHOTO': 'We have had this bill before.',
+  'advice.EARLIER_CLAIM_RECLAIMED': 'An earlier request was reclaimed, so an officer checks this one first.',
   'claim.ruling': 'An officer decided: {reason}',
   'claim.open': 'We are looking at it',
   'claim.approved': 'Approved',

@@ -16,7 +16,8 @@ import { t } from './texts.js';
  * @property {string} date
  * @property {number} cents
  * @property {boolean} hasPhoto
- * @property {'MEETS_RULES' | 'PAID_AUTOMATICALLY' | 'NOT_COVERED' | 'OUTSIDE_YEAR' | 'SAME_PHOTO'} advice
+ * @property {'MEETS_RULES' | 'PAID_AUTOMATICALLY' | 'NOT_COVERED' | 'OUTSIDE_YEAR' | 'SAME_PHOTO'
+ *   | 'EARLIER_CLAIM_RECLAIMED'} advice
  * @property {object} [payment]
  * @property {'CLAIMED' | 'PAID' | 'CANCELLED'} [booking]
  * @property {string} [ruling]

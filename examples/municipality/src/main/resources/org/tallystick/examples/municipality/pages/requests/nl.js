@@ -22,6 +22,8 @@ export default {
   'advice.NOT_COVERED': 'Wij betalen alleen de ouderbijdrage, schoolreizen en kleding die moet van school.',
   'advice.OUTSIDE_YEAR': 'De rekening is niet van dit schooljaar.',
   'advice.SAME_PHOTO': 'Deze rekening hebben wij al eerder gekregen.',
+  'advice.EARLIER_CLAIM_RECLAIMED':
+    'Een eerdere aanvraag is teruggevorderd. Daarom kijkt een medewerker eerst naar deze.',
   'claim.ruling': 'Een medewerker besloot: {reason}',
   'claim.open': 'Wij kijken ernaar',
   'claim.approved': 'Goedgekeurd',
