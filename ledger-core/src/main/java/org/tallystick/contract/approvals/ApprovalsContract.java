@@ -41,7 +41,8 @@ import org.tallystick.model.Transaction;
  * Built-in contract for four-eyes approval. An {@link Office} has a keyless account, which executes calls only after one person
  * has prepared them and another has approved them. See {@code ledger-core/docs/run/four-eyes-approval.md}.
  *
- * <p>Persons create signed statements, which any account with write access can relay. Instances are stateless and thread-safe.
+ * <p>Persons create signed statements, which any account with write access can relay unless the office is
+ * {@link #RESTRICTED}. Instances are stateless and thread-safe.
  */
 @RecordGroups(DeviceRecords.class)
 public final class ApprovalsContract extends RecordContract {
@@ -53,6 +54,15 @@ public final class ApprovalsContract extends RecordContract {
 
     /** The role that binds keys to persons. */
     public static final String REGISTRAR = "registrar";
+
+    /**
+     * The role that restricts an office to the orders of an application. While the office's account has it, only a {@link #CLERK}
+     * can submit {@link Prepare} and {@link Approve}, so staff cannot have the office make calls of their own choosing.
+     */
+    public static final String RESTRICTED = "restricted-office";
+
+    /** The role that submits the signed statements of a {@link #RESTRICTED} office, in that office's scope. */
+    public static final String CLERK = "clerk";
 
     /** Maximum time for which an order stays open. */
     public static final Duration MAX_OPEN = Duration.ofDays(30);

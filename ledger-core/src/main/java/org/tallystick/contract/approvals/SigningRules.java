@@ -42,6 +42,7 @@ record SigningRules(
         if (prepared.expiresAt().isAfter(context.timestamp().plus(ApprovalsContract.MAX_OPEN))) {
             throw new ContractRevert(new OpenTooLong());
         }
+        requireSubmitter(context, office);
         Hash id = prepared.id(context.chainId(), preparer.account());
         book.add(context, id, prepared, preparer);
         if (offices.get(context, office.account()).isEmpty()) {
@@ -63,6 +64,7 @@ record SigningRules(
             throw new ContractRevert(new SamePerson());
         }
         devices.requireSignersConfirmed(context, order);
+        requireSubmitter(context, office);
         book.approve(context, approval.order(), order, approver);
         context.emit(new OrderApproved(approval.order(), approver.person()));
     }
@@ -73,6 +75,22 @@ record SigningRules(
         Signatory rejecter = holderOfEitherRole(context, call.signed().signer(), order.office());
         book.reject(context, id, order, rejecter);
         context.emit(new OrderRejected(id, rejecter.person()));
+    }
+
+    private static void requireSubmitter(CallContext context, Office office) throws ContractRevert {
+        if (isRestricted(context, office)) {
+            context.requireRole(ApprovalsContract.CLERK, office.scope(), Amount.ZERO);
+        }
+    }
+
+    private static boolean isRestricted(CallContext context, Office office) {
+        try {
+            context.query(new AccessContract.RequireRole(
+                    office.account(), ApprovalsContract.RESTRICTED, office.scope(), Amount.ZERO, context.timestamp()));
+            return true;
+        } catch (ContractRevert missingRole) {
+            return false;
+        }
     }
 
     private Signatory holderOfEitherRole(CallContext context, AccountId account, Office office) throws ContractRevert {

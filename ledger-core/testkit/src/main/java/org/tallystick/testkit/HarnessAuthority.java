@@ -24,6 +24,7 @@ import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
@@ -86,6 +87,10 @@ final class HarnessAuthority {
         if (staffed.add(office)) {
             chain.prepare(() -> appoint(office, preparer, approver));
         }
+        if (hasRole(office.account(), ApprovalsContract.RESTRICTED, office)
+                && !hasRole(relay, ApprovalsContract.CLERK, office)) {
+            chain.prepare(() -> decide(List.of(nonMemberGrant(ApprovalsContract.CLERK, relay, office))));
+        }
         chain.prepare(() -> {
             harness.call(relay, new Prepare(harness.sign(preparer, prepared)));
             ApproveOrder approval = new ApproveOrder(office, id, hash, number, end, Optional.empty());
@@ -104,6 +109,15 @@ final class HarnessAuthority {
                 new Enrol(office.scope(), approver, approver.hash()),
                 new AppointDevice(office.scope(), preparer),
                 new AppointDevice(office.scope(), approver)));
+    }
+
+    private boolean hasRole(AccountId account, String role, Office office) {
+        try {
+            harness.query(new AccessContract.RequireRole(account, role, office.scope(), Amount.ZERO, harness.now()));
+            return true;
+        } catch (ContractRevert missingRole) {
+            return false;
+        }
     }
 
     private static AccessContract.GrantToGuest nonMemberGrant(String role, AccountId account, Office office) {

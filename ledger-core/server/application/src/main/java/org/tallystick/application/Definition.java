@@ -69,6 +69,11 @@ public interface Definition extends Operations {
         part.run();
     }
 
+    /** Returns the roles of each {@link #department} that has been defined so far. */
+    default List<Set<String>> departmentRoles() {
+        return List.of();
+    }
+
     /**
      * Lets this organisation's staff with a role read contracts at this node's gateway and in its block explorer. By default
      * staff read only the node's status and the block headers. A contract has the data of all organisations that use it, and

@@ -16,6 +16,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.Statement;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
@@ -31,7 +32,7 @@ import org.tallystick.model.MaxItems;
  */
 public final class DossierContract extends RecordContract {
     /** The role of an organisation's service. */
-    public static final String CLERK = "clerk";
+    public static final String CLERK = ApprovalsContract.CLERK;
 
     /** The role of another organisation's service that reads the listed dossiers. */
     public static final String INSPECTOR = "inspector";

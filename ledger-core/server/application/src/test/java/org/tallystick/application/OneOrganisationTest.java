@@ -403,16 +403,18 @@ class OneOrganisationTest {
 
         fixture.appoint(0, approver);
 
-        // Another relays the approval and the first step, as an earlier process of the service would have.
+        // The approval and the first step do not come from the runner, as after a restart of the service.
         registrar
                 .callAll(
                         new ApprovalsContract.Enrol("club", approver, KitFixture.person("bram")),
                         new AccessContract.GrantToGuest(
                                 new AccessContract.Holder("officer", approver, "club"),
-                                new AccessContract.Terms(Optional.of(until), Amount.ZERO)),
-                        new ApprovalsContract.Approve(approval))
+                                new AccessContract.Terms(Optional.of(until), Amount.ZERO)))
                 .join()
                 .resultOrThrow();
+        ApprovalsContract.Approve approve = new ApprovalsContract.Approve(approval);
+        assertThatThrownBy(() -> registrar.call(approve).join().resultOrThrow()).hasMessageContaining("clerk");
+        club.asTask((kit, clerk) -> clerk.call(approve));
         registrar.call(ApprovalsContract.runsOf(order, steps).get(0)).join();
 
         assertThat(anna.awaitEnd(order).done()).isEqualTo(2);

@@ -136,17 +136,18 @@ public final class Mandate {
 
     /**
      * Admits the office of a staff role and grants it the given roles. It always gets {@code controller}, for adopting and
-     * erasing.
+     * erasing. That role covers all dossiers, so the office is {@linkplain ApprovalsContract#RESTRICTED restricted} to the orders
+     * that the service drafts for its staff.
      */
     public Mandate office(String staffRole, String... roles) {
         return office(new ApprovalsContract.Office(staffRole, organisation), roles);
     }
 
-    /** Admits any office, and grants it {@code controller} and the given roles. */
+    /** Admits any office, restricts it to the service's orders, and grants it {@code controller} and the given roles. */
     public Mandate office(ApprovalsContract.Office office, String... roles) {
         return account(
                 office.account(),
-                Stream.concat(Stream.of(AttachmentsContract.CONTROLLER), Stream.of(roles))
+                Stream.concat(Stream.of(ApprovalsContract.RESTRICTED, AttachmentsContract.CONTROLLER), Stream.of(roles))
                         .distinct()
                         .toArray(String[]::new));
     }

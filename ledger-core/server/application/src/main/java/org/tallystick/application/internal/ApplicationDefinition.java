@@ -122,6 +122,11 @@ final class ApplicationDefinition implements Definition {
                 Set.copyOf(roles), without(kinds, earlierKinds), without(operations.keySet(), earlierOperations)));
     }
 
+    @Override
+    public List<Set<String>> departmentRoles() {
+        return departments.stream().map(Department::roles).toList();
+    }
+
     private static Set<String> without(Set<String> all, Set<String> some) {
         return all.stream().filter(name -> !some.contains(name)).collect(Collectors.toUnmodifiableSet());
     }

@@ -4,8 +4,11 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Request;
@@ -59,16 +62,27 @@ final class SignInService {
     private final SignInKey signInKey;
     private final StaffRoles roles;
     private final Duration lifetime;
+    private final Supplier<List<Set<String>>> departments;
     private final StaffQueries lists;
     private final SignInRateLimiter rateLimiter = new SignInRateLimiter();
 
-    /** @param lifetime how long the roles granted by a sign-in remain valid */
-    SignInService(Kit kit, IdentityProvider provider, Signer signer, StaffRoles roles, Duration lifetime) {
+    /**
+     * @param lifetime how long the roles granted by a sign-in remain valid
+     * @param departments the roles of each department
+     */
+    SignInService(
+            Kit kit,
+            IdentityProvider provider,
+            Signer signer,
+            StaffRoles roles,
+            Duration lifetime,
+            Supplier<List<Set<String>>> departments) {
         this.kit = kit;
         this.provider = provider;
         this.signInKey = new SignInKey(kit, signer);
         this.roles = roles;
         this.lifetime = lifetime;
+        this.departments = departments;
         this.lists = new StaffQueries(kit);
     }
 
@@ -162,7 +176,29 @@ final class SignInService {
     synchronized void lockOutColleague(ShutOut lockout, WriteRequest request) {
         List<Hash> kept = lists.lockedOutBy(request.staff().orElseThrow().person());
         Operation.require(kept.stream().allMatch(lockout.person()::equals), "OneShutOutEach");
+        requireSameDepartment(lockout.person(), request);
         lockOut(lockout, request);
+    }
+
+    void unlockColleague(LetBackIn letBackIn, WriteRequest request) {
+        requireSameDepartment(letBackIn.person(), request);
+        unlock(letBackIn, request);
+    }
+
+    /** A person's departments are those of the latest sign-in. All staff may manage a person who is in none. */
+    private void requireSameDepartment(Hash person, WriteRequest request) {
+        if (person.equals(request.staff().orElseThrow().person())) {
+            return;
+        }
+        Set<String> held = lists.latestRoles(person);
+        List<String> colleagueRoles = departments.get().stream()
+                .filter(department -> !Collections.disjoint(department, held))
+                .flatMap(Set::stream)
+                .toList();
+        Operation.require(
+                colleagueRoles.isEmpty()
+                        || colleagueRoles.stream().anyMatch(role -> kit.hasRole(request.caller(), role)),
+                "OtherDepartment");
     }
 
     synchronized void unlock(LetBackIn letBackIn, WriteRequest request) {
@@ -189,6 +225,7 @@ final class SignInService {
     void confirm(SubmitConfirmation write, WriteRequest request) {
         Operation.require(write.signed().statement().scope().equals(kit.organisation()), "NotAllowed");
         Operation.require(write.signed().signer().equals(request.caller()), "NotAllowed");
+        requireSameDepartment(ownerOf(write.signed().statement().device()), request);
         sendOne(new Confirm(write.signed()));
     }
 
@@ -197,13 +234,18 @@ final class SignInService {
      * user is required.
      */
     void withdraw(RetireDevice write, WriteRequest request) {
-        Hash holder = kit.personOf(write.device()).orElseThrow(() -> Operation.rejection("NotFound"));
+        Hash holder = ownerOf(write.device());
         Hash caller = request.staff().orElseThrow().person();
         Operation.require(
                 holder.equals(caller)
                         || (isLockedOut(holder) && !lists.lockedOutBy(caller).contains(holder)),
                 "ShutOutFirst");
+        requireSameDepartment(holder, request);
         sendOne(new WithdrawDevice(kit.organisation(), write.device()));
+    }
+
+    private Hash ownerOf(AccountId device) {
+        return kit.personOf(device).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
     private void sendOne(Call<?> call) {

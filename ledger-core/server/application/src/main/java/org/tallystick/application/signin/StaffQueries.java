@@ -7,6 +7,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Staff;
@@ -100,6 +101,15 @@ final class StaffQueries {
                 + "join ledger_access_granted_events g on g.holder_account = e.account and g.holder_scope = e.scope"
                 + " where e.scope = ? and e.person = ? order by g.row_key desc limit " + MAX_SIGN_INS;
         return kit.lists().select(sql, StaffQueries::signIn, organisation, person);
+    }
+
+    /** Returns the roles of a person's latest sign-in to this organisation, even if they have since expired or been revoked. */
+    Set<String> latestRoles(Hash person) {
+        List<PastSignIn> grants = signIns(kit.organisation(), person);
+        return grants.stream()
+                .takeWhile(grant -> grant.transaction().equals(grants.get(0).transaction()))
+                .map(PastSignIn::role)
+                .collect(Collectors.toSet());
     }
 
     private static PastSignIn signIn(ResultSet row) throws SQLException {

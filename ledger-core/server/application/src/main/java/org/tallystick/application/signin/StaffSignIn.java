@@ -108,10 +108,10 @@ public final class StaffSignIn {
     /** Relays the signed statement in which the browser's device vouches for the caller's key. */
     public record SubmitVouching(Signed<VouchFor> signed) implements Operation.Write<Void> {}
 
-    /** Relays the caller's confirmation of a device. */
+    /** Relays the caller's confirmation of a device whose owner is in one of the caller's departments. */
     public record SubmitConfirmation(Signed<ConfirmDevice> signed) implements Operation.Write<Void> {}
 
-    /** Withdraws a device of the caller, or of a user who was locked out by a third user. */
+    /** Withdraws a device of the caller, or of a colleague in the same department who was locked out by a third user. */
     public record RetireDevice(AccountId device) implements Operation.Write<Void> {}
 
     /** A user's long-lived key, with its state and the time of the last state change. */
@@ -209,7 +209,7 @@ public final class StaffSignIn {
         return this;
     }
 
-    /** Sets which of the roles added so far may lock and unlock users. By default all may. */
+    /** Sets which of the roles added so far may lock and unlock all users. By default all may, within their department. */
     public StaffSignIn supervisor(String role) {
         if (!groupsByRole.containsKey(role)) {
             throw new IllegalArgumentException("no group has the role " + role);
@@ -229,7 +229,8 @@ public final class StaffSignIn {
         Map<String, Set<String>> groups = new HashMap<>();
         groupsByRole.forEach((role, names) -> groups.put(role, Set.copyOf(names)));
         StaffRoles roles = new StaffRoles(application.kit().organisation(), groups);
-        SignInService desk = new SignInService(application.kit(), provider, key, roles, lifetime);
+        SignInService desk =
+                new SignInService(application.kit(), provider, key, roles, lifetime, application::departmentRoles);
 
         // Access.ANYONE has a shared rate limit, which an attacker could exhaust to keep the staff out.
         Access everyKey = Access.of(caller -> true);
@@ -239,7 +240,7 @@ public final class StaffSignIn {
         application.write(FinishSignIn.class, everyKey.maxConcurrent(MAX_CONCURRENT_SIGN_INS), desk::finish);
         application.act(SignOut.class, staff, (signOut, request) -> desk.signOut(request.caller()));
         application.act(ShutOut.class, supervisors, supervisor.isPresent() ? desk::lockOut : desk::lockOutColleague);
-        application.act(LetBackIn.class, supervisors, desk::unlock);
+        application.act(LetBackIn.class, supervisors, supervisor.isPresent() ? desk::unlock : desk::unlockColleague);
         application.act(SubmitVouching.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::vouch);
         application.act(SubmitConfirmation.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::confirm);
         application.act(RetireDevice.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::withdraw);

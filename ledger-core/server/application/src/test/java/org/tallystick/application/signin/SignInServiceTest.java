@@ -20,10 +20,14 @@ import org.tallystick.application.Staff;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.application.internal.signin.StaffRoles;
 import org.tallystick.application.signin.StaffSignIn.LetBackIn;
+import org.tallystick.application.signin.StaffSignIn.PastSignIn;
 import org.tallystick.application.signin.StaffSignIn.RetireDevice;
 import org.tallystick.application.signin.StaffSignIn.ShutOut;
+import org.tallystick.application.signin.StaffSignIn.SubmitConfirmation;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Held;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.DeviceRecords.ConfirmDevice;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
@@ -43,15 +47,14 @@ class SignInServiceTest {
     private final List<Object> sent = new ArrayList<>();
     private List<Hash> keptOutByAnna = List.of();
     private List<Held> marks = List.of();
+    private List<PastSignIn> signInsOfBram = List.of();
 
-    private final SqlTables lists = played(
-            SqlTables.class,
-            (method, values) -> ((String) values[0]).contains("ledger_dossiers_entries") ? keptOutByAnna : List.of());
+    private final SqlTables lists = played(SqlTables.class, (method, values) -> rowsOf((String) values[0]));
     private final Kit kit = played(Kit.class, (method, values) -> switch (method) {
         case "organisation" -> "town";
         case "now" -> NOW;
         case "lists" -> lists;
-        case "hasRole" -> false;
+        case "hasRole" -> values[1].equals("officer");
         case "query" -> marks;
         case "personOf" -> Optional.of(BRAM).filter(person -> values[0].equals(BRAMS_DEVICE));
         default -> throw new UnsupportedOperationException("it has come as far as " + method);
@@ -60,16 +63,35 @@ class SignInServiceTest {
         if (method.equals("staff")) {
             return Optional.of(new Staff(ANNA, "Anna"));
         }
+        if (method.equals("caller")) {
+            return new AccountId(ANNA);
+        }
         return sent.add(values[0]);
     });
-    private final SignInService desk =
-            new SignInService(kit, null, PrivateKey.fromSeed(new byte[32]), roles, Duration.ofHours(8));
+    private final SignInService desk = new SignInService(
+            kit,
+            null,
+            PrivateKey.fromSeed(new byte[32]),
+            roles,
+            Duration.ofHours(8),
+            () -> List.of(Set.of("officer", "manager"), Set.of("carer")));
 
     private static <T> T played(Class<T> type, BiFunction<String, Object[], Object> responses) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
                 (proxy, method, values) -> responses.apply(method.getName(), values)));
+    }
+
+    private List<?> rowsOf(String sql) {
+        if (sql.contains("ledger_access_revoked_events")) {
+            return signInsOfBram;
+        }
+        return sql.contains("ledger_dossiers_entries") ? keptOutByAnna : List.of();
+    }
+
+    private static PastSignIn signIn(String role, Hash transaction) {
+        return new PastSignIn(BRAMS_DEVICE, role, NOW, Optional.of(NOW), Optional.empty(), transaction);
     }
 
     private void assertRejected(ThrowingCallable act, String reason) {
@@ -92,6 +114,28 @@ class SignInServiceTest {
     void aColleagueKeepsOnePersonOutAtATime() {
         keptOutByAnna = List.of(CARLA);
         assertRejected(() -> desk.lockOutColleague(new ShutOut(BRAM, 1), ofAnna), "OneShutOutEach");
+    }
+
+    @Test
+    void staffManageOnlyThoseWhoLastSignedInToTheirDepartment() {
+        signInsOfBram = List.of(signIn("carer", BRAM), signIn("officer", CARLA));
+        markBramUntil(NOW.plusSeconds(1));
+        SubmitConfirmation confirmation = new SubmitConfirmation(new ApprovalsContract()
+                .codec()
+                .sign(
+                        Hash.ZERO,
+                        new ConfirmDevice("town", BRAMS_DEVICE, 1, NOW, Optional.empty()),
+                        new AccountId(ANNA),
+                        PrivateKey.fromSeed(new byte[32])));
+
+        assertRejected(() -> desk.lockOutColleague(new ShutOut(BRAM, 1), ofAnna), "OtherDepartment");
+        assertRejected(() -> desk.unlockColleague(new LetBackIn(BRAM), ofAnna), "OtherDepartment");
+        assertRejected(() -> desk.confirm(confirmation, ofAnna), "OtherDepartment");
+        assertRejected(() -> desk.withdraw(new RetireDevice(BRAMS_DEVICE), ofAnna), "OtherDepartment");
+
+        signInsOfBram = List.of(signIn("carer", BRAM), signIn("manager", BRAM));
+        desk.unlockColleague(new LetBackIn(BRAM), ofAnna);
+        assertThat(sent).containsExactly(roles.unlock(BRAM));
     }
 
     @Test

@@ -441,7 +441,7 @@ class StaffSignInTest {
         assertRejected(renewing, FOR_STAFF, "NotAllowed");
         DemoIdentityProvider.signIn(renewing, "Gijs");
         StaffRoles roles = new StaffRoles("Assen", Map.of("officer", Set.of()));
-        new SignInService(town, persons, nodes.key(TOWN, StaffSignIn.SIGNER), roles, Duration.ZERO)
+        new SignInService(town, persons, nodes.key(TOWN, StaffSignIn.SIGNER), roles, Duration.ZERO, List::of)
                 .removeExpiredRoles();
 
         assertThat(holdersOf("officer")).contains(renewing.account()).doesNotContain(left.account());

@@ -17,6 +17,7 @@ import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.DossierContract.DossierId;
 import org.tallystick.application.DossierContract.StatusOf;
 import org.tallystick.application.DossierContract.VersionId;
+import org.tallystick.application.KitOptions;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.contract.Signed;
@@ -269,7 +270,7 @@ class AuditIT {
                         tuple(FindingRule.ERASED_SOON, List.of(family.right(own))));
     }
 
-    /** Two officers sign an order of their own making, and a governor relays it. */
+    /** Two officers sign an order of their own making. The ledger refuses it, until they steal the service key. */
     private static Hash erasePastTheService(Hash dossier) {
         Ledger ledger = town.ledger();
         VersionId current = new VersionId(new DossierId(DemoTown.TOWN, dossier), 0);
@@ -281,8 +282,11 @@ class AuditIT {
         Instant end = town.now().plus(Duration.ofMinutes(5));
         AccountClient relay = ledger.account(town.governorKey(DemoTown.FOUNDATION));
         PrepareOrder prepared = new PrepareOrder(office, "tidy-up", hash, 1, end, -1, end, Optional.empty());
-        Hash order = relay.call(new Prepare(signedBy(0, prepared))).join().resultOrThrow();
-        relay.call(new Approve(signedBy(1, new ApproveOrder(office, order, hash, -1, end, Optional.empty()))))
+        Prepare prepare = new Prepare(signedBy(0, prepared));
+        assertThatThrownBy(() -> relay.call(prepare).join().resultOrThrow()).hasMessageContaining("clerk");
+        AccountClient service = ledger.account(town.signer(KitOptions.SERVICE));
+        Hash order = service.call(prepare).join().resultOrThrow();
+        service.call(new Approve(signedBy(1, new ApproveOrder(office, order, hash, -1, end, Optional.empty()))))
                 .join()
                 .resultOrThrow();
         assertThat(relay.call(ApprovalsContract.runsOf(order, steps).get(0))

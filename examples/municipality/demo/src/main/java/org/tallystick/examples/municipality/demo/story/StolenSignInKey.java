@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.AboutKit;
+import org.tallystick.application.KitOptions;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.codec.AccountCodec;
@@ -41,12 +42,16 @@ final class StolenSignInKey {
     private final DemoTown town;
     private final FraudJudge judge;
     private final ApplicationClient registrar;
+    /** Only the service can submit orders, so the attacker is given its key too. */
+    private final ApplicationClient service;
+
     private final PrivateKey officer;
 
     StolenSignInKey(DemoTown town, FraudJudge judge) {
         this.town = town;
         this.judge = judge;
         this.registrar = town.client(town.signer(StaffSignIn.SIGNER));
+        this.service = town.client(town.signer(KitOptions.SERVICE));
         this.officer = town.key("staff " + DemoTown.OFFICERS.get(0));
     }
 
@@ -94,13 +99,17 @@ final class StolenSignInKey {
     private Hash prepare(PrivateKey key) {
         Instant end = RawCalls.soon(town);
         PrepareOrder order = new PrepareOrder(OFFICE, "payout", Hash.ZERO, 1, end, number(), end, Optional.empty());
-        send(new Prepare(sign(order, key)));
+        RawCalls.send(town, service, new Prepare(sign(order, key)));
         return order.id(town.ledger().chainId(), accountOf(key));
     }
 
     private void approve(Hash order, PrivateKey key) {
-        send(new Approve(sign(
-                new ApproveOrder(OFFICE, order, Hash.ZERO, number(), RawCalls.soon(town), Optional.empty()), key)));
+        RawCalls.send(
+                town,
+                service,
+                new Approve(sign(
+                        new ApproveOrder(OFFICE, order, Hash.ZERO, number(), RawCalls.soon(town), Optional.empty()),
+                        key)));
     }
 
     private void confirm(AccountId device) {

@@ -75,6 +75,7 @@ export default {
   'reason.LevelTooLow': 'This way of signing in is not secure enough. Use a stronger one, such as with a second step.',
   'reason.NoStaffRole': 'Your account has no role in this application. Ask your administrator for one.',
   'reason.OneShutOutEach': 'You have already shut a person out. Ask a colleague to do this one.',
+  'reason.OtherDepartment': 'This person works in another department. Ask a colleague there.',
   'reason.just-withdrawn': 'This device has just been withdrawn. Try again in a quarter of an hour.',
   'reason.WrongDeviceCode': 'No device of this person that waits has this code.',
   'reason.ShutOutFirst': 'You can withdraw the device of a colleague after another colleague has shut them out.',

@@ -76,6 +76,7 @@ export default {
     'Deze manier van aanmelden is niet veilig genoeg. Kies een sterkere, zoals met een tweede stap.',
   'reason.NoStaffRole': 'Uw account heeft geen rol in deze toepassing. Vraag uw beheerder erom.',
   'reason.OneShutOutEach': 'U hebt al iemand geblokkeerd. Vraag een collega om dit te doen.',
+  'reason.OtherDepartment': 'Deze persoon werkt op een andere afdeling. Vraag het een collega daar.',
   'reason.just-withdrawn': 'Dit apparaat is zojuist ingetrokken. Probeer het over een kwartier opnieuw.',
   'reason.WrongDeviceCode': 'Geen wachtend apparaat van deze persoon heeft deze code.',
   'reason.ShutOutFirst': 'U kunt het apparaat van een collega intrekken nadat een ander die heeft buitengesloten.',
