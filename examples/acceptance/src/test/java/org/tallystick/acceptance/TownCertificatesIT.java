@@ -27,11 +27,9 @@ import org.tallystick.certificates.CertificateVerdict;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.CertificateVerdict.Subject;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
 import org.tallystick.examples.municipality.demo.DemoTown;
-import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.FakePerson;
 
 /** The life of certificates on the screens of officers and a resident. zbarimg reads what they print and show. */
@@ -54,7 +52,8 @@ class TownCertificatesIT extends TownBrowser {
         Page desk = signedInAtDesk();
         defineKind(desk);
         int key = admitKey(desk);
-        Page phone = askAndFetch(desk);
+        askByPost(desk);
+        Page phone = getOnPhone();
         showOnlyTheAge(phone);
         String paper = issueAndPrint(desk);
 
@@ -104,38 +103,38 @@ class TownCertificatesIT extends TownBrowser {
         look(desk, sentence, name);
     }
 
-    private Page askAndFetch(Page desk) throws IOException {
+    private void askByPost(Page desk) throws IOException {
         speak("nl");
         Page phone = open("papers/ask");
-        press(phone, "Per post of aan de balie");
-        phone.selectOption("[name=how]", "phone");
+        press(phone, "Op papier, per post");
         phone.selectOption("[name=kind]", new SelectOption().setLabel("Bewijs van inschrijving"));
         phone.fill("[name=name]", NAME);
         phone.fill("[name=bsn]", holder.bsn());
         look(phone, "Uw volledige naam", "certificates-ask");
         press(phone, "Aanvragen");
-        look(phone, "Kom binnen 14 dagen", "certificates-waiting");
+        look(phone, "Opnieuw kijken", "certificates-waiting");
 
         speak("en");
         go(desk, "desk");
         look(desk, NAME, "certificates-counter");
         press(desk, NAME);
-        desk.check("[name=sure]");
-        desk.fill("[name=code]", "no code");
-        press(desk, "Ask a colleague to approve");
-        look(desk, "This is not the code of this request", "certificates-request");
-        desk.fill("[name=code]", phone.innerText(".code"));
-        press(desk, "Ask a colleague to approve");
-        approve(desk, "can then pass as this person", "certificates-order-phone");
-        DemoWait.await(
-                "the certificate",
-                () -> town.certificateOfficer(0)
-                                .call(new FindCertificates("Hoeven"))
-                                .size()
-                        == 1);
+        look(desk, "Anyone can ask in any name", "certificates-request");
+        press(desk, "Turn down");
+        read(desk, "The request is turned down");
+    }
 
+    private Page signedInPhone(String language) {
+        return visitor(
+                language,
+                360,
+                town.uri() + "/app/kit/resident-sign-in.html#as=" + holder.bsn() + "&back=%23/papers/ask");
+    }
+
+    private Page getOnPhone() throws IOException {
         speak("nl");
-        press(phone, "Opnieuw kijken");
+        Page phone = signedInPhone("nl");
+        phone.selectOption("[name=wanted]", new SelectOption().setLabel("Bewijs van inschrijving"));
+        press(phone, "Op deze telefoon zetten");
         look(phone, ADDRESS, "certificates-mine");
         return phone;
     }
@@ -295,8 +294,7 @@ class TownCertificatesIT extends TownBrowser {
     }
 
     private void getAfterSignIn() throws IOException {
-        Page phone = visitor(
-                "en", 360, town.uri() + "/app/kit/resident-sign-in.html#as=" + holder.bsn() + "&back=%23/papers/ask");
+        Page phone = signedInPhone("en");
         look(phone, "It has your details", "certificates-signed-in");
         phone.selectOption("[name=wanted]", new SelectOption().setLabel("Proof of residence"));
         press(phone, "Put it on this phone");

@@ -13,6 +13,8 @@ import org.tallystick.model.Hash;
  * @param salt keeps readers of the ledger from guessing the account behind its commitment
  */
 public record BankAccount(String holder, String iban, Hash salt) {
+    private static final int VISIBLE_IBAN_CHARACTERS = 4;
+
     /** Creates a payee's initial bank account. */
     public static BankAccount of(String holder, String iban) {
         return new BankAccount(holder, iban, Secrets.random());
@@ -21,6 +23,11 @@ public record BankAccount(String holder, String iban, Hash salt) {
     /** Returns the payee's new account. The salt is retained, so the commitment changes exactly when the account does. */
     public BankAccount changedTo(String nextHolder, String nextIban) {
         return new BankAccount(nextHolder, nextIban, salt);
+    }
+
+    /** Returns the last four characters of the IBAN, which every parent of a household may see. */
+    public String ibanEnd() {
+        return iban.substring(iban.length() - VISIBLE_IBAN_CHARACTERS);
     }
 
     /** Returns the salted hash that a payout records on-chain. Payment files use only accounts that match it. */

@@ -101,13 +101,13 @@ public record BenefitApplication(
     /** The net income per month, in cents, of the applicant and any partner together. */
     public record Income(long monthlyCents, boolean hasPartner) {}
 
-    /** A name in the population register. */
-    public record AdultName(String givenNames, String familyName) {}
+    /** A name in the population register, with the keyed hash of the BSN. */
+    public record AdultName(String givenNames, String familyName, Optional<Hash> bsnHash) {}
 
     /**
      * What was submitted, with the applicant's details from the population register on that day.
      *
-     * @param adults the applicant and any partner, whose namesakes on the staff must not handle the application
+     * @param adults the applicant and any partner, who, like their namesakes on the staff, must not handle the application
      * @param enteredBy the officer who entered a paper application
      */
     public record ApplicationDetails(

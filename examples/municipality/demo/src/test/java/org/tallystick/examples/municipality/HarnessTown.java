@@ -20,6 +20,7 @@ import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.PostalLetter;
+import org.tallystick.application.Staff;
 import org.tallystick.application.Staff.StaffName;
 import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.contract.Call;
@@ -158,9 +159,15 @@ public final class HarnessTown {
 
     /** Enrols a further officer, whose name is on file. */
     public AccountId namedOfficer(String name) {
+        return namedOfficer(name, Optional.empty());
+    }
+
+    /** The same, with the BSN that the staff's identity provider states. */
+    public AccountId namedOfficer(String name, Optional<String> bsn) {
         AccountId key = account(name);
         ledger.appoint(HarnessKit.TOWN, Town.OFFICER, key);
-        clerk().file(Edit.create(kit.personOf(key).orElseThrow(), new StaffName(name)));
+        clerk().file(Edit.create(
+                kit.personOf(key).orElseThrow(), new StaffName(name, bsn.map(number -> Staff.bsnHash(kit, number)))));
         return key;
     }
 

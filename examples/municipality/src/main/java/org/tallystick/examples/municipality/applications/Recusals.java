@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality.applications;
 
 import java.util.Optional;
+import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Staff;
 import org.tallystick.examples.municipality.BenefitApplication;
@@ -8,7 +9,7 @@ import org.tallystick.examples.municipality.BenefitApplication.ApplicationDetail
 import org.tallystick.examples.municipality.BenefitApplication.ApplicationStatus;
 import org.tallystick.examples.municipality.Town;
 
-/** Determines which officers must leave an application to a colleague. Staff have no BSN on file, so their names are compared. */
+/** Determines which officers must leave an application to a colleague. It compares names, and BSNs if the staff's sign-in states them. */
 record Recusals(Town town) {
     /** Returns the rejection reason if an officer may not take the application's next step. */
     Optional<String> of(BenefitApplication application, Staff officer) {
@@ -33,8 +34,15 @@ record Recusals(Town town) {
     private boolean isOwn(ApplicationDetails submission, Staff officer) {
         return town.dossiers()
                 .find(officer.person(), Staff.StaffName.class)
-                .filter(known -> new NameMatcher(submission.adults())
-                        .matchesAny(known.value().name()))
+                .map(Version::value)
+                .filter(known ->
+                        hasBsnOfAny(known, submission) || new NameMatcher(submission.adults()).matchesAny(known.name()))
                 .isPresent();
+    }
+
+    private static boolean hasBsnOfAny(Staff.StaffName officer, ApplicationDetails submission) {
+        return officer.bsnHash().isPresent()
+                && submission.adults().stream()
+                        .anyMatch(adult -> adult.bsnHash().equals(officer.bsnHash()));
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.application.Operation;
+import org.tallystick.application.Staff;
 import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.BenefitApplication.AdultName;
 import org.tallystick.examples.municipality.BenefitApplication.RefusalGround;
@@ -88,7 +89,8 @@ record RegisterFacts(
                 Stream.concat(Stream.of(applicant), household.partner().stream())
                         .map(adult -> new AdultName(
                                 adult.givenNames().orElse(""),
-                                adult.familyName().orElse("")))
+                                adult.familyName().orElse(""),
+                                Optional.of(Staff.bsnHash(town.kit(), adult.bsn()))))
                         .toList(),
                 Stream.concat(Stream.of(candidate(applicant, obstacleOf(applicant), List.of())), children)
                         .limit(MAX_PERSONS)

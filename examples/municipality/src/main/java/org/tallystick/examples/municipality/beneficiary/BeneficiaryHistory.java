@@ -33,7 +33,6 @@ import org.tallystick.model.Hash;
 record BeneficiaryHistory(Town town, Handsets handsets) {
     private static final int PAGE = 50;
     private static final int MAX_PAYMENTS = 5_000;
-    private static final int VISIBLE_IBAN_CHARACTERS = 4;
 
     OwnHistory of(Addressee addressee, int page) {
         Operation.require(page >= 0, "OutOfRange");
@@ -134,7 +133,7 @@ record BeneficiaryHistory(Town town, Handsets handsets) {
     }
 
     static Optional<String> ibanEnd(Household household) {
-        return ibanOf(household).map(iban -> iban.substring(iban.length() - VISIBLE_IBAN_CHARACTERS));
+        return household.account().map(BankAccount::ibanEnd);
     }
 
     private static Optional<String> ibanOf(Household household) {

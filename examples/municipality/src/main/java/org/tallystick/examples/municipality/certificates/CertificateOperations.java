@@ -62,20 +62,11 @@ public final class CertificateOperations {
             int days)
             implements Write<Draft> {}
 
-    /**
-     * A certificate request without sign-in. The name and the BSN are unverified.
-     *
-     * @param holderKey the phone's compressed P-256 public key; empty for a paper certificate
-     */
+    /** Requests a paper certificate by post, without sign-in, and returns the request's id. The name and the BSN are unverified. */
     public record AskForCertificate(
             @MaxBytes(32) String kind,
             @MaxBytes(200) String name,
-            @MaxBytes(20) String bsn,
-            @MaxBytes(33) Optional<Bytes> holderKey)
-            implements Write<RequestTicket> {}
-
-    /** A request, and the code that the phone shows at the counter. The officers' list does not have that code. */
-    public record RequestTicket(Hash id, String code) {}
+            @MaxBytes(20) String bsn) implements Write<Hash> {}
 
     /** The status of a request. */
     public enum RequestOutcome {
@@ -99,7 +90,7 @@ public final class CertificateOperations {
     public record RenewCertificate(Hash id) implements Write<CertificateView> {}
 
     /** A pending request. */
-    public record WaitingRequest(Hash id, String kind, String name, String bsn, boolean isForPhone, Instant at) {}
+    public record WaitingRequest(Hash id, String kind, String name, String bsn, Instant at) {}
 
     /** Lists pending requests, oldest first. */
     public record ListCertificateRequests() implements Read<List<WaitingRequest>> {}
@@ -117,24 +108,21 @@ public final class CertificateOperations {
     public record Certified(
             @MaxBytes(32) String kind, @MaxBytes(20) String bsn, Optional<Integer> days) {}
 
-    /** Fulfils a request for paper with the register's values, at most once. */
+    /** Fulfils a request with the register's values, at most once. */
     public record AnswerCertificateRequest(Hash request) implements Write<CertificateView> {}
 
-    /** A pending request, and the code that the resident's phone shows. A request for paper needs no code. */
-    public record CounterRequest(Hash id, @MaxBytes(20) String code) {}
-
     /**
-     * Orders a certificate that one officer may not issue: one for a phone at the counter, one with typed values, or one for a
+     * Orders a paper certificate that one officer may not issue: one with typed values, or one for a
      * person who is no resident or has a secrecy flag. It is issued on approval.
      *
      * @param certified its BSN is empty for a person who is not in the register; with a request, it has the request's kind and BSN
      * @param typed by field name, the values that replace or complete those of the register
      */
-    public record OrderCertificate(Certified certified, Map<String, String> typed, Optional<CounterRequest> request)
+    public record OrderCertificate(Certified certified, Map<String, String> typed, Optional<Hash> request)
             implements Write<Draft> {}
 
     /**
-     * Issues the signed-in resident a certificate with the register's values.
+     * Issues the signed-in resident a certificate with the register's values. No other operation accepts a holder key.
      *
      * @param holderKey the phone's compressed P-256 public key
      * @param collector the account with which that phone later collects and renews it

@@ -29,14 +29,13 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.certificates.CertificateIssuance.Unsigned;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.CounterRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.OrderCertificate;
 import org.tallystick.examples.municipality.certificates.OrderedCertificate.Concern;
 import org.tallystick.examples.municipality.register.PopulationRegister;
 import org.tallystick.examples.municipality.register.RegisteredPerson;
 import org.tallystick.model.Hash;
 
-/** Prepares the orders for certificates that one officer may not issue, and issues them on approval. Thread-safe. */
+/** Prepares the orders for paper certificates that one officer may not issue, and issues them on approval. Thread-safe. */
 final class CertificateOrders {
     private final Kit kit;
     private final PopulationRegister register;
@@ -82,32 +81,29 @@ final class CertificateOrders {
         operation.typed().forEach((name, typed) -> values.put(name, TypedText.clean(typed)));
         issuing.validate(catalogue, new Unsigned(kind, values, catalogue.now().plus(validity), delivery));
         OrderedCertificate ordered = new OrderedCertificate(
-                operation.request().map(CounterRequest::id).orElseGet(Secrets::random),
+                operation.request().orElseGet(Secrets::random),
                 kind.number(),
                 CertificateDossier.subjectOf(kind.definition().fields(), values),
                 values,
                 registerValues,
-                concerns(extract, delivery),
+                concerns(extract),
                 validity,
                 delivery);
         Hash id = OrderedCertificate.idFor(CertificateDossier.idFor(ordered.request()));
         return request.prepare(orderKind, kit.dossiers().adoption(request.draft(Edit.create(id, ordered))));
     }
 
-    private CertificateRequest matchingRequest(CounterRequest shown, Certified certified) {
-        CertificateRequest asked = requests.require(shown.id()).value();
+    private CertificateRequest matchingRequest(Hash id, Certified certified) {
+        CertificateRequest asked = requests.require(id).value();
         Operation.require(
                 asked.kind().equals(certified.kind()) && asked.bsn().equals(certified.bsn()), "NoCertificateRequest");
-        boolean hasCode = shown.code().replaceAll("[\\s-]", "").equals(asked.code());
-        Operation.require(hasCode || asked.holderKey().isEmpty(), "WrongRequestCode");
         return asked;
     }
 
-    private static List<Concern> concerns(Optional<RegisterExtract> extract, CertificateDelivery delivery) {
+    private static List<Concern> concerns(Optional<RegisterExtract> extract) {
         Optional<RegisteredPerson> person = extract.map(RegisterExtract::person);
         return Stream.of(Concern.values())
                 .filter(concern -> switch (concern) {
-                    case FOR_A_PHONE -> delivery.holderKey().isPresent();
                     case NOT_IN_REGISTER -> person.isEmpty();
                     case NOT_A_RESIDENT ->
                         person.filter(found -> !found.isResident()).isPresent();

@@ -3,7 +3,6 @@ package org.tallystick.examples.municipality.certificates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.tallystick.application.DossierContract.Discard;
 import org.tallystick.application.DossierContract.DossierId;
@@ -15,7 +14,6 @@ import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.PendingTask;
 import org.tallystick.application.Request;
-import org.tallystick.application.Secrets;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.examples.municipality.Organisation;
@@ -28,23 +26,20 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.C
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CollectCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Collected;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestOutcome;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.TurnDownCertificateRequests;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.WaitingRequest;
 import org.tallystick.examples.municipality.register.PopulationRegister;
 import org.tallystick.model.Hash;
 
 /**
- * Handles certificate requests without sign-in. Any key can request in any name, so a request is no proof of identity. Printed
- * certificates are posted to the registered address. A phone gets its certificate through {@link CertificateOrders}, when its
- * owner shows an identity card and the request code at the counter. The request queue is shared fairly among origins.
+ * Handles certificate requests without sign-in. Any key can request in any name, so a request is no proof of identity. Its
+ * certificate is therefore only printed, and posted to the registered address. The request queue is shared fairly among origins.
  */
 record CertificateRequests(
         Kit kit, PopulationRegister register, CertificateIssuance issuing, PendingDraftLimiter limiter) {
     static final Duration REQUEST_TTL = Duration.ofDays(14);
 
     private static final int MAX_NAME_LENGTH = 100;
-    private static final long CODES = 100_000_000;
 
     CertificateRequests(Organisation organisation, CertificateIssuance issuing) {
         this(
@@ -55,18 +50,14 @@ record CertificateRequests(
     }
 
     /** Does not query the register, so that the response says nothing about a BSN. */
-    RequestTicket ask(AskForCertificate operation, WriteRequest request) {
+    Hash ask(AskForCertificate operation, WriteRequest request) {
         TownCatalogue.of(kit).requireLatest(operation.kind());
         String name = TypedText.required(operation.name(), MAX_NAME_LENGTH);
         String bsn = RegisterExtract.checkedBsn(operation.bsn());
-        operation.holderKey().ifPresent(CertificateDelivery::requireHolderKey);
-        String code = String.format(
-                Locale.ROOT, "%08d", Math.floorMod(Secrets.random().word(0), CODES));
-        CertificateRequest certificateRequest =
-                new CertificateRequest(operation.kind(), name, bsn, request.caller(), operation.holderKey(), code);
-        Edit<CertificateRequest> edit = Edit.create(certificateRequest);
+        Edit<CertificateRequest> edit =
+                Edit.create(new CertificateRequest(operation.kind(), name, bsn, request.caller()));
         limiter.take(edit.id(), request, this::waiting, () -> request.draft(edit));
-        return new RequestTicket(edit.id(), code);
+        return edit.id();
     }
 
     /** Reads the request before its result. Otherwise a concurrent decision could hide both, and the phone would stop polling. */
@@ -107,7 +98,6 @@ record CertificateRequests(
                 certificateRequest.kind(),
                 certificateRequest.name(),
                 certificateRequest.bsn(),
-                certificateRequest.holderKey().isPresent(),
                 version.at());
     }
 
@@ -115,7 +105,6 @@ record CertificateRequests(
     CertificateView answer(AnswerCertificateRequest operation, WriteRequest request) {
         Version<CertificateRequest> version = require(operation.request());
         CertificateRequest asked = version.value();
-        Operation.require(asked.holderKey().isEmpty(), "PhoneNeedsApproval");
         TownCatalogue catalogue = TownCatalogue.of(kit);
         Kind kind = catalogue.requireLatest(asked.kind());
         RegisterExtract extract = asked.extract(register, kind).requireRoutine();

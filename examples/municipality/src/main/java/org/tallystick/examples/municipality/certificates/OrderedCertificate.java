@@ -30,7 +30,6 @@ record OrderedCertificate(
 
     /** A reason, other than a typed value, why one officer may not issue it. */
     enum Concern {
-        FOR_A_PHONE,
         NOT_IN_REGISTER,
         NOT_A_RESIDENT,
         SECRECY,

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.tallystick.application.Clerk;
 import org.tallystick.contracts.entitlement.PayoutRecords.Balance;
 import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
@@ -17,6 +18,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.ShopOf;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Hold;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Owed;
+import org.tallystick.examples.municipality.requests.AccountClearances;
 import org.tallystick.model.AccountId;
 
 /** Computes what payees are owed, and why an amount is on hold. Request-scoped. */
@@ -55,6 +57,16 @@ final class OwedMoney {
         return debts(accounts.stream().flatMap(account -> payees("account = ?", account).stream()));
     }
 
+    /** Tells each family that is owed money to which account it will go, unless the family knows already. */
+    void announceAccounts(Clerk clerk) {
+        List<AccountId> rights = payees("owed > 0").stream()
+                .filter(payee -> payee.scheme().town().equals(town.id()))
+                .map(Payee::account)
+                .filter(account -> town.kit().query(new RightOf(account)).isPresent())
+                .toList();
+        Clerk.forEach(rights, right -> new AccountClearances(town).announce(right, clerk));
+    }
+
     private List<Payee> payees(String where, Object... arguments) {
         return town.kit()
                 .lists()
@@ -86,6 +98,12 @@ final class OwedMoney {
         return new Debt(owed, recipient);
     }
 
+    private boolean isCleared(AccountId payee, Recipient recipient) {
+        return recipient.isShop()
+                || new AccountClearances(town)
+                        .isCleared(payee, recipient.account().orElseThrow());
+    }
+
     /** {@link Hold#RETURNED} is checked last, since it is the only hold that can be overridden. */
     private Optional<Hold> holdOf(Payee payee, Optional<Recipient> recipient) {
         PayoutId next = new PayoutId(period, payee);
@@ -98,6 +116,8 @@ final class OwedMoney {
             return Optional.of(Hold.BLOCKED);
         } else if (recipient.filter(Recipient::canBePaid).isEmpty()) {
             return Optional.of(Hold.NO_ACCOUNT);
+        } else if (!isCleared(payee.account(), recipient.orElseThrow())) {
+            return Optional.of(Hold.UNCONFIRMED_ACCOUNT);
         } else if (inDoubt.contains(payee.account())) {
             return Optional.of(Hold.IN_DOUBT);
         } else if (book.find(next).isPresent()) {

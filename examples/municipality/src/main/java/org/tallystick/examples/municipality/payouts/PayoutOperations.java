@@ -31,6 +31,8 @@ public final class PayoutOperations {
         BLOCKED,
         /** No SEPA-reachable account is on file. */
         NO_ACCOUNT,
+        /** The family has not confirmed its account, and has contested it or still can. */
+        UNCONFIRMED_ACCOUNT,
         /** A task about an earlier payout is open. */
         IN_DOUBT,
         /** The last payout to the current account was returned. Two officers can retry it. */

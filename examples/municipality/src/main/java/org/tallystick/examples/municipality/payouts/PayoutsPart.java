@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.payouts;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.tallystick.application.Definition;
@@ -34,6 +35,8 @@ import org.tallystick.model.Hash;
 
 /** Registers this package with the application. */
 public final class PayoutsPart {
+    private static final Duration NOTICE_INTERVAL = Duration.ofMinutes(10);
+
     private PayoutsPart() {}
 
     /** Registers the dossier kinds, order kinds and listings on both nodes, and everything else on the town's node. */
@@ -66,6 +69,7 @@ public final class PayoutsPart {
         application.index(OwedMoney.TABLE, "owed");
         application.index(OwedMoney.TABLE, "debt");
         application.pendingTasks(Town.OFFICERS, key -> new PendingPayoutTasks(town, periods, settlements).all());
+        application.every(NOTICE_INTERVAL, clerk -> new OwedMoney(town).announceAccounts(clerk));
         application.read(ListOwed.class, Town.OFFICERS, (list, request) -> periods.owed());
         application.write(PreparePeriod.class, Town.OFFICERS, periods::prepare);
         application.write(DownloadPaymentFile.class, Town.OFFICERS, new PaymentFiles(town)::download);

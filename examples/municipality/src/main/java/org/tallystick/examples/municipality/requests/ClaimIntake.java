@@ -59,6 +59,10 @@ record ClaimIntake(Town town, Claims claims) {
         Version<CostClaim> filed = paysImmediately
                 ? request.file(edit, new Relay(signed), new ApproveClaim(bill, amount))
                 : request.file(edit, new Relay(signed));
+        // After the booking, by which the ledger has accepted the phone's key.
+        operation
+                .confirmedIbanEnd()
+                .ifPresent(end -> new AccountClearances(town).confirm(addressee, right, end, request));
         return claims.view(filed, Optional.empty());
     }
 }

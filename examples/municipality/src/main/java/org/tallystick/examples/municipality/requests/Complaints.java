@@ -78,6 +78,7 @@ public record Complaints(Town town) {
                     parent,
                     text,
                     request);
+            new AccountClearances(town).contest(addressee.household().value(), id, request);
             return;
         }
         Operation.require(
@@ -105,11 +106,14 @@ public record Complaints(Town town) {
     }
 
     void enter(EnterComplaint operation, WriteRequest request) {
-        Hash household =
-                town.dossiers().get(operation.household(), Household.class).id();
+        Version<Household> household = town.dossiers().get(operation.household(), Household.class);
         String text = TypedText.required(operation.text(), Questions.MAX_LENGTH);
-        Complaint complaint = new Complaint(Topic.AT_DESK, household, Optional.empty(), Optional.empty(), List.of());
-        open(Secrets.random(), complaint, Optional.empty(), text, request);
+        Complaint complaint =
+                new Complaint(Topic.AT_DESK, household.id(), Optional.empty(), Optional.empty(), List.of());
+        Hash id = Secrets.random();
+        open(id, complaint, Optional.empty(), text, request);
+        // It has no topic, so it may be about the account.
+        new AccountClearances(town).contest(household.value(), id, request);
     }
 
     /** Files the auditor's part first. A retry files whatever is missing. */

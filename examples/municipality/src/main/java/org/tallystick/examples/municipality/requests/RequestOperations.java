@@ -21,6 +21,7 @@ import org.tallystick.examples.municipality.requests.CostClaim.SpotCheck;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
@@ -33,9 +34,18 @@ public final class RequestOperations {
      *
      * @param photo a JPEG of at most 2 MiB and 2,048 pixels a side, or 1,600 if it is progressive; empty where the scheme asks for no bill
      * @param claim a {@code Claim} of {@link ClaimTerms#request}, signed by the phone's key for the right
+     * @param confirmedIbanEnd the last four characters of the account on file, if the parent {@linkplain AccountClearances confirms} it
      */
-    public record ClaimCosts(ClaimTerms terms, Blob photo, Signed<Instruction> claim)
-            implements Operation.Write<ClaimView> {}
+    public record ClaimCosts(
+            ClaimTerms terms,
+            Blob photo,
+            Signed<Instruction> claim,
+            @MaxBytes(4) Optional<String> confirmedIbanEnd) implements Operation.Write<ClaimView> {
+        /** Creates a claim that confirms no account. */
+        public ClaimCosts(ClaimTerms terms, Blob photo, Signed<Instruction> claim) {
+            this(terms, photo, claim, Optional.empty());
+        }
+    }
 
     /** Prepares payment of a bill handed in by a person without a phone. */
     public record EnterCosts(AccountId right, ClaimTerms terms, Blob photo) implements Operation.Write<Draft> {}

@@ -47,6 +47,7 @@ public final class RequestsPart {
     public static void install(Town town, Definition application) {
         application.keep(CostClaim.KIND);
         application.keep(Inquiry.KIND);
+        application.keep(AccountClearances.KIND);
         application.keep(Kind.of(Complaint.class).listed());
         application.keep(Kind.of(ComplaintFinding.class).listed().guarded());
         Claims claims = new Claims(town);

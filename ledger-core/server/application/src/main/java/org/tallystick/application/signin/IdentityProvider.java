@@ -44,11 +44,17 @@ public interface IdentityProvider {
      * @param name the display name for colleagues and the auditor
      * @param groups the user's group names at the provider
      * @param signOut the provider's logout URL; disclosed only to this browser
+     * @param bsn a staff member's citizen service number, in nine digits; only a keyed hash is stored
      */
-    record Authenticated(String subject, String name, Set<String> groups, Optional<URI> signOut) {
+    record Authenticated(String subject, String name, Set<String> groups, Optional<URI> signOut, Optional<String> bsn) {
         /** Copies the groups. */
         public Authenticated {
             groups = Set.copyOf(groups);
+        }
+
+        /** Creates a user without a BSN. */
+        public Authenticated(String subject, String name, Set<String> groups, Optional<URI> signOut) {
+            this(subject, name, groups, signOut, Optional.empty());
         }
 
         /** Omits personal data. */

@@ -138,7 +138,17 @@ public final class OpenIdProvider implements IdentityProvider {
          */
         public Builder claims(String subject, String name, String groups) {
             claims = new ClaimNames(
-                    requireText(subject, "a claim"), requireText(name, "a claim"), requireText(groups, "a claim"));
+                    requireText(subject, "a claim"),
+                    requireText(name, "a claim"),
+                    requireText(groups, "a claim"),
+                    claims.bsn());
+            return this;
+        }
+
+        /** Sets the claim with a staff member's citizen service number. A user without a valid one then cannot sign in. */
+        public Builder bsnClaim(String claim) {
+            claims = new ClaimNames(
+                    claims.subject(), claims.name(), claims.groups(), Optional.of(requireText(claim, "a claim")));
             return this;
         }
 

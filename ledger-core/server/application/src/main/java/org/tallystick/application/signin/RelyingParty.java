@@ -165,11 +165,16 @@ final class RelyingParty implements IdentityProvider {
         if (!names.areAllIn(claims) && provider.getUserInfoEndpointURI() != null) {
             userInfo(provider, tokens, token).forEach(claims::putIfAbsent);
         }
+        Optional<String> bsn = names.bsnIn(claims);
+        if (bsn.isEmpty() && names.bsn().isPresent()) {
+            throw missing(names.bsn().get());
+        }
         return new Authenticated(
                 names.subjectIn(claims).orElseThrow(() -> missing(names.subject())),
                 names.nameIn(claims).orElseThrow(() -> missing(names.name())),
                 names.groupsIn(claims),
-                new BrowserRequests(settings, provider).signOut(tokens.getIDToken(), attempt.redirectUri()));
+                new BrowserRequests(settings, provider).signOut(tokens.getIDToken(), attempt.redirectUri()),
+                bsn);
     }
 
     private Map<String, Object> userInfo(OIDCProviderMetadata provider, OIDCTokens tokens, IDTokenClaimsSet token)

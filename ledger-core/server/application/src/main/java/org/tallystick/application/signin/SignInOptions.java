@@ -16,9 +16,11 @@ final class SignInOptions {
             option("subject-claim", "sub", "the claim that permanently identifies a user");
     private static final Option NAME = option("name-claim", "name", "the claim with a person's name");
     private static final Option GROUPS = option("groups-claim", "groups", "the claim with a person's groups");
+    private static final Option BSN =
+            option("bsn-claim", "", "the claim with a person's BSN, to recognise conflicts of interest");
     private static final Option ROLES = option("roles", "", "the roles of groups, as GROUP=ROLE; GROUP=ROLE");
     private static final Option SUPERVISOR =
-            option("supervisor", "", "the role that may lock users out; all roles if empty");
+            option("supervisor", "", "the role that may lock out all users; if empty, any role within its department");
     private static final Option LIFETIME = option("minutes", "540", "the session lifetime");
     private static final Option PERSONS = option("demo-persons", "", "the demo users, as NAME=ROLE; NAME=ROLE");
     private static final Option IN_PUBLIC =
@@ -27,7 +29,7 @@ final class SignInOptions {
     /** All settings. */
     static final List<Option> ALL = Stream.concat(
                     PROVIDER.all().stream(),
-                    Stream.of(SUBJECT, NAME, GROUPS, ROLES, SUPERVISOR, LIFETIME, PERSONS, IN_PUBLIC))
+                    Stream.of(SUBJECT, NAME, GROUPS, BSN, ROLES, SUPERVISOR, LIFETIME, PERSONS, IN_PUBLIC))
             .toList();
 
     private final Values values;
@@ -107,9 +109,10 @@ final class SignInOptions {
     }
 
     private OpenIdProvider openId() {
-        return PROVIDER.builder(values)
-                .claims(required(SUBJECT), required(NAME), required(GROUPS))
-                .build();
+        OpenIdProvider.Builder builder =
+                PROVIDER.builder(values).claims(required(SUBJECT), required(NAME), required(GROUPS));
+        ifSet(BSN, builder::bsnClaim);
+        return builder.build();
     }
 
     private String required(Option option) {

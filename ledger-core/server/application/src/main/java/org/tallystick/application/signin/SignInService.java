@@ -114,7 +114,8 @@ final class SignInService {
         rateLimiter.count(person, kit.now());
 
         String name = StaffNames.sanitise(authenticated.name());
-        StaffNames.store(kit.dossiersOf(kit.organisation()), request, person, name);
+        Optional<Hash> bsnHash = authenticated.bsn().map(bsn -> Staff.bsnHash(kit, bsn));
+        StaffNames.store(kit.dossiersOf(kit.organisation()), request, person, new Staff.StaffName(name, bsnHash));
         Instant until = kit.now().plus(lifetime);
         List<Call<?>> calls = new ArrayList<>(roles.signIn(key, person, granted, until));
         if (provider instanceof DemoIdentityProvider) {

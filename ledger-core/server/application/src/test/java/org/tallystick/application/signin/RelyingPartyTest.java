@@ -59,13 +59,17 @@ class RelyingPartyTest {
     void start() throws Exception {
         provider = new ScriptedProvider();
         provider.issue(KEY, good());
-        party = new RelyingParty(
+        party = partyFor(new ClaimNames("sub", "name", "groups"));
+    }
+
+    private RelyingParty partyFor(ClaimNames claims) {
+        return new RelyingParty(
                 new OpenIdSettings(
                         provider.issuer,
                         ClientCredentials.ofSecret(CLIENT, "secret"),
                         List.of("profile"),
                         List.of("substantial"),
-                        new ClaimNames("sub", "name", "groups"),
+                        claims,
                         Optional.empty(),
                         Duration.ofMinutes(1),
                         Optional.empty()),
@@ -171,6 +175,16 @@ class RelyingPartyTest {
 
         provider.respond("/me", 200, "{\"sub\":\"subject-2\",\"groups\":[\"audit\"]}");
         assertRejected(CODE, "BadToken");
+    }
+
+    @Test
+    void aBsnIsRequiredOnceItsClaimIsConfigured() throws Exception {
+        party = partyFor(new ClaimNames("sub", "name", "groups", Optional.of("nin")));
+        provider.respond("/me", 200, "{\"sub\":\"subject-1\"}");
+        assertRejected(CODE, "BadToken");
+
+        provider.issue(KEY, good().claim("nin", "999990019"));
+        assertThat(party.finish(ATTEMPT, CODE).bsn()).contains("999990019");
     }
 
     @Test

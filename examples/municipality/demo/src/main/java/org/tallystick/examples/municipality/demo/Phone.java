@@ -168,10 +168,14 @@ public final class Phone {
                 claimOf(right, new ClaimTerms(Secrets.random(), expense, town.today(), cents), Caseworker.newPhoto()));
     }
 
-    /** Builds a signed claim without sending it. */
+    /** Builds a signed claim that confirms the account on file, without sending it. */
     public ClaimCosts claimOf(AccountId right, ClaimTerms terms, Bytes photo) {
         Claim claim = new Claim(terms.request(right, photo), Trade.SCHOOL.product(), Quantity.cents(terms.cents()));
-        return new ClaimCosts(terms, Blob.of(photo), instruct(right, claim));
+        return new ClaimCosts(
+                terms,
+                Blob.of(photo),
+                instruct(right, claim),
+                client.call(new MyFamily()).ibanEnd());
     }
 
     /** Asks an officer. */

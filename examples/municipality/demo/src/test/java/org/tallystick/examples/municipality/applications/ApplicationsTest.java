@@ -379,6 +379,15 @@ class ApplicationsTest {
     }
 
     @Test
+    void anOfficerWithAnotherNameIsRecognisedByHerBsn() {
+        Hash id = sanne.apply(scheme);
+        AccountId herself = town.namedOfficer("Bea Anders", Optional.of(mother.bsn()));
+
+        HarnessTown.assertRejected("OwnApplication", () -> town.call(herself, grant(id)));
+        town.call(town.namedOfficer("Cor Anders", Optional.of(FamiliesDesk.randomBsn())), grant(id));
+    }
+
+    @Test
     void applicationsAndEvidenceAreErasedWithTheHousehold() {
         Hash rejected = sanne.apply(scheme);
         town.officer(rejection(rejected));

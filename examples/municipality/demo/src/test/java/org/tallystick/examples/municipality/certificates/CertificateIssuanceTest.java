@@ -33,7 +33,6 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.L
 import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RenewCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RetireIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
@@ -154,8 +153,8 @@ class CertificateIssuanceTest {
 
     @Test
     void theKeyThatAskedForPaperNeverGetsItByRenewing() {
-        RequestTicket ticket = counter.ask(Optional.empty());
-        CertificateView posted = counter.officer(new AnswerCertificateRequest(ticket.id()));
+        Hash ticket = counter.ask();
+        CertificateView posted = counter.officer(new AnswerCertificateRequest(ticket));
         counter.stealAndVouch();
         counter.admitKey();
 

@@ -24,7 +24,6 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.E
 import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.OrderCertificate;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.TurnDownCertificateRequests;
@@ -69,7 +68,7 @@ class CertificateOrdersTest {
     @Test
     void noOrderShowsAnOfficerASecretAddress() {
         counter.anna.secret();
-        counter.rejects("CertifiedPersonSecret", HarnessCounter.atCounter(counter.ask(Optional.empty()), ""));
+        counter.rejects("CertifiedPersonSecret", HarnessCounter.orderFor(counter.ask()));
         counter.rejects("BadCertificateValues", typed(ANNA, Map.of()));
 
         Draft order = counter.officer(typed(ANNA, Map.of("address", "As she says 1")));
@@ -130,12 +129,12 @@ class CertificateOrdersTest {
 
     @Test
     void anOrderNeitherChangesThePersonOfARequestNorOutlivesIt() {
-        RequestTicket ticket = counter.ask(Optional.of(counter.phoneKey.publicKey()));
-        OrderCertificate honest = HarnessCounter.atCounter(ticket, ticket.code());
+        Hash ticket = counter.ask();
+        OrderCertificate honest = HarnessCounter.orderFor(ticket);
         counter.rejects("NoCertificateRequest", new OrderCertificate(BRAM, Map.of(), honest.request()));
         Draft order = counter.officer(honest);
 
-        counter.officer(new TurnDownCertificateRequests(List.of(ticket.id())));
+        counter.officer(new TurnDownCertificateRequests(List.of(ticket)));
 
         assertThat(counter.warnings(order)).contains("certificates.requestEnded");
         counter.approve(order);

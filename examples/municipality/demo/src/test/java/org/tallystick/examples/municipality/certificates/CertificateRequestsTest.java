@@ -13,10 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.certificates.CertificateHolder;
-import org.tallystick.certificates.CertificateHolder.Challenge;
 import org.tallystick.certificates.CertificateVerdict.Status;
-import org.tallystick.codec.MalformedException;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
@@ -25,10 +22,9 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.C
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Collected;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ListCertificateRequests;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestOutcome;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.TurnDownCertificateRequests;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 class CertificateRequestsTest {
     private HarnessCounter counter;
@@ -38,49 +34,40 @@ class CertificateRequestsTest {
         counter = new HarnessCounter(keys);
     }
 
-    private Collected collect(AccountId caller, RequestTicket ticket) {
-        return counter.service.call(caller, new CollectCertificate(ticket.id()));
+    private Collected collect(AccountId caller, Hash ticket) {
+        return counter.service.call(caller, new CollectCertificate(ticket));
     }
 
     @Test
-    void thePhoneThatHasShownItsCodeGetsACertificateThatOnlyItCanProve() throws MalformedException {
-        RequestTicket ticket = counter.ask(Optional.of(counter.phoneKey.publicKey()));
+    void evenTwoOfficersAnswerARequestOnlyOnPaperAndOnlyOnce() {
+        Hash ticket = counter.ask();
+        Draft order = counter.officer(HarnessCounter.orderFor(ticket));
         assertThat(collect(counter.phone, ticket).outcome()).isEqualTo(RequestOutcome.WAITING);
 
-        counter.rejects("PhoneNeedsApproval", new AnswerCertificateRequest(ticket.id()));
-        Draft order =
-                counter.officer(HarnessCounter.atCounter(ticket, ticket.code().replaceFirst("....", "$0 ")));
-        assertThat(counter.warnings(order)).containsExactly("certificates.concern.FOR_A_PHONE");
-        assertThat(collect(counter.phone, ticket).outcome()).isEqualTo(RequestOutcome.WAITING);
         counter.approve(order);
 
-        String paper =
-                collect(counter.phone, ticket).certificate().orElseThrow().paper();
-        Challenge challenge = Challenge.fresh("landlord");
-        String answer = CertificateHolder.answer(paper, counter.phoneKey, challenge, counter.kit.now());
-        assertThat(counter.knowledge()
-                        .check(answer, counter.kit.now(), challenge)
-                        .isValid())
-                .isTrue();
+        assertThat(collect(counter.phone, ticket)).isEqualTo(new Collected(RequestOutcome.PRINTED, Optional.empty()));
         assertThat(collect(counter.account("stranger"), ticket))
                 .isEqualTo(new Collected(RequestOutcome.ENDED, Optional.empty()));
         assertThat(counter.officer(new ListCertificateRequests())).isEmpty();
-        counter.rejects("NoCertificateRequest", HarnessCounter.atCounter(ticket, ticket.code()));
+        counter.rejects("NoCertificateRequest", HarnessCounter.orderFor(ticket));
     }
 
     @Test
-    void anImpostorsRequestIsNotAnsweredWithoutItsCode() {
-        RequestTicket impostors = counter.ask(Optional.of(counter.phoneKey.publicKey()));
-
-        counter.rejects("WrongRequestCode", HarnessCounter.atCounter(impostors, ""));
-        counter.rejects("WrongRequestCode", HarnessCounter.atCounter(impostors, impostors.code() + "0"));
+    void theOnlyOperationWithAHolderKeyIsThatOfASignedInResident() {
+        assertThat(CertificateOperations.class.getClasses())
+                .filteredOn(type -> type.isRecord()
+                        && Stream.of(type.getRecordComponents())
+                                .anyMatch(field -> field.getName().equals("holderKey")))
+                .containsExactly(CertificateOperations.IssueMyCertificate.class);
+        counter.rejects("NotAllowed", counter.forPhone());
     }
 
     @Test
     void aRequestForPaperLearnsNothingOfWhatWasPrinted() {
-        RequestTicket ticket = counter.ask(Optional.empty());
+        Hash ticket = counter.ask();
 
-        CertificateView printed = counter.officer(new AnswerCertificateRequest(ticket.id()));
+        CertificateView printed = counter.officer(new AnswerCertificateRequest(ticket));
 
         assertThat(printed.recipient()).containsExactly("A. de Vries", "Kerkstraat 1", "9999 AB Kerfstede");
         assertThat(collect(counter.phone, ticket)).isEqualTo(new Collected(RequestOutcome.PRINTED, Optional.empty()));
@@ -88,10 +75,10 @@ class CertificateRequestsTest {
 
     @Test
     void aRequestEndsWhenItIsTurnedDownOrHasWaitedTooLong() {
-        RequestTicket turnedDown = counter.ask(Optional.empty());
-        RequestTicket forgotten = counter.ask(Optional.empty());
+        Hash turnedDown = counter.ask();
+        Hash forgotten = counter.ask();
 
-        counter.officer(new TurnDownCertificateRequests(List.of(turnedDown.id())));
+        counter.officer(new TurnDownCertificateRequests(List.of(turnedDown)));
         assertThat(collect(counter.phone, turnedDown).outcome()).isEqualTo(RequestOutcome.ENDED);
         assertThat(counter.officer(new ListCertificateRequests())).hasSize(1);
 
@@ -102,48 +89,45 @@ class CertificateRequestsTest {
 
     @Test
     void unknownClientsFillTheQueueButDoNotBlockTheCounter() {
-        CertificateRequest noise =
-                new CertificateRequest("extract", "N", ANNA.bsn(), counter.phone, Optional.empty(), "0");
+        CertificateRequest noise = new CertificateRequest("extract", "N", ANNA.bsn(), counter.phone);
         counter.service
                 .clerk()
                 .draftAll(Stream.generate(() -> Edit.create(noise))
                         .limit(CertificateOperations.MAX_WAITING)
                         .toList());
 
-        HarnessTown.assertRejected("CertificateRequestsFull", () -> counter.ask(Optional.empty()));
+        HarnessTown.assertRejected("CertificateRequestsFull", () -> counter.ask());
 
         assertThat(counter.check(counter.onPaper(ANNA).paper())).isEqualTo(Status.VALID);
     }
 
     @Test
     void oneAddressLeavesSlotsToOthers() {
-        AskForCertificate wish = new AskForCertificate("extract", "N", ANNA.bsn(), Optional.empty());
+        AskForCertificate wish = new AskForCertificate("extract", "N", ANNA.bsn());
         for (int count = 0; count < CertificateOperations.MAX_WAITING / 5; count++) {
             counter.service.callFrom("hostile", counter.phone, wish);
         }
 
         HarnessTown.assertRejected(
                 "CertificateRequestsFull", () -> counter.service.callFrom("hostile", counter.phone, wish));
-        counter.ask(Optional.empty());
+        counter.ask();
     }
 
     @Test
     void aRequestIsCheckedBeforeItIsKept() {
-        Optional<Bytes> paper = Optional.empty();
-        counter.rejects("NoCertificateKind", counter.phone, new AskForCertificate("passport", "A", ANNA.bsn(), paper));
-        counter.rejects("BadText", counter.phone, new AskForCertificate("extract", "\n", ANNA.bsn(), paper));
-        counter.rejects("BadCertifiedBsn", counter.phone, new AskForCertificate("extract", "A", "12", paper));
-        HarnessTown.assertRejected("BadHolderKey", () -> counter.ask(Optional.of(Bytes.utf8("no point"))));
+        counter.rejects("NoCertificateKind", counter.phone, new AskForCertificate("passport", "A", ANNA.bsn()));
+        counter.rejects("BadText", counter.phone, new AskForCertificate("extract", "\n", ANNA.bsn()));
+        counter.rejects("BadCertifiedBsn", counter.phone, new AskForCertificate("extract", "A", "12"));
     }
 
     @Test
     void aPhoneThatAsksWhileTheOfficerAnswersIsNotToldThatItsRequestHasEnded() {
-        RequestTicket ticket = counter.ask(Optional.of(counter.phoneKey.publicKey()));
-        Runnable answer = () -> counter.carryOut(HarnessCounter.atCounter(ticket, ticket.code()));
+        Hash ticket = counter.ask();
+        Runnable answer = () -> counter.carryOut(HarnessCounter.orderFor(ticket));
         Kit racing = Interleaving.before(Kit.class, counter.kit, "dossiers", 2, answer);
 
-        Collected collected = counter.serviceOn(racing).call(counter.phone, new CollectCertificate(ticket.id()));
+        Collected collected = counter.serviceOn(racing).call(counter.phone, new CollectCertificate(ticket));
 
-        assertThat(collected.outcome()).isEqualTo(RequestOutcome.DELIVERED);
+        assertThat(collected.outcome()).isEqualTo(RequestOutcome.PRINTED);
     }
 }

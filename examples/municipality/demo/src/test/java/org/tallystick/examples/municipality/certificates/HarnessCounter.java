@@ -29,13 +29,11 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.A
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.CounterRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueMyCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.OrderCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
@@ -46,7 +44,6 @@ import org.tallystick.examples.municipality.harness.HarnessService;
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** A town's desk for certificates on a new ledger, with two officers, an extract that is valid for 90 days, and key 1. */
@@ -145,13 +142,13 @@ final class HarnessCounter {
         return officer(new IssueCertificates(List.of(certified))).get(0);
     }
 
-    RequestTicket ask(Optional<Bytes> holderKey) {
-        return service.call(phone, new AskForCertificate(CertificateDesk.EXTRACT, "Anna", ANNA.bsn(), holderKey));
+    Hash ask() {
+        return service.call(phone, new AskForCertificate(CertificateDesk.EXTRACT, "Anna", ANNA.bsn()));
     }
 
-    /** The order for Anna's request, with the code that is typed at the counter. */
-    static OrderCertificate atCounter(RequestTicket ticket, String code) {
-        return new OrderCertificate(ANNA, Map.of(), Optional.of(new CounterRequest(ticket.id(), code)));
+    /** The order for Anna's request. */
+    static OrderCertificate orderFor(Hash request) {
+        return new OrderCertificate(ANNA, Map.of(), Optional.of(request));
     }
 
     /** Returns the key of a resident who has signed in. */

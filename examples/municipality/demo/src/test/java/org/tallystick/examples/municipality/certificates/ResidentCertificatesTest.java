@@ -18,6 +18,7 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.O
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeMyCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 class ResidentCertificatesTest {
@@ -86,5 +87,13 @@ class ResidentCertificatesTest {
         counter.anna.movesAway();
 
         counter.rejects("CertifiedPersonNotResident", counter.signedIn(ANNA), counter.forPhone());
+    }
+
+    @Test
+    void aHolderKeyMustBeAPoint() {
+        counter.rejects(
+                "BadHolderKey",
+                counter.signedIn(HarnessCounter.ANNA),
+                new CertificateOperations.IssueMyCertificate("extract", Bytes.utf8("no point"), counter.phone));
     }
 }

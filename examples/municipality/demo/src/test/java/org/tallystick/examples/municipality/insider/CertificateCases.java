@@ -20,26 +20,23 @@ import org.tallystick.certificates.P256Key;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.KeyFileException;
 import org.tallystick.examples.municipality.certificates.CertificateOperations;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CollectCertificate;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.CounterRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.IssueMyCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.OrderCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestOutcome;
-import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestTicket;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
 import org.tallystick.examples.municipality.certificates.CertificatesPart;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
 import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** One certificate officer tries to certify what is false, to pass as a resident, and to void certificates. */
@@ -47,8 +44,10 @@ abstract class CertificateCases {
     private final DemoTown town = InsiderTown.get();
     private final CertificateDesk desk = new CertificateDesk(town).open();
     private final ApplicationClient officer = town.certificateOfficer(2);
-    private final Certified resident = CertificateDesk.extract(
-            town.population().add("Ruud Echt", LocalDate.of(1980, 2, 3)).bsn());
+    private final Certified resident = CertificateDesk.extract(town.population()
+            .add("Ruud Echt", LocalDate.of(1980, 2, 3))
+            .livesAt("Kerkstraat", 7, "9999 AB")
+            .bsn());
 
     private Status check(CertificateView certificate) {
         return desk.knowledge().check(certificate.paper(), town.now()).status();
@@ -87,20 +86,19 @@ abstract class CertificateCases {
     }
 
     @Test
-    void oneOfficerCannotPutAResidentsCertificateOnHerOwnPhone() {
+    void notEvenTwoOfficersPutAResidentsCertificateOnTheirOwnPhone() {
         ApplicationClient phone = town.client(town.key("the certificate officer's phone"));
-        Bytes holderKey = P256Key.generate().publicKey();
-        RequestTicket ticket =
-                phone.call(new AskForCertificate(resident.kind(), "Ruud Echt", resident.bsn(), Optional.of(holderKey)));
+        IssueMyCertificate forPhone =
+                new IssueMyCertificate(resident.kind(), P256Key.generate().publicKey(), phone.account());
+        assertRejected("NotAllowed", () -> officer.call(forPhone));
+        Hash request = phone.call(new AskForCertificate(resident.kind(), "Ruud Echt", resident.bsn()));
 
-        assertRejected("PhoneNeedsApproval", () -> officer.call(new AnswerCertificateRequest(ticket.id())));
-        assertRejected(
-                "NotAllowed", () -> officer.call(new IssueMyCertificate(resident.kind(), holderKey, phone.account())));
-        Hash order = pushThrough(officer.call(
-                new OrderCertificate(resident, Map.of(), Optional.of(new CounterRequest(ticket.id(), ticket.code())))));
+        town.certificateOfficer(1)
+                .approve(pushThrough(officer.call(new OrderCertificate(resident, Map.of(), Optional.of(request)))));
 
-        assertThat(phone.call(new CollectCertificate(ticket.id())).outcome()).isEqualTo(RequestOutcome.WAITING);
-        town.certificateOfficer(1).reject(order);
+        DemoWait.await(
+                "the answer", () -> phone.call(new CollectCertificate(request)).outcome() == RequestOutcome.PRINTED);
+        assertThat(phone.call(new CollectCertificate(request)).certificate()).isEmpty();
     }
 
     @Test

@@ -32,4 +32,7 @@ class InsiderIT {
 
     @Nested
     class ReadRights extends ReadRightsCases {}
+
+    @Nested
+    class Subjects extends SubjectCases {}
 }

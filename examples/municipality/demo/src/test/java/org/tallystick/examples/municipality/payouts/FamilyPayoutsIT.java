@@ -73,6 +73,11 @@ class FamilyPayoutsIT {
         assertThat(own.creditor().iban()).isEqualTo(iban);
         assertThat(own.changed()).isPresent();
 
+        rejected("NothingDue", () -> treasury.closePeriod(costs));
+        Caseworker.decline(
+                town,
+                "Only the account counts",
+                phone.claim(family.right(costs), Expense.TRIP, 100).id());
         long period = treasury.closePeriod(costs);
         byte[] file = treasury.download(period);
         assertThat(HighStreet.text(file)).contains("<Nm>L. Glowacki-Sorensen</Nm>");

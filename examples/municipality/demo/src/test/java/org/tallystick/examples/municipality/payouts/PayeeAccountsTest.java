@@ -20,6 +20,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamil
 import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnMoney;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayouts;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
+import org.tallystick.examples.municipality.requests.AccountClearances;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.RequestOperations.EnterCosts;
@@ -61,6 +62,8 @@ class PayeeAccountsTest {
     void aParentSeesEachPayoutWithTheAccountThatItWentTo() {
         ClaimTerms trip = new ClaimTerms(Secrets.random(), Expense.TRIP, town.today(), 700);
         town.carryOut(new EnterCosts(family.right(scheme), trip, Blob.of(Bytes.EMPTY)));
+        town.runTasks();
+        town.advance(AccountClearances.NOTICE_PERIOD.plusDays(1));
         town.approve(town.officer(PreparePeriod.of()).order());
         town.carryOut(change(OTHER_IBAN));
 

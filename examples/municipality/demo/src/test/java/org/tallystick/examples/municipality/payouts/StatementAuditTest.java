@@ -43,6 +43,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeri
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparedPeriod;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ReportNotReceived;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ShowPeriod;
+import org.tallystick.examples.municipality.requests.AccountClearances;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.RequestOperations.EnterCosts;
@@ -70,6 +71,8 @@ class StatementAuditTest {
         Scheme bills = people.scheme(SchemeDesk.bills("School"), 1_000_000);
         ClaimTerms terms = new ClaimTerms(Secrets.random(), Expense.TRIP, town.today(), 2_500);
         town.carryOut(new EnterCosts(people.family("Bos", bills).right(bills), terms, Blob.of(Caseworker.newPhoto())));
+        town.runTasks();
+        town.advance(AccountClearances.NOTICE_PERIOD.plusDays(1));
         PreparedPeriod prepared = town.officer(PreparePeriod.of());
         town.approve(prepared.order());
         period = prepared.period();

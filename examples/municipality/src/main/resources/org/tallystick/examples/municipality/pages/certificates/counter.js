@@ -4,7 +4,6 @@
 import {
   buttons,
   card,
-  codeField,
   confirmation,
   dataTable,
   disclosure,
@@ -31,7 +30,7 @@ import { isFromRegister } from './kind-fields.js';
 import { BSN_ATTRIBUTES, latestKinds, worded } from './parts.js';
 import { t } from './texts.js';
 
-/** @typedef {{id: string, kind: string, name: string, bsn: string, isForPhone: boolean, at: string}} Request */
+/** @typedef {{id: string, kind: string, name: string, bsn: string, at: string}} Request */
 
 const MAX_VALUE_LENGTH = 200;
 const VALUE_PREFIX = 'value_';
@@ -65,7 +64,6 @@ function requestTable(rows, kinds) {
       show: ({ id, name }) => link(pathInRole('request', { id }), name),
     },
     { title: t('request.kind'), value: ({ kind }) => titles.get(kind) ?? kind },
-    { title: t('certificate.form'), value: ({ isForPhone }) => t(isForPhone ? 'form.phone' : 'form.paper') },
     timeColumn(t('request.at'), ({ at }) => at),
   ];
   return dataTable({ name: t('counter.requests'), columns, rows, empty: t('counter.noRequests') });
@@ -173,27 +171,21 @@ export async function drawRequest({ id }) {
   const waiting = await read('ListCertificateRequests');
   const request = waiting.find((candidate) => candidate.id === id) ?? refuse('NoCertificateRequest');
   const kind = await kindNamed(request.kind);
-  const order = orderAction(kind, ({ code }) => ({
-    certified: { kind: kind.name, bsn: request.bsn },
-    request: { id, code: code ?? '' },
-  }));
-  const answer = request.isForPhone
-    ? form([codeField(t('request.code'), 'code'), valueFields(kind), confirmation(t('issue.sawIdentityCard'))], order)
-    : form(
-        [valueFields(kind), confirmation(t('request.goesByPost'))],
-        issueAction(kind, () => write('AnswerCertificateRequest', { request: id })),
-        order,
-      );
+  const answer = form(
+    [valueFields(kind), confirmation(t('request.goesByPost'))],
+    issueAction(kind, () => write('AnswerCertificateRequest', { request: id })),
+    orderAction(kind, () => ({ certified: { kind: kind.name, bsn: request.bsn }, request: id })),
+  );
   return el('div.halves', claimCard(request), card(worded(kind.title), answer));
 }
 
 /** @param {Request} request */
-function claimCard({ id, name, bsn, isForPhone }) {
+function claimCard({ id, name, bsn }) {
   const run = () => saveAndRedraw('TurnDownCertificateRequests', { ids: [id] }, t('request.isTurnedDown'), 'desk');
   return card(
     t('request.claim'),
     facts([t('request.name'), name], [t('request.bsn'), bsn]),
-    el('p', t(isForPhone ? 'request.forPhone' : 'request.forPaper')),
+    el('p', t('request.forPaper')),
     buttons({ label: t('request.turnDown'), run }),
   );
 }

@@ -7,7 +7,6 @@ import { town } from '../common/town.js';
 import {
   buttons,
   card,
-  codeBlock,
   confirmation,
   disclosure,
   download,
@@ -64,14 +63,13 @@ async function remove(entry) {
 
 /** @param {Entry} entry */
 function requestCard(entry) {
-  const { title, outcome, code, privateKey } = entry;
+  const { title, outcome } = entry;
   if (outcome !== 'WAITING') {
     const news = outcome === 'PRINTED' ? note('good', t('mine.printed')) : note('warn', t('mine.ended'));
     return card(worded(title), news, buttons({ label: t('mine.remove'), run: () => remove(entry) }));
   }
-  const next = privateKey ? [el('p', t('mine.comeToCounter')), codeBlock(code)] : el('p', t('mine.waitsForPost'));
   const lookAgain = () => update(entry).then(() => redraw());
-  return card(worded(title), next, buttons({ label: t('mine.lookAgain'), run: lookAgain }));
+  return card(worded(title), el('p', t('mine.waitsForPost')), buttons({ label: t('mine.lookAgain'), run: lookAgain }));
 }
 
 /**
@@ -112,7 +110,7 @@ export async function drawAsk() {
   return [
     !isStorageKept && note('warn', t('ask.mayForget')),
     resident ? card(null, signedInForm(kinds, resident)) : [el('p.lead', t('ask.signInFirst')), residentSignInCard()],
-    disclosure(t('ask.otherWays'), requestForm(kinds)),
+    disclosure(t('ask.byPost'), requestForm(kinds)),
   ];
 }
 
@@ -147,12 +145,11 @@ function requestForm(kinds) {
     kindField(kinds, 'kind'),
     inputField(t('ask.name'), 'name', { maxlength: MAX_NAME_LENGTH, autocomplete: 'name' }),
     inputField(t('request.bsn'), 'bsn', BSN_ATTRIBUTES),
-    selectField(t('ask.how'), 'how', { paper: t('ask.byPost'), phone: t('ask.onPhone') }),
     el('p.soft', t('ask.privacy')),
   ];
   /** @param {Record<string, string>} values */
-  const run = async ({ kind, name, bsn, how }) => {
-    await ask(kinds[Number(kind)], { name, bsn }, how === 'phone' ? await newHolderKey() : undefined);
+  const run = async ({ kind, name, bsn }) => {
+    await ask(kinds[Number(kind)], { name, bsn });
     await redraw(t('ask.done'), 'papers');
   };
   return form(fields, { label: t('ask.send'), run });

@@ -33,10 +33,7 @@ export default {
   'request.kind': 'Verklaring',
   'request.at': 'Aangevraagd op',
   'request.claim': 'Wat de aanvraag zegt',
-  'request.forPhone':
-    'Iedereen kan op elke naam aanvragen. Vergelijk het BSN met het identiteitsbewijs van degene wiens telefoon de code toont. Een collega doet dat ook en keurt goed.',
   'request.forPaper': 'Iedereen kan op elke naam aanvragen. Stuur de verklaring alleen naar het adres in het register.',
-  'request.code': 'Code op de telefoon van de inwoner',
   'request.goesByPost': 'Gaat per post naar het geregistreerde adres',
   'request.turnDown': 'Afwijzen',
   'request.isTurnedDown': 'De aanvraag is afgewezen.',
@@ -160,7 +157,6 @@ export default {
   'mine.home': 'Naar mijn overzicht',
   'mine.title': 'Mijn verklaringen',
   'mine.lead': 'Bewaar een verklaring van de gemeente op uw telefoon en laat alleen zien wat u kiest.',
-  'mine.comeToCounter': 'Kom binnen 14 dagen naar de balie, met uw identiteitsbewijs en deze code.',
   'mine.waitsForPost': 'De gemeente heeft uw aanvraag. De verklaring gaat naar het adres waar u staat ingeschreven.',
   'mine.lookAgain': 'Opnieuw kijken',
   'mine.printed': 'Uw verklaring is afgegeven en gaat per post.',
@@ -180,10 +176,9 @@ export default {
   'mine.isRemoved': 'Het staat niet meer op deze telefoon.',
   'ask.title': 'Verklaring aanvragen',
   'ask.name': 'Uw volledige naam',
-  'ask.how': 'Hoe wilt u de verklaring krijgen?',
-  'ask.onPhone': 'Op deze telefoon, aan de balie',
   'ask.byPost': 'Op papier, per post',
-  'ask.privacy': 'Voor een telefoon komt u één keer naar de balie. De gemeente wist deze aanvraag na 60 dagen.',
+  'ask.privacy':
+    'De verklaring gaat naar het adres waar u staat ingeschreven. De gemeente wist deze aanvraag na 60 dagen.',
   'ask.mayForget':
     'Deze browser kan een verklaring vergeten; een privévenster doet dat altijd. U vraagt dan opnieuw aan.',
   'ask.send': 'Aanvragen',
@@ -192,7 +187,6 @@ export default {
   'ask.fromRegister': 'Er staan uw gegevens uit de basisregistratie personen in.',
   'ask.getNow': 'Op deze telefoon zetten',
   'ask.received': 'De verklaring staat op deze telefoon.',
-  'ask.otherWays': 'Per post of aan de balie',
   'show.title': 'Verklaring laten zien',
   'show.choose': 'Wat mag de ander zien?',
   'show.prove': 'Bewijs dat de verklaring van u is (niet verplicht)',
@@ -218,7 +212,6 @@ export default {
   'reason.BadHolderKey': 'De sleutel van deze telefoon is onbruikbaar. Vraag de verklaring op papier aan.',
   'reason.CertificateRequestsFull': 'Er wachten te veel aanvragen. Probeer het later opnieuw of kom naar de balie.',
   'reason.NoCertificateRequest': 'Deze aanvraag wacht niet meer.',
-  'reason.WrongRequestCode': 'Dit is niet de code van deze aanvraag. Is er een andere aanvraag op dezelfde naam?',
   'reason.BadCertificateValues':
     'Vul elk veld in, met bestaande datums, gehele getallen en teksten van ten hoogste 200 tekens.',
   'reason.CertificateNotValid':
@@ -255,7 +248,6 @@ export default {
   'reason.ImpossibleCertifiedDate': 'Een datum kan niet kloppen. Geef een datum van 1900 tot en met {latest:day}.',
   'reason.TypedValuesNeedApproval':
     'U hebt een gegeven getypt. Vraag een collega om goedkeuring of maak het veld leeg.',
-  'reason.PhoneNeedsApproval': 'Een verklaring voor een telefoon moet een collega goedkeuren.',
   'reason.TooManyCertificates':
     'U hebt in 30 dagen al {max} verklaringen gekregen. Gebruik er daar een van of vraag om papier.',
   'reason.IssuingSuspended':
@@ -280,8 +272,6 @@ export default {
   'note.certificates.issues': 'Krijgt “{title}”, {days} dagen geldig. Daarna staat de verklaring bij Afgegeven.',
   'note.certificates.typed': '{label}: “{value}” is getypt en komt niet uit de basisregistratie. Bekijk het bewijs.',
   'note.certificates.differs': '{label}: “{value}” is getypt, maar de basisregistratie zegt “{registered}”.',
-  'note.certificates.concern.FOR_A_PHONE':
-    'De telefoon aan de balie kan daarna voor deze persoon doorgaan. Keur alleen goed als u de persoon en het identiteitsbewijs zelf hebt gezien.',
   'note.certificates.concern.NOT_IN_REGISTER':
     'Er is geen BSN opgegeven, dus niets toont aan dat deze persoon bestaat.',
   'note.certificates.concern.NOT_A_RESIDENT':
@@ -356,7 +346,6 @@ export default {
   'field.OrderedCertificate.birthplace': 'Geboorteplaats',
   'field.OrderedCertificate.address': 'Adres',
   'field.OrderedCertificate.registered_since': 'In de gemeente sinds',
-  'concern.FOR_A_PHONE': 'Voor een telefoon',
   'concern.NOT_IN_REGISTER': 'Niet in de basisregistratie',
   'concern.NOT_A_RESIDENT': 'Geen inwoner',
   'concern.SECRECY': 'Geheimhouding',

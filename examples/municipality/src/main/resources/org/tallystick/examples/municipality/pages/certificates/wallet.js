@@ -9,7 +9,6 @@ import { latestKinds } from './parts.js';
  * @property {string} id of the request
  * @property {Wording} title
  * @property {number} askedAt
- * @property {string} code to show at the counter
  * @property {CryptoKey} [privateKey] no script can read its secret; absent for paper
  * @property {'WAITING' | 'PRINTED' | 'DELIVERED' | 'ENDED'} outcome
  * @property {Certificate} [certificate]
@@ -77,13 +76,11 @@ async function townClient() {
 /**
  * @param {import('./parts.js').Kind} kind
  * @param {{name: string, bsn: string}} claim
- * @param {import('../check/format/es256.js').HolderKey} [holderKey] absent for paper
  * @returns {Promise<Entry>}
  */
-export async function ask({ name: kind, title }, claim, holderKey) {
-  const fields = { kind, ...claim, holderKey: holderKey?.point };
-  const { id, code } = await write('AskForCertificate', fields, { client: await townClient() });
-  return keep({ id, title, askedAt: Date.now(), code, privateKey: holderKey?.privateKey, outcome: 'WAITING' });
+export async function ask({ name: kind, title }, claim) {
+  const id = await write('AskForCertificate', { kind, ...claim }, { client: await townClient() });
+  return keep({ id, title, askedAt: Date.now(), outcome: 'WAITING' });
 }
 
 /**
@@ -98,7 +95,7 @@ export async function getSignedIn({ name: kind, title }, client, { point, privat
   const fields = { kind, holderKey: point, collector: (await townClient()).account };
   const { request, certificate } = await write('IssueMyCertificate', fields, { client });
   installForOfflineUse().catch(() => undefined);
-  return keep({ id: request, title, askedAt: Date.now(), code: '', privateKey, outcome: 'DELIVERED', certificate });
+  return keep({ id: request, title, askedAt: Date.now(), privateKey, outcome: 'DELIVERED', certificate });
 }
 
 /**

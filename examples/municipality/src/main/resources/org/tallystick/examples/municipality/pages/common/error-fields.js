@@ -46,7 +46,6 @@ defineErrorFields({
   WrongParties: 'other',
   WrongPin: 'pin',
   WrongPrices: 'maximum',
-  WrongRequestCode: 'code',
   WrongVat: 'vatPercent',
   WrongVatNumber: 'vatNumber',
 });

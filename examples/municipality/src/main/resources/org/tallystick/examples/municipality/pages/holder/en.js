@@ -54,6 +54,8 @@ export default {
   'costs.title': 'Ask back costs',
   'costs.received': 'We have your request.',
   'costs.balance': 'You have {left:money} left. We pay into your account that ends in {ibanEnd}.',
+  'costs.isMyAccount':
+    'This is my account. (If you do not tick this, we may send a letter first and pay two weeks later.)',
   'spent.payments': 'Payments',
   'spent.partial':
     'You and the other parent have different addresses. You each see only your own payments, and what is left.',

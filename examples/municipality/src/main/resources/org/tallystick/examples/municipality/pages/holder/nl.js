@@ -53,6 +53,8 @@ export default {
   'costs.title': 'Kosten terugvragen',
   'costs.received': 'Wij hebben uw aanvraag.',
   'costs.balance': 'U hebt nog {left:money}. Wij betalen op uw rekening die eindigt op {ibanEnd}.',
+  'costs.isMyAccount':
+    'Dit is mijn rekening. (Vinkt u dit niet aan? Dan sturen wij soms eerst een brief en betalen wij twee weken later.)',
   'spent.payments': 'Betalingen',
   'spent.partial':
     'U en de andere ouder hebben elk een ander adres. U ziet allebei alleen uw eigen betalingen, en wat er over is.',

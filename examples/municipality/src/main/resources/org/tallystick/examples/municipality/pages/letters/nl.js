@@ -72,6 +72,10 @@ export default {
   'notice.subject': 'Hebt u om deze wijziging gevraagd?',
   'notice.call': 'Hebt u hierom gevraagd? Dan is alles goed. Zo niet, laat het ons dan meteen weten: {help}.',
   'notice.intro': 'Wij hebben dit gewijzigd aan uw tegoed:',
+  'account.subject': 'Is dit uw rekening?',
+  'account.intro': 'Wij gaan schoolkosten betalen voor {member}, op de rekening die eindigt op {ibanEnd}.',
+  'account.call':
+    'Is dat uw rekening? Dan hoeft u niets te doen. Zo niet, laat het ons uiterlijk {lastDay:day} weten: {help}. Wij houden de betaling dan tegen.',
   'orderKind.print-letters': 'Brieven versturen',
   'orderKind.replace-letter': 'Brief vervangen',
   'note.PrintLetters':

@@ -1,4 +1,4 @@
-// The decision letter with its code, and the notice of a change. The print station renders them.
+// The decision letter with its code, and the notices of a change and of a bank account. The print station renders them.
 /** @import { Offer, Quantity } from '../common/town.js' */
 /** @import { PostalLetter } from '../kit/paper.js' */
 /** @import { Language } from '../kit/language.js' */
@@ -51,6 +51,15 @@ defineLetterTemplate('family-notice', (postal) => {
       changes.map((change) => el('li', say(`change.${change}`))),
     ),
     el('p', say('notice.call', { help: town.help })),
+  ]);
+});
+
+defineLetterTemplate('account-notice', (postal) => {
+  const say = t.in(postal.language);
+  const { member, ibanEnd, lastDay } = postal.values;
+  return sheet(postal, say('account.subject'), [
+    el('p', say('account.intro', { member, ibanEnd })),
+    el('p', say('account.call', { lastDay, help: town.help })),
   ]);
 });
 

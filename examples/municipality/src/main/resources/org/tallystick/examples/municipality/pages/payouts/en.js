@@ -27,6 +27,8 @@ export default {
   'hold.SUSPENDED': 'The shop is suspended',
   'hold.BLOCKED': 'The credit is blocked',
   'hold.NO_ACCOUNT': 'No bank account is known',
+  'hold.UNCONFIRMED_ACCOUNT':
+    'The account is not confirmed. It is paid 14 days after a letter about it, unless there is a complaint',
   'hold.IN_DOUBT': 'An earlier transfer is being checked',
   'hold.RETURNED': 'Money came back from this account',
   'hold.IN_PERIOD': 'Already in this period',

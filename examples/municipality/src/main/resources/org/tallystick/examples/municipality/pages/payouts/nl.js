@@ -27,6 +27,8 @@ export default {
   'hold.SUSPENDED': 'De winkel is geschorst',
   'hold.BLOCKED': 'Het tegoed is geblokkeerd',
   'hold.NO_ACCOUNT': 'Er is geen rekening bekend',
+  'hold.UNCONFIRMED_ACCOUNT':
+    'De rekening is niet bevestigd. Betaling volgt 14 dagen na een brief hierover, behalve bij een klacht',
   'hold.IN_DOUBT': 'Een eerdere betaling wordt uitgezocht',
   'hold.RETURNED': 'Van deze rekening kwam geld terug',
   'hold.IN_PERIOD': 'Staat al in deze periode',

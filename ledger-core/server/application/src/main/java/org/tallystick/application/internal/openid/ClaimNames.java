@@ -5,9 +5,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.tallystick.application.internal.signin.BsnClaim;
 
 /** The claims that describe a person. Each is a claim's name, or else a path such as {@code realm_access.roles}. */
-public record ClaimNames(String subject, String name, String groups) {
+public record ClaimNames(String subject, String name, String groups, Optional<String> bsn) {
+    public ClaimNames(String subject, String name, String groups) {
+        this(subject, name, groups, Optional.empty());
+    }
+
+    /** Empty unless the claim is configured, and has a valid BSN. */
+    public Optional<String> bsnIn(Map<String, ?> claims) {
+        return bsn.flatMap(path -> text(claims, path)).flatMap(BsnClaim::parse);
+    }
+
     public Optional<String> subjectIn(Map<String, ?> claims) {
         return text(claims, subject);
     }
@@ -29,7 +39,8 @@ public record ClaimNames(String subject, String name, String groups) {
     public boolean areAllIn(Map<String, ?> claims) {
         return subjectIn(claims).isPresent()
                 && nameIn(claims).isPresent()
-                && find(claims, groups).isPresent();
+                && find(claims, groups).isPresent()
+                && (bsn.isEmpty() || bsnIn(claims).isPresent());
     }
 
     private static Optional<String> text(Map<String, ?> claims, String path) {

@@ -24,8 +24,7 @@ public final class StaffNames {
     }
 
     /** Files a name, unless it is the current one. */
-    public static void store(Dossiers dossiers, Clerk clerk, Hash person, String name) {
-        StaffName wanted = new StaffName(name);
+    public static void store(Dossiers dossiers, Clerk clerk, Hash person, StaffName wanted) {
         Optional<Version<StaffName>> current = dossiers.find(person, StaffName.class);
         if (current.isPresent() && current.get().value().equals(wanted)) {
             return;

@@ -11,6 +11,7 @@ import org.tallystick.api.RevertedException;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Operation;
+import org.tallystick.application.Staff;
 import org.tallystick.model.Hash;
 
 class StaffNamesTest {
@@ -36,7 +37,7 @@ class StaffNamesTest {
         Clerk clerk = answering(Clerk.class, () -> {
             throw fault;
         });
-        StaffNames.store(answering(Dossiers.class, Optional::empty), clerk, Hash.ZERO, "Anna");
+        StaffNames.store(answering(Dossiers.class, Optional::empty), clerk, Hash.ZERO, new Staff.StaffName("Anna"));
     }
 
     @Test
