@@ -19,4 +19,18 @@ public record Address(String street, String number, String postcode, String plac
     public String house() {
         return postcode.replace(" ", "").toUpperCase(Locale.ROOT) + " " + number.replaceFirst("\\D.*", "");
     }
+
+    /** Like {@link #house()}, but distinguishes the flats of one building. */
+    public String dwelling() {
+        return house() + " " + plain(number.replaceFirst("^\\d*", ""));
+    }
+
+    /** Like {@link #dwelling()}, with the street and place, since a letter may be delivered by those. */
+    String normalised() {
+        return String.join(" ", dwelling(), plain(street), plain(place));
+    }
+
+    private static String plain(String text) {
+        return text.replaceAll("[^\\p{L}\\p{N}]", "").toUpperCase(Locale.ROOT);
+    }
 }

@@ -31,7 +31,7 @@ import org.tallystick.model.AccountId;
 
 /**
  * Tells parents, by letter and by e-mail, when an order has changed who can reach their money. The notices are derived from what
- * the order has executed, and go to the addressees from before the change. So an officer can neither skip nor redirect them.
+ * the order has executed, and go to the addressees from before the change, both on file and in the register. So an officer can neither skip nor redirect them.
  * Thread-safe.
  */
 public record FamilyNotices(Town town) {
@@ -51,7 +51,7 @@ public record FamilyNotices(Town town) {
 
     /** What a notice reports. It never contains the new value, since others may now live at the address. */
     public enum FamilyChange {
-        /** The parent's letters go to another house, and the register does not confirm it. */
+        /** The parent's letters go to another address, and the register does not confirm it. */
         ADDRESS,
         /** The parent's code was replaced. */
         NEW_LETTER,
@@ -92,11 +92,21 @@ public record FamilyNotices(Town town) {
 
         String event = "family notice " + order.summary().order().toHex();
         List<PostalLetter> letters = new ArrayList<>();
+        AddressCheck check = new AddressCheck(
+                town,
+                changes.keySet().stream()
+                        .flatMap(addressee -> addressee.members().stream())
+                        .toList());
         changes.forEach((addressee, changed) -> {
             town.households()
                     .mailRecipientsOf(addressee)
                     .forEach(recipient -> town.kit().notifications().send(clerk, recipient, event, MAIL));
-            letters.add(letterTo(addressee, changed));
+            Address registered = check.noticeAddress(addressee);
+            letters.add(letterTo(addressee, registered, changed));
+            // The register's address can be that of a child who has just left.
+            if (!registered.dwelling().equals(addressee.address().dwelling())) {
+                letters.add(letterTo(addressee, addressee.address(), changed));
+            }
         });
         for (int from = 0; from < letters.size(); from += PrintService.MAX_LETTERS) {
             int to = Math.min(letters.size(), from + PrintService.MAX_LETTERS);
@@ -176,10 +186,10 @@ public record FamilyNotices(Town town) {
         });
     }
 
-    private PostalLetter letterTo(Addressee addressee, Set<FamilyChange> changed) {
+    private PostalLetter letterTo(Addressee addressee, Address address, Set<FamilyChange> changed) {
         String name = addressee.guardian().name();
         FamilyNotice notice = new FamilyNotice(
                 addressee.household().value().clientNumber(), name, town.today(), List.copyOf(changed));
-        return PostalLetter.of(TEMPLATE, addressee.address().linesFor(name), notice);
+        return PostalLetter.of(TEMPLATE, address.linesFor(name), notice);
     }
 }

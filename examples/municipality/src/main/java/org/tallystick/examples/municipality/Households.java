@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -186,6 +187,32 @@ public final class Households {
 
     private Optional<AccountId> phoneOf(AccountId right, Parent parent) {
         return kit.query(new LetterOf(right, parent)).flatMap(Letter::phone);
+    }
+
+    /** Returns a parent's place in each version of the household, newest first, back to when that person became a parent in it. */
+    public List<Addressee> historyOf(Addressee addressee) {
+        List<Addressee> places = new ArrayList<>();
+        Guardian person = addressee.guardian();
+        for (Version<Household> version :
+                kit.dossiers().history(addressee.household().id(), Household.class)) {
+            Optional<Addressee> place = placeOf(person, version);
+            if (place.isEmpty()) {
+                break;
+            }
+            places.add(place.get());
+            person = place.get().guardian();
+        }
+        return places;
+    }
+
+    /** A new letter keeps the parent's name, and a corrected name keeps the letter. */
+    private static Optional<Addressee> placeOf(Guardian person, Version<Household> version) {
+        return Stream.concat(
+                        addressees(version)
+                                .filter(place -> place.guardian().letter().equals(person.letter())),
+                        addressees(version)
+                                .filter(place -> place.guardian().name().equals(person.name())))
+                .findFirst();
     }
 
     /** Returns the parents of a household. */

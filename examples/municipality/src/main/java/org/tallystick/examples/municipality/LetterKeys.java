@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
@@ -67,14 +68,20 @@ public final class LetterKeys {
     /**
      * Returns the one or two calls that grant an entitlement, for the letters already printed. Other letters are added when
      * printed.
+     *
+     * @param mayOpen whether a parent's existing code may open it; see {@link AddressCheck#mayOpen}
      */
-    public List<Call<?>> issue(Household household, Member member, Scheme scheme, Quantity amount) {
+    public List<Call<?>> issue(
+            Household household, Member member, Scheme scheme, Quantity amount, Predicate<Parent> mayOpen) {
         AccountId right = member.rightIn(scheme);
         Map<Parent, AccountId> letters = new EnumMap<>(Parent.class);
         household
                 .parentsOf(member)
-                .forEach(parent ->
-                        household.guardian(parent).flatMap(this::codeOf).ifPresent(code -> letters.put(parent, code)));
+                .forEach(parent -> household
+                        .guardian(parent)
+                        .flatMap(this::codeOf)
+                        .filter(code -> mayOpen.test(parent))
+                        .ifPresent(code -> letters.put(parent, code)));
         return letters.keySet().equals(Set.of(Parent.SECOND))
                 ? List.of(
                         new Issue(scheme, right, amount, List.of()),

@@ -18,11 +18,17 @@ public record PassOffers(Kit kit) {
      *
      * @param cents its price, which is taken from the pass and paid to the shop
      * @param timesEach how often one person can use it
-     * @param timesLeft how often it can still be used by all holders together; 0 if it is sold out or withdrawn
+     * @param timesLeft how often it can still be used by all holders together; 0 if it is sold out or withdrawn. Only for
+     *     staff, since it shows when and where a pass is used.
      */
-    public record PassOffer(Product product, String title, long cents, long timesEach, long timesLeft) {}
+    public record PassOffer(Product product, String title, long cents, long timesEach, Optional<Long> timesLeft) {
+        /** Returns what residents, shops and the public may see. */
+        public PassOffer withoutCount() {
+            return new PassOffer(product, title, cents, timesEach, Optional.empty());
+        }
+    }
 
-    /** Returns all offers of a shop in a scheme, oldest first. */
+    /** Returns all offers of a shop in a scheme, oldest first, with their counts. */
     public List<PassOffer> of(Scheme scheme, AccountId shop) {
         return kit.query(new CatalogueOf(new Payee(scheme, shop))).items().stream()
                 .flatMap(item -> offerOf(scheme, item).stream())
@@ -31,7 +37,9 @@ public record PassOffers(Kit kit) {
 
     /** Returns those that are neither sold out nor withdrawn. */
     public List<PassOffer> available(Scheme scheme, AccountId shop) {
-        return of(scheme, shop).stream().filter(offer -> offer.timesLeft() > 0).toList();
+        return of(scheme, shop).stream()
+                .filter(offer -> offer.timesLeft().orElseThrow() > 0)
+                .toList();
     }
 
     private Optional<PassOffer> offerOf(Scheme scheme, CatalogueItem item) {
@@ -45,7 +53,7 @@ public record PassOffers(Kit kit) {
                             item.title(),
                             cents,
                             terms.limits().each().units() / cents,
-                            left / cents);
+                            Optional.of(left / cents));
                 }));
     }
 }

@@ -48,7 +48,7 @@ public record PrintRun(boolean isAtDesk, boolean isRequested, List<Envelope> env
      * @param letter its id
      * @param decision a keyed hash of the rights and amounts that it announces
      * @param code the account of its code; empty if the parent received the code with an earlier decision
-     * @param destination a keyed hash of the house to which the code was posted
+     * @param destination a keyed hash of the address to which the code was posted, or of the BSN of the resident who requested it
      */
     public record Envelope(
             Hash household, AccountId letter, Hash decision, Optional<AccountId> code, Optional<Hash> destination) {

@@ -32,12 +32,17 @@ public record Printings(Town town) {
         return !town.dossiers().lookup(PrintRun.BY_CODE, code).isEmpty();
     }
 
-    /** The value of {@link Envelope#destination} for an {@link Address#house}. */
-    public Hash destinationHash(AccountId letter, String house) {
-        return town.kit().secret("destination " + letter.hash().toHex() + " " + house);
+    /** The value of {@link Envelope#destination} for a code that is posted. */
+    public Hash destinationHash(AccountId letter, Address address) {
+        return town.kit().secret("destination " + letter.hash().toHex() + " " + address.normalised());
     }
 
-    /** Where a letter's code was posted; empty if it was not. */
+    /** The value of {@link Envelope#destination} for a code that a signed-in resident has requested. */
+    public Hash residentHash(AccountId letter, String bsn) {
+        return town.kit().secret("resident " + letter.hash().toHex() + " " + bsn);
+    }
+
+    /** Who got a letter's code; empty for a code from the desk. */
     Optional<Hash> destinationOf(AccountId letter) {
         return codedIn(PrintRun.BY_CODED_LETTER, letter)
                 .filter(envelope -> envelope.letter().equals(letter))

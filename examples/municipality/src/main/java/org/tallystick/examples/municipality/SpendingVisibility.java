@@ -1,18 +1,12 @@
 package org.tallystick.examples.municipality;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.tallystick.application.Dossiers.Version;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
 import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
-import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.model.AccountId;
 
@@ -46,31 +40,10 @@ public final class SpendingVisibility {
 
     /** Reads the earlier versions of the parent's household. */
     public static SpendingVisibility of(Town town, Addressee addressee) {
-        List<ParentPeriod> periods = new ArrayList<>();
-        Guardian person = addressee.guardian();
-        for (Version<Household> version :
-                town.dossiers().history(addressee.household().id(), Household.class)) {
-            Optional<Addressee> place = placeOf(person, version);
-            if (place.isEmpty()) {
-                break;
-            }
-            periods.add(new ParentPeriod(Versions.effectiveSince(town, version), place.get()));
-            person = place.get().guardian();
-        }
-        return new SpendingVisibility(town, addressee, periods);
-    }
-
-    /** A new letter keeps the parent's name, and a corrected name keeps the letter. */
-    private static Optional<Addressee> placeOf(Guardian person, Version<Household> version) {
-        List<Addressee> places = Stream.of(Parent.values())
-                .limit(version.value().parents().size())
-                .map(parent -> new Addressee(version, parent))
+        List<ParentPeriod> periods = town.households().historyOf(addressee).stream()
+                .map(place -> new ParentPeriod(Versions.effectiveSince(town, place.household()), place))
                 .toList();
-        return Stream.concat(
-                        places.stream()
-                                .filter(place -> place.guardian().letter().equals(person.letter())),
-                        places.stream().filter(place -> place.guardian().name().equals(person.name())))
-                .findFirst();
+        return new SpendingVisibility(town, addressee, periods);
     }
 
     /** Whether the household's other parent lives at another address. */
@@ -129,7 +102,8 @@ public final class SpendingVisibility {
     private static boolean livesApart(Addressee addressee) {
         Household household = addressee.household().value();
         return household.parents().stream()
-                        .map(parent -> dwelling(parent.address().orElse(household.address())))
+                        .map(parent ->
+                                parent.address().orElse(household.address()).dwelling())
                         .distinct()
                         .count()
                 > 1;
@@ -138,10 +112,5 @@ public final class SpendingVisibility {
     /** Cards and coupons are posted to the first parent, who also has the bank account. */
     private static boolean ownsSharedUse(Addressee addressee) {
         return !livesApart(addressee) || addressee.parent() == Parent.FIRST;
-    }
-
-    /** Unlike {@link Address#house()}, it distinguishes the flats of one building. */
-    private static String dwelling(Address address) {
-        return address.house() + address.number().replaceAll("[^A-Za-z0-9]", "").toUpperCase(Locale.ROOT);
     }
 }

@@ -39,7 +39,7 @@ class HouseholdTest {
     @Test
     void bothLettersOpenTheRightOfAChild() {
         AccountId right = child.rightIn(SCHEME);
-        assertThat(letters.issue(household, child, SCHEME, AMOUNT))
+        assertThat(letters.issue(household, child, SCHEME, AMOUNT, parent -> true))
                 .containsExactly(new Issue(SCHEME, right, AMOUNT, List.of(first.letter(), second.letter())));
     }
 
@@ -47,7 +47,7 @@ class HouseholdTest {
     void onlyTheOwnLetterOpensTheRightOfAnAdult() {
         AccountId right = adult.rightIn(SCHEME);
         assertThat(household.membersOf(Parent.FIRST)).containsExactly(child);
-        assertThat(letters.issue(household, adult, SCHEME, AMOUNT))
+        assertThat(letters.issue(household, adult, SCHEME, AMOUNT, parent -> true))
                 .containsExactly(
                         new Issue(SCHEME, right, AMOUNT, List.of()),
                         new IssueLetter(right, Parent.SECOND, second.letter()));
@@ -57,10 +57,10 @@ class HouseholdTest {
     void aLetterThatIsNotPrintedOpensNothing() {
         AccountId right = child.rightIn(SCHEME);
         Issue closed = new Issue(SCHEME, right, AMOUNT, List.of());
-        assertThat(new LetterKeys(letter -> Optional.empty()).issue(household, child, SCHEME, AMOUNT))
+        assertThat(new LetterKeys(letter -> Optional.empty()).issue(household, child, SCHEME, AMOUNT, parent -> true))
                 .containsExactly(closed);
         LetterKeys onlySecond = new LetterKeys(letter -> Optional.of(letter).filter(second.letter()::equals));
-        assertThat(onlySecond.issue(household, child, SCHEME, AMOUNT))
+        assertThat(onlySecond.issue(household, child, SCHEME, AMOUNT, parent -> true))
                 .containsExactly(closed, new IssueLetter(right, Parent.SECOND, second.letter()));
     }
 

@@ -12,6 +12,7 @@ import org.tallystick.contracts.entitlement.HolderRecords.Claim;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Complaint.Topic;
 import org.tallystick.examples.municipality.HarnessPeople.Family;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyHistory;
@@ -23,7 +24,6 @@ import org.tallystick.examples.municipality.families.FamilyOperations.MoveMember
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.paper.PaperOperations.MyPaper;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayouts;
-import org.tallystick.examples.municipality.requests.Complaint.Topic;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.RequestOperations.ClaimCosts;

@@ -67,11 +67,7 @@ record HouseholdPlacement(Optional<Version<Household>> existing, Parent parent) 
     }
 
     private static boolean isSame(Address first, Address second) {
-        return first.house().equals(second.house()) && plain(first.number()).equals(plain(second.number()));
-    }
-
-    private static String plain(String number) {
-        return number.replaceAll("\\W", "").toUpperCase(Locale.ROOT);
+        return first.dwelling().equals(second.dwelling());
     }
 
     /** Returns whether the applicant gains access to the entitlements of an existing household. */

@@ -20,6 +20,7 @@ import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.RightRecords.Card;
 import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.examples.municipality.Complaint;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
@@ -29,7 +30,6 @@ import org.tallystick.examples.municipality.audit.AuditOperations.RuleCount;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShownFinding;
 import org.tallystick.examples.municipality.payouts.DebitEvidence;
 import org.tallystick.examples.municipality.payouts.MissingTransfers;
-import org.tallystick.examples.municipality.requests.Complaint;
 import org.tallystick.model.AccountId;
 
 /** Runs all audit rules over a year. Findings are not stored, so they cannot be acknowledged or dismissed. */

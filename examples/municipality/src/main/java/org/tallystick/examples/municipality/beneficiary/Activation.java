@@ -150,13 +150,20 @@ record Activation(Town town, Handsets handsets) {
     }
 
     CodeStanding standing(AccountId key) {
+        if (handsets.byFormerParent(key).isPresent()) {
+            return new CodeStanding(
+                    List.of(), /* isRecoverable= */ false, /* isBlocked= */ false, /* isFormerParent= */ true);
+        }
         Addressee addressee = bearerOf(key);
         DeviceLog log = handsets.stateOf(addressee);
-        return new CodeStanding(log.views(), log.isRecoverableBy(key), log.isBlocked());
+        return new CodeStanding(log.views(), log.isRecoverableBy(key), log.isBlocked(), /* isFormerParent= */ false);
     }
 
     void reportTakeover(WriteRequest request) {
-        contest(bearerOf(request.caller()), request);
+        handsets.byFormerParent(request.caller())
+                .ifPresentOrElse(
+                        letter -> new Complaints(town).openForFormerParent(letter, request),
+                        () -> contest(bearerOf(request.caller()), request));
     }
 
     void contestSignedIn(ContestPhone contest, WriteRequest request) {

@@ -66,7 +66,7 @@ public final class BeneficiaryOperations {
     /** Returns the encrypted recovery code. Called with the passkey's key. */
     public record SealedRecoveryCode() implements Operation.Read<Bytes> {}
 
-    /** Returns a letter's status. Called with any key that {@link Handsets#byAnyCode} finds. */
+    /** Returns a letter's status. Called with any key that {@link Handsets#byAnyCode} finds, or a former parent's. */
     public record LetterStanding() implements Operation.Read<CodeStanding> {}
 
     /**
@@ -74,10 +74,12 @@ public final class BeneficiaryOperations {
      *
      * @param phones of the parent's present letter, oldest first
      * @param isRecoverable whether the code is the active phone's recovery code
+     * @param isFormerParent whether the code's holder was replaced or removed as a parent; nothing else is then disclosed
      */
-    public record CodeStanding(List<DeviceView> phones, boolean isRecoverable, boolean isBlocked) {}
+    public record CodeStanding(
+            List<DeviceView> phones, boolean isRecoverable, boolean isBlocked, boolean isFormerParent) {}
 
-    /** Immediately blocks the letter and its phone, and opens a complaint. Accepts the same keys as {@link LetterStanding}. */
+    /** Immediately blocks the letter and its phone, and opens a complaint. Accepts the same keys as {@link LetterStanding}; a former parent's only opens the complaint. */
     public record ReportTakeover() implements Operation.Write<Void> {}
 
     /** Like {@link ReportTakeover}, for a signed-in resident who is a parent in this household. */

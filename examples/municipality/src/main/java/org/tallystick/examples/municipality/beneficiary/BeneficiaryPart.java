@@ -42,7 +42,8 @@ public final class BeneficiaryPart {
         }
         Handsets handsets = new Handsets(town);
         Activation activation = new Activation(town, handsets);
-        Access known = Access.of(key -> handsets.byAnyCode(key).isPresent());
+        Access known = Access.of(key -> handsets.byAnyCode(key).isPresent()
+                || handsets.byFormerParent(key).isPresent());
         application.reserveCapacityFor(town.beneficiaries().or(known));
         Access codes = known.or(Access.anyone(WRONG_CODES_PER_MINUTE)).rateLimitPerKey(Town.WRITES_PER_MINUTE);
         Access phones =

@@ -11,10 +11,11 @@ import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.RightRecords.CardState;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
-import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
+import org.tallystick.examples.municipality.AddressCheck;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Households;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
@@ -51,13 +52,13 @@ public record Handsets(Town town) {
                 guardian.letter().hash(),
                 addressee.household().id(),
                 town.households().mailRecipientsOf(addressee),
-                addressee.address().linesFor(guardian.name()),
+                AddressCheck.noticeLines(town, addressee),
                 ROUTE);
     }
 
     /**
      * Finds the parent whose phone a key may contest: the key of the letter, or of any of its phones, recovery codes and notices.
-     * The keys of a replaced letter count until the household's next contest, so a thief cannot block every new letter.
+     * The keys of that person's replaced letter count until the household's next contest, so a thief cannot block every new letter.
      */
     public Optional<Addressee> byAnyCode(AccountId key) {
         return new Printings(town)
@@ -85,22 +86,23 @@ public record Handsets(Town town) {
                 .anyMatch(at -> !at.isBefore(replaced.activated().orElseThrow()));
     }
 
-    /** The parent whose letter has taken the place of a replaced one. */
+    /** The same person, with a newer letter. Empty if another person has taken the parent's place, or nobody. */
     private Optional<Addressee> successorOf(DeviceLog replaced) {
-        AccountId letter = new AccountId(replaced.credential());
-        List<Version<Household>> versions = town.dossiers().history(replaced.owner(), Household.class);
-        return versions.stream()
-                .map(version -> lettersOf(version.value()))
-                .filter(letters -> letters.contains(letter))
-                .findFirst()
-                .flatMap(before -> {
-                    Parent parent = Parent.values()[before.indexOf(letter)];
-                    return versions.get(0)
-                            .value()
-                            .guardian(parent)
-                            .filter(guardian -> !before.contains(guardian.letter()))
-                            .map(guardian -> new Addressee(versions.get(0), parent));
-                });
+        return town.dossiers().find(replaced.owner(), Household.class).stream()
+                .flatMap(Households::addressees)
+                .filter(parent -> town.households().historyOf(parent).stream()
+                        .anyMatch(earlier -> earlier.guardian().letter().hash().equals(replaced.credential())))
+                .findFirst();
+    }
+
+    /** Finds the letter of a key whose holder is no longer a parent in the household. Such a key can complain, but not block. */
+    Optional<DeviceLog> byFormerParent(AccountId key) {
+        return town.kit()
+                .devices()
+                .byKey(key)
+                .filter(log -> !isSpent(log) && successorOf(log).isEmpty())
+                .filter(log ->
+                        town.dossiers().find(log.owner(), Household.class).isPresent());
     }
 
     /** Returns whether a parent's letter has taken the place of another. */

@@ -68,8 +68,9 @@ record FamilyEdits(Town town, FamilyOrders orders) {
             }
             Grants.requireBudget(view, grants);
         }
+        List<Call<?>> calls = Grants.callsOfForm(town, household, grants);
         Version<Household> draft = request.draft(Edit.create(household));
-        List<Step> steps = HouseholdSteps.of(town, draft, Grants.calls(town, household, grants));
+        List<Step> steps = HouseholdSteps.of(town, draft, calls);
         return new PreparedFamily(draft.id(), request.prepare(orders.creating, steps));
     }
 
@@ -158,7 +159,7 @@ record FamilyEdits(Town town, FamilyOrders orders) {
             }
             List<Member> member = List.of(after.member());
             Optional<AccountId> code = next.flatMap(town.letters()::codeOf)
-                    .filter(any -> new AddressCheck(town, member).mayOpen(after.household(), parent, member));
+                    .filter(any -> new AddressCheck(town, member).mayOpen(after.household(), parent, after.member()));
             issued(before.member()).forEach((id, right) -> {
                 boolean isRunning = !town.schemes().get(right.scheme()).hasEnded();
                 if (town.kit().query(new LetterOf(id, parent)).isPresent()
@@ -193,6 +194,7 @@ record FamilyEdits(Town town, FamilyOrders orders) {
                         .toList());
         Household joined = HouseholdSteps.with(to.value(), moved);
         forms().requireConsistent(joined);
+        new AddressCheck(town, List.of(moved)).requireBelongsTo(joined, moved);
 
         RightQueries lists = new RightQueries(town);
         List<Call<?>> ends = new ArrayList<>();

@@ -5,6 +5,7 @@ import java.util.List;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.examples.municipality.FamilyNotices;
+import org.tallystick.examples.municipality.RecipientHistory;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Versions;
 
@@ -38,7 +39,7 @@ final class FamilyOrders {
         undoing = kind("undo-list", notes);
         creating = kind("new-family", notes);
         editing = kind("edit-family", notes);
-        moving = kind("move-member", notes);
+        moving = kind(RecipientHistory.MOVE_ORDER, notes);
         granting = kind("grant-right", notes);
         correcting = kind("correct-right", notes);
         unblocking = kind("unblock-right", notes);

@@ -10,6 +10,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Correct;
 import org.tallystick.contracts.entitlement.RightRecords.Ground;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.AddressCheck;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
@@ -63,15 +64,37 @@ final class Grants {
                 total.room());
     }
 
-    /** The calls for the members of a household. */
-    static List<Call<?>> calls(Town town, Household household, List<Grant> grants) {
+    static List<Member> membersOf(Household household, List<Grant> grants) {
+        return grants.stream()
+                .map(grant -> HouseholdSteps.member(household, grant.bsn()))
+                .distinct()
+                .toList();
+    }
+
+    /** The calls for grants that an officer has typed. Rejects a member whom the register places in another family. */
+    static List<Call<?>> callsOfForm(Town town, Household household, List<Grant> grants) {
+        List<Member> members = membersOf(household, grants);
+        AddressCheck check = new AddressCheck(town, members);
+        members.forEach(member -> check.requireBelongsTo(household, member));
+        return calls(town, check, household, grants);
+    }
+
+    /** The calls for the members of a household, whom the check must have looked up. Rejects one who has died or emigrated. */
+    static List<Call<?>> calls(Town town, AddressCheck check, Household household, List<Grant> grants) {
         List<Call<?>> calls = new ArrayList<>();
         for (Grant grant : grants) {
             Member member = HouseholdSteps.member(household, grant.bsn());
+            check.requireCurrent(member);
             if (grant.isAgain()) {
                 calls.add(new Correct(member.rightIn(grant.scheme()), grant.amount(), Ground.DECISION));
             } else {
-                calls.addAll(town.letters().issue(household, member, grant.scheme(), grant.amount()));
+                calls.addAll(town.letters()
+                        .issue(
+                                household,
+                                member,
+                                grant.scheme(),
+                                grant.amount(),
+                                parent -> check.mayOpen(household, parent, member)));
             }
         }
         return calls;

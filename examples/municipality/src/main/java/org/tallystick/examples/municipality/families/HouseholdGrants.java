@@ -12,6 +12,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.AddressCheck;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
@@ -51,7 +52,9 @@ public record HouseholdGrants(Town town) {
      * @param others calls that depend on the version too
      */
     public List<Step> steps(Version<Household> version, List<Award> awards, List<Call<?>> others) {
-        List<Call<?>> calls = new ArrayList<>(Grants.calls(town, version.value(), grants(version.value(), awards)));
+        List<Grant> grants = grants(version.value(), awards);
+        AddressCheck check = new AddressCheck(town, Grants.membersOf(version.value(), grants));
+        List<Call<?>> calls = new ArrayList<>(Grants.calls(town, check, version.value(), grants));
         calls.addAll(others);
         return HouseholdSteps.of(town, version, calls);
     }

@@ -14,7 +14,9 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Step;
+import org.tallystick.examples.municipality.AddressCheck;
 import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.families.Grants.Grant;
@@ -100,14 +102,19 @@ final class ListImport {
                 .collect(
                         Collectors.partitioningBy(family -> !family.result().equals(family.known.map(Version::value))));
         List<FamilyComparison> changed = byChange.get(true);
+        List<Member> members = shuffled.stream()
+                .flatMap(family -> Grants.membersOf(family.result().orElseThrow(), family.grants).stream())
+                .toList();
+        AddressCheck check = new AddressCheck(town, members);
+        members.forEach(check::requireCurrent); // before anything is drafted
         List<Version<Household>> drafts = changed.isEmpty()
                 ? List.of()
                 : clerk.draftAll(changed.stream().map(ListImport::editOf).toList());
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i < drafts.size(); i++) {
-            steps.addAll(stepsOf(drafts.get(i), changed.get(i)));
+            steps.addAll(stepsOf(drafts.get(i), changed.get(i), check));
         }
-        byChange.get(false).forEach(family -> steps.addAll(stepsOf(family.known.orElseThrow(), family)));
+        byChange.get(false).forEach(family -> steps.addAll(stepsOf(family.known.orElseThrow(), family, check)));
         return steps;
     }
 
@@ -116,7 +123,7 @@ final class ListImport {
         return family.known.map(version -> version.revise(next)).orElseGet(() -> Edit.create(next));
     }
 
-    private List<Step> stepsOf(Version<Household> version, FamilyComparison family) {
-        return HouseholdSteps.of(town, version, Grants.calls(town, version.value(), family.grants));
+    private List<Step> stepsOf(Version<Household> version, FamilyComparison family, AddressCheck check) {
+        return HouseholdSteps.of(town, version, Grants.calls(town, check, version.value(), family.grants));
     }
 }

@@ -50,8 +50,9 @@ record RightEdits(Town town, FamilyOrders orders) {
         List<Grant> grants = List.of(new Grant(member.bsn(), view.scheme(), amount, entitled == Entitled.UNDONE));
         Grants.requireBudget(view, grants);
         Household next = HouseholdSteps.with(version.value(), member.in(view.scheme()));
+        List<Call<?>> calls = Grants.callsOfForm(town, next, grants);
         Version<Household> base = next.equals(version.value()) ? version : request.draft(version.revise(next));
-        return request.prepare(orders.granting, HouseholdSteps.of(town, base, Grants.calls(town, next, grants)));
+        return request.prepare(orders.granting, HouseholdSteps.of(town, base, calls));
     }
 
     private static void requireAllowed(SchemeView view, Quantity amount) {

@@ -122,8 +122,7 @@ final class LetterOrders {
         AddressCheck check = new AddressCheck(
                 town,
                 addressees.stream()
-                        .filter(this::gainsAccess)
-                        .flatMap(addressee -> decisions.entitledMembers(addressee).stream())
+                        .flatMap(addressee -> addressee.members().stream())
                         .toList());
         List<OutgoingLetter> letters = new ArrayList<>();
         List<String> withheld = new ArrayList<>();
@@ -145,23 +144,16 @@ final class LetterOrders {
         return new PreparedLetters(valuesOf(letters), withheld, Optional.empty(), request.prepare(printing, steps));
     }
 
-    /** Whether the parent's letter would have a new code, or open more rights for its code. */
-    private boolean gainsAccess(Addressee addressee) {
-        return printings
-                .codeOf(addressee.guardian().letter())
-                .map(code -> !decisions.unopened(addressee, code).isEmpty())
-                .orElse(true);
-    }
-
     private Optional<OutgoingLetter> withEarlierCode(
             Addressee addressee, Envelope envelope, AccountId code, AddressCheck check) {
         List<AccountId> unopened = decisions.unopened(addressee, code);
         List<Member> members = addressee.members().stream()
                 .filter(member -> member.rights().stream().anyMatch(unopened::contains))
                 .toList();
-        return Optional.of(withoutCode(addressee, envelope, openings(unopened, addressee.parent(), code)))
-                .filter(letter ->
-                        members.isEmpty() || check.mayOpen(addressee.household().value(), addressee.parent(), members));
+        Household household = addressee.household().value();
+        return members.stream().allMatch(member -> check.mayOpen(household, addressee.parent(), member))
+                ? Optional.of(withoutCode(addressee, envelope, openings(unopened, addressee.parent(), code), check))
+                : Optional.empty();
     }
 
     private Optional<OutgoingLetter> withFirstCode(
@@ -182,20 +174,20 @@ final class LetterOrders {
             Function<AccountId, List<AccountId>> rights) {
         PrintedCode code = PrintedCode.random(LetterKeys.KIND);
         AccountId account = LetterKeys.accountOf(code);
-        Hash house =
-                printings.destinationHash(envelope.letter(), addressee.address().house());
+        Hash recipient = printings.destinationHash(envelope.letter(), destination.address());
         DecisionLetter values = decisions.letterTo(addressee, town.today(), /* hasCode= */ true);
         return new OutgoingLetter(
                 addressee,
-                withCode(envelope, account, Optional.of(house)),
+                withCode(envelope, account, Optional.of(recipient)),
                 openings(rights.apply(account), addressee.parent(), account),
-                PostalLetter.of(LetterKeys.TEMPLATE, destination.lines(), values)
+                PostalLetter.of(LetterKeys.TEMPLATE, destination.address().linesFor(values.name()), values)
                         .withCode(code));
     }
 
-    private OutgoingLetter withoutCode(Addressee addressee, Envelope envelope, List<IssueLetter> openings) {
+    private OutgoingLetter withoutCode(
+            Addressee addressee, Envelope envelope, List<IssueLetter> openings, AddressCheck check) {
         DecisionLetter values = decisions.letterTo(addressee, town.today(), /* hasCode= */ false);
-        List<String> recipient = addressee.address().linesFor(values.name());
+        List<String> recipient = check.noticeAddress(addressee).linesFor(values.name());
         return new OutgoingLetter(
                 addressee, envelope, openings, PostalLetter.of(LetterKeys.TEMPLATE, recipient, values));
     }
@@ -229,7 +221,7 @@ final class LetterOrders {
         Operation.require(!decisions.rightsOf(old).isEmpty(), "NoLetters");
         town.kit().printService().requireConfigured();
         List<Member> members = decisions.entitledMembers(old);
-        AddressCheck check = new AddressCheck(town, members);
+        AddressCheck check = new AddressCheck(town, old.members());
         Destination destination = check.destination(old, members);
         Operation.require(
                 requested.isAtDesk() || destination.isAllowed(), "AddressNotInRegister", "names", labelOf(old));
@@ -244,7 +236,7 @@ final class LetterOrders {
                 .map(page -> town.kit().printService().printAtDesk(request, LetterKeys.KIND, page));
         OutgoingLetter letter = desk.map(shares -> LetterKeys.accountOf(shares.code()))
                 .map(code -> withoutCode(
-                        next, withCode(envelope, code, Optional.empty()), openings(issued, next.parent(), code)))
+                        next, withCode(envelope, code, Optional.empty()), openings(issued, next.parent(), code), check))
                 .orElseGet(() -> withNewCode(next, envelope, destination, code -> issued));
 
         List<Step> steps = new ArrayList<>(List.of(town.dossiers().adoption(draft)));

@@ -27,8 +27,10 @@ import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.examples.municipality.AddressCheck;
 import org.tallystick.examples.municipality.FamilyNotices;
 import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Households;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.PhoneRequest;
@@ -45,7 +47,6 @@ import org.tallystick.examples.municipality.letters.PhoneRequestOperations.ListP
 import org.tallystick.examples.municipality.letters.PhoneRequestOperations.MyPhoneRequest;
 import org.tallystick.examples.municipality.letters.PhoneRequestOperations.RequestPhone;
 import org.tallystick.examples.municipality.letters.PhoneRequestOperations.WaitingPhoneRequest;
-import org.tallystick.examples.municipality.register.RegisteredHousehold.ParentalAuthority;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -281,8 +282,9 @@ public final class PhoneRequests {
     /** The first step also adopts the code, so that the household never changes without it. */
     private void addSteps(
             List<Step> steps, Addressee parent, AccountId code, Hash decision, Set<AccountId> newRights, Clerk clerk) {
-        Envelope envelope =
-                new Envelope(parent.household().id(), parent.guardian().letter(), decision, Optional.of(code));
+        AccountId letter = parent.guardian().letter();
+        Optional<Hash> resident = parent.bsn().map(bsn -> printings.residentHash(letter, bsn));
+        Envelope envelope = new Envelope(parent.household().id(), letter, decision, Optional.of(code), resident);
         Version<PrintRun> run = clerk.draft(Edit.create(PrintRun.requested(envelope)));
         steps.set(0, steps.get(0).and(town.dossiers().adoption(run)));
         List<Call<?>> openings = parent.rights().stream()
@@ -296,20 +298,12 @@ public final class PhoneRequests {
 
     /** Whether each member with an entitlement is the resident herself, her partner, or a child for whom she may act. */
     private boolean isRegisteredParent(Addressee parent) {
-        Set<String> own = parent
-                .bsn()
-                .filter(bsn -> town.register().isConnected())
-                .flatMap(bsn -> town.register().household(bsn))
-                .stream()
-                .flatMap(family -> Stream.concat(
-                        Stream.concat(Stream.of(family.person()), family.partner().stream()),
-                        family.children().stream()
-                                .filter(child -> child.authority() != ParentalAuthority.NO)
-                                .map(child -> child.person())))
-                .map(person -> person.bsn())
-                .collect(Collectors.toSet());
-        return !own.isEmpty()
-                && decisions.entitledMembers(parent).stream().allMatch(member -> own.contains(member.bsn()));
+        AddressCheck check = new AddressCheck(town, List.of());
+        List<Member> members = decisions.entitledMembers(parent);
+        return !members.isEmpty()
+                && parent.bsn()
+                        .filter(bsn -> members.stream().allMatch(member -> check.mayActFor(bsn, member)))
+                        .isPresent();
     }
 
     private List<Note> notes(Content order) {

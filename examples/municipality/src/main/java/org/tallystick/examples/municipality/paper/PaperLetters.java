@@ -74,7 +74,7 @@ final class PaperLetters {
             Record values,
             List<PrintedCode> codes,
             WriteRequest request) {
-        PostalLetter letter = PostalLetter.of(template, destination.lines(), values);
+        PostalLetter letter = PostalLetter.of(template, destination.address().linesFor(parentName()), values);
         for (PrintedCode code : codes) {
             letter = letter.withCode(code);
         }

@@ -26,6 +26,7 @@ import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
 import org.tallystick.contracts.entitlement.RightRecords.Pin;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.examples.municipality.AddressCheck;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
@@ -69,7 +70,7 @@ record PinService(Town town) {
                     String parent = addressee.guardian().name();
                     PostalLetter letter = PostalLetter.of(
                             PaperOperations.PIN_TEMPLATE,
-                            addressee.address().linesFor(parent),
+                            AddressCheck.noticeLines(town, addressee),
                             new PinLetter(parent, town.today(), whose.member().name(), id));
                     town.kit().printService().send(clerk, "pin " + id.toHex(), List.of(letter.withCode(pinOf(id))));
                 });

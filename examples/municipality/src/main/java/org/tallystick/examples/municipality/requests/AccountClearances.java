@@ -17,6 +17,7 @@ import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Printings;
+import org.tallystick.examples.municipality.RecipientHistory;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -29,7 +30,7 @@ import org.tallystick.model.Hash;
  */
 public record AccountClearances(Town town) {
     /** The time that a family has to contest an account, from the day of the notice. */
-    public static final Duration NOTICE_PERIOD = Duration.ofDays(14);
+    public static final Duration NOTICE_PERIOD = RecipientHistory.NOTICE_PERIOD;
 
     /** The name of the notice's template. */
     public static final String TEMPLATE = "account-notice";
@@ -100,7 +101,8 @@ public record AccountClearances(Town town) {
                         member.name(),
                         household.account().orElseThrow().ibanEnd(),
                         lastDay);
-                return Optional.of(PostalLetter.of(TEMPLATE, destination.lines(), notice));
+                return Optional.of(
+                        PostalLetter.of(TEMPLATE, destination.address().linesFor(notice.name()), notice));
             }
         }
         return Optional.empty();

@@ -12,19 +12,24 @@ import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Staff;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.examples.municipality.Complaint;
+import org.tallystick.examples.municipality.Complaint.ComplaintFinding;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
-import org.tallystick.examples.municipality.requests.Complaint.ComplaintFinding;
 import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;
 import org.tallystick.model.Hash;
 
-/** Closes complaints through orders, so that the auditor sees two officers' names. */
+/** Closes complaints through orders, so that the auditor sees two officers' names. Neither may dismiss a complaint about
+ * their own work. */
 final class ComplaintOrders {
     private final Town town;
     private final Complaints complaints;
-    private final OrderKind closing =
-            Town.orderKind("close-complaint").notes(this::notes).onEnded(this::leaveInbox);
+    private final OrderKind closing = Town.orderKind("close-complaint")
+            .notes(this::notes)
+            .checkApprover(this::checkSigners)
+            .onEnded(this::leaveInbox);
 
     ComplaintOrders(Town town, Complaints complaints) {
         this.town = town;
@@ -40,11 +45,26 @@ final class ComplaintOrders {
         // Read before the check, so that an inquiry that has since left the inbox cannot be put back.
         Optional<Version<Inquiry>> open = inquiryOf(id);
         Operation.require(complaints.isOpen(id), "Overtaken");
+        ComplaintFinding outcome = new ComplaintFinding(id, operation.isUpheld());
+        requireImpartial(outcome, request.staff().orElseThrow());
         Optional<String> text = Optional.of(TypedText.required(operation.text(), Questions.MAX_LENGTH));
         open.ifPresent(words -> request.file(words.revise(words.value().with(text, true))));
-        Edit<ComplaintFinding> finding =
-                Edit.create(Complaints.findingOf(id), new ComplaintFinding(id, operation.isUpheld()));
+        Edit<ComplaintFinding> finding = Edit.create(Complaint.findingOf(id), outcome);
         return request.prepare(closing, town.dossiers().adoption(request.draft(finding)));
+    }
+
+    private void checkSigners(Content order, Staff approver) {
+        findingsOf(order).forEach(finding -> {
+            order.summary().preparer().ifPresent(preparer -> requireImpartial(finding, preparer.staff()));
+            requireImpartial(finding, approver);
+        });
+    }
+
+    private void requireImpartial(ComplaintFinding finding, Staff officer) {
+        if (!finding.isUpheld()) {
+            Version<Complaint> complaint = town.dossiers().get(finding.complaint(), Complaint.class);
+            Operation.require(!complaints.recusedFrom(complaint).contains(officer.person()), "InvolvedInComplaint");
+        }
     }
 
     private void leaveInbox(Content order, Clerk clerk) {

@@ -2,13 +2,16 @@ package org.tallystick.examples.municipality.requests;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.application.Clerk;
+import org.tallystick.application.DeviceLog;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Page;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
-import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.Staff;
 import org.tallystick.application.WriteRequest;
@@ -21,15 +24,17 @@ import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.Complaint;
+import org.tallystick.examples.municipality.Complaint.Topic;
 import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Households;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Printings;
+import org.tallystick.examples.municipality.RecipientHistory;
 import org.tallystick.examples.municipality.SpendingVisibility;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.Versions;
-import org.tallystick.examples.municipality.requests.Complaint.ComplaintFinding;
-import org.tallystick.examples.municipality.requests.Complaint.Topic;
 import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
 import org.tallystick.examples.municipality.requests.RequestOperations.ComplaintPage;
 import org.tallystick.examples.municipality.requests.RequestOperations.ComplaintView;
@@ -59,6 +64,25 @@ public record Complaints(Town town) {
         Complaint complaint = new Complaint(
                 Topic.LETTER, addressee.household().id(), Optional.empty(), Optional.empty(), issuersOf(addressee));
         open(idOf(letter, Optional.empty()), complaint, Optional.of(addressee.parent()), "", clerk);
+    }
+
+    /** Opens the one complaint that the phones of a replaced or removed parent's letter can make. It blocks nothing. */
+    public void openForFormerParent(DeviceLog letter, Clerk clerk) {
+        Version<Household> household = town.dossiers().get(letter.owner(), Household.class);
+        List<Hash> involved = Households.addressees(household)
+                .flatMap(parent -> issuersOf(parent).stream())
+                .distinct()
+                .toList();
+        Complaint complaint =
+                new Complaint(Topic.FORMER_PARENT, household.id(), Optional.empty(), Optional.empty(), involved);
+        open(
+                town.kit()
+                        .secret("complaint of a former parent "
+                                + letter.credential().toHex()),
+                complaint,
+                Optional.empty(),
+                "",
+                clerk);
     }
 
     void complain(Complain operation, WriteRequest request) {
@@ -122,7 +146,8 @@ public record Complaints(Town town) {
             List<Inquiry> earlier = town.dossiers().lookup(Inquiry.BY_SENDER, complaint.household()).stream()
                     .map(Version::value)
                     .toList();
-            Operation.require(hasCapacity(earlier, parent), "TooManyRequests");
+            Operation.require(
+                    complaint.topic() == Topic.FORMER_PARENT || hasCapacity(earlier, parent), "TooManyRequests");
             clerk.file(Edit.create(id, complaint));
         }
         boolean isKept = !town.households().isBeingErased(town.dossiers().get(complaint.household(), Household.class));
@@ -151,11 +176,23 @@ public record Complaints(Town town) {
     }
 
     private List<Hash> signersOf(Hash order) {
-        return town.kit().orders().find(order).stream()
-                .map(Content::summary)
-                .flatMap(summary -> Stream.concat(summary.preparer().stream(), summary.approver().stream()))
-                .map(signed -> signed.staff().person())
+        return town.kit().orders().summary(order).stream()
+                .flatMap(Complaints::signersOf)
                 .toList();
+    }
+
+    private static Stream<Hash> signersOf(Summary order) {
+        return Stream.concat(order.preparer().stream(), order.approver().stream())
+                .map(signed -> signed.staff().person());
+    }
+
+    /** The officers who may not dismiss a complaint: they issued the disputed key, or made a change that the complaint holds up. */
+    Set<Hash> recusedFrom(Version<Complaint> complaint) {
+        Stream<Hash> ofChanges = new RecipientHistory(town)
+                .changesHeldUpBy(complaint).stream()
+                        .flatMap(version -> Versions.adoptedBy(town, version).stream())
+                        .flatMap(Complaints::signersOf);
+        return Stream.concat(complaint.value().involved().stream(), ofChanges).collect(Collectors.toSet());
     }
 
     ComplaintPage page(long before) {
@@ -179,7 +216,7 @@ public record Complaints(Town town) {
                 complaint.household(),
                 sale,
                 involved,
-                isUpheld(version.id()));
+                Complaint.isUpheld(town, version.id()));
     }
 
     private Optional<DisputedSale> sale(PaymentId id) {
@@ -195,13 +232,7 @@ public record Complaints(Town town) {
     }
 
     boolean isOpen(Hash complaint) {
-        return isUpheld(complaint).isEmpty();
-    }
-
-    private Optional<Boolean> isUpheld(Hash complaint) {
-        return town.dossiers()
-                .find(findingOf(complaint), ComplaintFinding.class)
-                .map(finding -> finding.value().isUpheld());
+        return Complaint.isUpheld(town, complaint).isEmpty();
     }
 
     private Hash idOf(AccountId card, Optional<Long> payment) {
@@ -212,9 +243,5 @@ public record Complaints(Town town) {
 
     static Hash questionOf(Hash complaint) {
         return Sha256.hash(Bytes.utf8("words of " + complaint.toHex()));
-    }
-
-    static Hash findingOf(Hash complaint) {
-        return Sha256.hash(Bytes.utf8("finding on " + complaint.toHex()));
     }
 }

@@ -13,6 +13,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.PendingTask;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.examples.municipality.Complaint;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Households.Addressee;

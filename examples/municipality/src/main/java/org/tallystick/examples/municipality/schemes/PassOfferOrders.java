@@ -60,7 +60,7 @@ final class PassOfferOrders {
     }
 
     /** Returns the participating shops of the running passes that are not suspended. */
-    List<PassProvider> providers() {
+    List<PassProvider> providers(boolean isForStaff) {
         return town.schemes().running().stream()
                 .filter(view -> view.offer().form() == Form.PASS)
                 .flatMap(view -> shopsOf(view.scheme()).stream()
@@ -75,7 +75,9 @@ final class PassOfferOrders {
                                         shop,
                                         business.value().name(),
                                         business.value().address(),
-                                        offers.available(view.scheme(), shop)))))
+                                        offers.available(view.scheme(), shop).stream()
+                                                .map(offer -> isForStaff ? offer : offer.withoutCount())
+                                                .toList()))))
                 .sorted(Comparator.comparing(PassProvider::name))
                 .toList();
     }

@@ -111,7 +111,10 @@ public final class SchemesPart {
         application.read(ListSchemes.class, everybody, (list, request) -> listed(town, request));
         PassOfferOrders passOffers = new PassOfferOrders(town);
         passOffers.kinds().forEach(application::order);
-        application.read(ListPassOffers.class, everybody, (list, request) -> passOffers.providers());
+        application.read(
+                ListPassOffers.class,
+                everybody,
+                (list, request) -> passOffers.providers(Town.STAFF.accepts(town.kit(), request.caller())));
         if (!town.isOperator()) {
             return;
         }

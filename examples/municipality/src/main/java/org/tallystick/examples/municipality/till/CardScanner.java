@@ -100,7 +100,12 @@ record CardScanner(Town town) {
     }
 
     private List<PassOffer> offersOf(SchemeView view, AccountId shop) {
-        return view.offer().form() == Form.PASS ? new PassOffers(town.kit()).available(view.scheme(), shop) : List.of();
+        return view.offer().form() == Form.PASS
+                ? new PassOffers(town.kit())
+                        .available(view.scheme(), shop).stream()
+                                .map(PassOffer::withoutCount)
+                                .toList()
+                : List.of();
     }
 
     private CardList listOf(SchemeView view, AccountId shop, List<String> cards) {

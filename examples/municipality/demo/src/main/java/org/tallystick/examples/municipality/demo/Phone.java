@@ -29,6 +29,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Town;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.Complaint.Topic;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations;
@@ -39,7 +40,6 @@ import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.Ow
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnRight;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
-import org.tallystick.examples.municipality.requests.Complaint.Topic;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.RequestOperations.AskQuestion;

@@ -31,6 +31,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.Complaint.Topic;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.Town;
@@ -71,7 +72,6 @@ import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLett
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.RunView;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
-import org.tallystick.examples.municipality.requests.Complaint.Topic;
 import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
 import org.tallystick.examples.municipality.requests.RequestOperations.ComplaintView;
 import org.tallystick.examples.municipality.requests.RequestOperations.ListComplaints;

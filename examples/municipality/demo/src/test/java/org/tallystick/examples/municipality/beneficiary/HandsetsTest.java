@@ -10,6 +10,7 @@ import org.tallystick.application.DeviceLog.DeviceOrigin;
 import org.tallystick.application.DeviceLog.DeviceView;
 import org.tallystick.application.DeviceLog.Passkey;
 import org.tallystick.application.Notifications;
+import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.PostalLetter;
 import org.tallystick.application.ResidentDevices;
 import org.tallystick.contract.access.AccessContract.Grant;
@@ -32,6 +33,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetScheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.examples.municipality.Complaint.Topic;
 import org.tallystick.examples.municipality.HarnessPeople;
 import org.tallystick.examples.municipality.HarnessPeople.Family;
 import org.tallystick.examples.municipality.HarnessTown;
@@ -43,12 +45,17 @@ import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.Re
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.SealedRecoveryCode;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.SetPasskey;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
+import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
+import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;
+import org.tallystick.examples.municipality.requests.RequestOperations.ComplaintView;
+import org.tallystick.examples.municipality.requests.RequestOperations.ListComplaints;
+import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
 import org.tallystick.examples.municipality.till.CheckoutOperations.VoidPass;
 import org.tallystick.examples.municipality.till.CheckoutOperations.WorkingCards;
 import org.tallystick.model.AccountId;
@@ -176,6 +183,39 @@ class HandsetsTest {
         assertRejected("NotAllowed", () -> town.call(next, new MyFamily()));
         town.approve(town.officer(replace).order());
         assertRejected("UnknownCode", () -> town.call(old, new ReportTakeover()));
+    }
+
+    @Test
+    void aReplacedParentCanComplainButNeitherSeesNorBlocksTheSuccessorsPhone() {
+        AccountId old = people.phone(family.letter());
+        town.carryOut(people.edit(family, HarnessPeople.ADDRESS, new ParentForm("F. Visser", "", true)));
+        AccountId next =
+                people.phone(people.household(family.id()).parents().get(0).letter());
+
+        assertThat(town.call(old, new LetterStanding()))
+                .matches(seen -> seen.isFormerParent() && seen.phones().isEmpty());
+        town.call(old, new ReportTakeover());
+        town.call(people.recoveryKeyOf(old), new ReportTakeover());
+
+        assertThat(town.call(next, new MyFamily()).rights()).hasSize(1);
+        assertThat(town.call(next, new MyRequests()).questions()).isEmpty();
+        assertThat(town.auditor(new ListComplaints(0)).complaints())
+                .extracting(ComplaintView::topic)
+                .containsExactly(Topic.FORMER_PARENT);
+    }
+
+    @Test
+    void theOfficersWhoIssuedAContestedLetterCannotDismissTheReport() {
+        people.phone(family.letter());
+        town.call(code, new ReportTakeover());
+        Hash complaint = town.officer(new ListComplaints(0)).complaints().get(0).id();
+        CloseComplaint dismissal = new CloseComplaint(complaint, false, "It was her own phone");
+
+        town.rejects("InvolvedInComplaint", dismissal);
+        assertRejected("InvolvedInComplaint", () -> town.colleague(dismissal));
+        Draft order = town.call(town.namedOfficer("Third"), dismissal);
+        assertRejected("InvolvedInComplaint", () -> town.tryToApprove(order));
+        assertThat(town.tryToApprove(town.namedOfficer("Fourth"), order)).isEmpty();
     }
 
     /** The key of a phone whose right another town has issued, in a scheme like one of this town. */

@@ -187,7 +187,11 @@ class FamiliesIT {
         rejected("MemberTwice", new MoveMember(family.id(), child.bsn(), number, Optional.empty()));
         String bsn = FamiliesDesk.randomBsn();
         FamilyForm empty = new FamilyForm(
-                "M" + bsn, "Kade 1, 9999 AC Kerfstede", 100, List.of(new ParentForm("N. Nieuw", "", false)), List.of());
+                "M" + bsn,
+                "Dorpsstraat 1, 9999 AB Kerfstede",
+                100,
+                List.of(new ParentForm("N. Nieuw", "", false)),
+                List.of());
         Hash target = TOWN.carryOut(new NewFamily(empty, "", List.of())).id();
 
         MoveMember move = new MoveMember(family.id(), child.bsn(), "m" + bsn, Optional.empty());

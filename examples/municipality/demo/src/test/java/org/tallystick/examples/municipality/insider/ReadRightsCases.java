@@ -33,6 +33,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.Signer;
+import org.tallystick.examples.municipality.Complaint.Topic;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Organisation;
@@ -58,7 +59,6 @@ import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm
 import org.tallystick.examples.municipality.families.FamilyOperations.ShowFamily;
 import org.tallystick.examples.municipality.insider.AccessSurvey.SamplePayment;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
-import org.tallystick.examples.municipality.requests.Complaint.Topic;
 import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;

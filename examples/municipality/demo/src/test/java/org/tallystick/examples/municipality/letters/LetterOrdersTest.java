@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.letters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,9 +27,11 @@ import org.tallystick.examples.municipality.HarnessPeople.Family;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.LetterKeys;
+import org.tallystick.examples.municipality.RecipientHistory;
 import org.tallystick.examples.municipality.audit.AuditFinding;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
 import org.tallystick.examples.municipality.audit.FindingRule;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ReportTakeover;
 import org.tallystick.examples.municipality.demo.Caseworker;
 import org.tallystick.examples.municipality.demo.FakePerson;
 import org.tallystick.examples.municipality.demo.FamiliesDesk;
@@ -47,10 +50,14 @@ import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
+import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;
+import org.tallystick.examples.municipality.requests.RequestOperations.EnterComplaint;
 import org.tallystick.examples.municipality.requests.RequestOperations.EnterCosts;
+import org.tallystick.examples.municipality.requests.RequestOperations.ListComplaints;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
-/** Also {@link AddressCheck}, {@link FamilyNotices} and the auditor's findings about them. */
+/** Also {@link AddressCheck}, {@link RecipientHistory}, {@link FamilyNotices} and the auditor's findings about them. */
 class LetterOrdersTest {
     private static final String ELSEWHERE = "Kade 7, 9999 ZZ Kerfstede";
     private static final ParentForm MOTHER = new ParentForm("P. Aal", "", false);
@@ -170,13 +177,74 @@ class LetterOrdersTest {
     }
 
     @Test
-    void aChangedAddressThatTheRegisterDoesNotKnowIsReported() {
+    void aChangedAddressThatTheRegisterDoesNotKnowWaitsForTheNoticePeriodAndIsReported() {
         town.carryOut(people.edit(family, ELSEWHERE, MOTHER));
+        town.advance(RecipientHistory.NOTICE_PERIOD.minusHours(1));
+        town.rejects("AddressNotInRegister", letterTo(Parent.FIRST));
+        town.rejects("AddressNotInRegister", replacement(false));
+        town.rejects("AddressNotInRegister", new IssueCoupons(right, 1, Quantity.cents(1_000)));
+
+        town.advance(Duration.ofHours(1));
         Draft order = town.approve(town.officer(letterTo(Parent.FIRST)).order());
 
         assertThat(town.warnings(order)).containsExactly("LetterToNewAddress");
         assertThat(noticesAt("Dorpsstraat 1")).containsExactly(FamilyChange.ADDRESS);
         assertThat(findings()).containsExactly(FindingRule.UNVERIFIED_ADDRESS);
+    }
+
+    @Test
+    void aComplaintHoldsTheAddressUntilTwoOtherOfficersDismissIt() {
+        town.carryOut(people.edit(family, ELSEWHERE, MOTHER));
+        town.officer(new EnterComplaint(family.id(), "I have not moved"));
+        town.advance(RecipientHistory.NOTICE_PERIOD);
+        town.rejects("AddressNotInRegister", letterTo(Parent.FIRST));
+        town.carryOut(people.edit(family, "Haven 9, 9999 YY Kerfstede", MOTHER));
+        town.advance(RecipientHistory.NOTICE_PERIOD);
+        town.rejects("AddressNotInRegister", letterTo(Parent.FIRST));
+
+        Hash complaint = town.officer(new ListComplaints(0)).complaints().get(0).id();
+        CloseComplaint dismissal = new CloseComplaint(complaint, false, "She has moved");
+        town.rejects("InvolvedInComplaint", dismissal);
+        Draft order = town.call(town.namedOfficer("Third"), dismissal);
+        assertThat(town.tryToApprove(town.namedOfficer("Fourth"), order)).isEmpty();
+
+        town.approve(town.officer(letterTo(Parent.FIRST)).order());
+    }
+
+    private Family familyElsewhere() {
+        FamilyForm form = people.form("Visser");
+        return people.family(
+                new FamilyForm(form.clientNumber(), ELSEWHERE, 100, form.parents(), form.members()), scheme);
+    }
+
+    @Test
+    void anUnknownChildWhoIsMovedWaitsAndTheFamilyThatItLeftCanObject() {
+        AccountId phone = people.phone(family.letter());
+        Family other = familyElsewhere();
+        people.code(other.letter());
+        IssueCoupons coupon = new IssueCoupons(right, 1, Quantity.cents(1_000));
+
+        town.carryOut(new MoveMember(family.id(), family.child().bsn(), "Visser", Optional.empty()));
+
+        assertThat(keyOnLedger()).isEmpty();
+        town.rejects("AddressNotInRegister", coupon);
+        town.call(phone, new ReportTakeover());
+        town.advance(RecipientHistory.NOTICE_PERIOD);
+        town.rejects("AddressNotInRegister", coupon);
+    }
+
+    @Test
+    void anUnknownChildCannotBeGivenTheBsnOfAChildAtAnotherAddress() {
+        Household.Member child = family.child();
+        FakePerson other = town.population().add("Kim Visser", child.born()).livesAt("Kade", 7, "9999 ZZ");
+        MemberForm changed =
+                new MemberForm(Optional.of(child.bsn()), other.bsn(), child.name(), child.born(), Optional.empty());
+
+        town.carryOut(new EditFamily(
+                family.id(), 1, new FamilyForm("Aal", ELSEWHERE, 100, List.of(MOTHER), List.of(changed))));
+
+        town.rejects("AddressNotInRegister", letterTo(Parent.FIRST));
+        assertThat(noticesAt("Dorpsstraat 1")).containsExactly(FamilyChange.ADDRESS, FamilyChange.MEMBERS);
     }
 
     @Test
@@ -205,11 +273,9 @@ class LetterOrdersTest {
     @Test
     void aCodeThatWentElsewhereDoesNotOpenAChildWhoIsMovedIn() {
         register(family);
-        FamilyForm form = people.form("Visser");
-        Family own = people.family(
-                new FamilyForm(form.clientNumber(), ELSEWHERE, 100, form.parents(), form.members()), scheme);
+        Family own = familyElsewhere();
         people.code(own.letter());
-        town.carryOut(people.edit(own, HarnessPeople.ADDRESS, form.parents().get(0)));
+        town.carryOut(people.edit(own, HarnessPeople.ADDRESS, new ParentForm("P. Visser", "", false)));
 
         town.carryOut(new MoveMember(family.id(), family.child().bsn(), "Visser", Optional.empty()));
 

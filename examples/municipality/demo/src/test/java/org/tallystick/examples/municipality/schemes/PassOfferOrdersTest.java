@@ -56,8 +56,16 @@ class PassOfferOrdersTest {
         town.approve(order);
 
         PassOffer offer = town.officer(new ListPassOffers()).get(0).offers().get(0);
-        assertThat(offer).isEqualTo(new PassOffer(offer.product(), "Workshop", 450, 3, 20));
-        assertThat(town.call(shop, scan)).flatExtracting(UsableCard::offers).containsExactly(offer);
+        assertThat(offer).isEqualTo(new PassOffer(offer.product(), "Workshop", 450, 3, Optional.of(20L)));
+        for (AccountId other : List.of(
+                town.account("visitor"),
+                shop,
+                people.phone(people.family("Parent", pass).letter()))) {
+            assertThat(town.call(other, new ListPassOffers()).get(0).offers())
+                    .singleElement()
+                    .matches(seen -> seen.timesLeft().isEmpty());
+        }
+        assertThat(town.call(shop, scan)).flatExtracting(UsableCard::offers).containsExactly(offer.withoutCount());
 
         town.carryOut(new WithdrawPassOffer(pass, offer.product()));
         assertThat(town.officer(new ListPassOffers()).get(0).offers()).isEmpty();

@@ -5,7 +5,7 @@ import { clientFor, isUnreachable, read, storageKey } from '../kit/kit.js';
 /** @typedef {{name: string}} SchemeName */
 /** @typedef {{measure: 'MONEY' | 'USES', units: number}} Quantity */
 /** @typedef {'BUDGET' | 'USES' | 'BILLS' | 'ON_REQUEST' | 'PASS'} Form */
-/** @typedef {{product: {name: string}, title: string, cents: number, timesEach: number, timesLeft: number}} PassOffer */
+/** @typedef {{product: {name: string}, title: string, cents: number, timesEach: number, timesLeft?: number}} PassOffer */
 /**
  * @typedef {object} PassProvider
  * @property {SchemeName} scheme

@@ -33,6 +33,7 @@ import { t as common } from '../common/texts.js';
  * @property {DeviceView[]} phones
  * @property {boolean} isRecoverable
  * @property {boolean} isBlocked
+ * @property {boolean} isFormerParent
  */
 
 const LETTER = 'A';
@@ -183,21 +184,25 @@ async function finish() {
  * @param {string} code
  * @param {CodeStanding} standing
  */
-function elsewhere(code, { phones, isBlocked }) {
+function elsewhere(code, { phones, isBlocked, isFormerParent }) {
   if (isBlocked) {
     return note('warn', t('reason.BlockedLetter'));
   }
-  async function block() {
+  async function report() {
     await write('ReportTakeover', {}, { client: await clientOf(code) });
-    return note('good', t('activation.blocked'));
+    return note('good', t(isFormerParent ? 'activation.objected' : 'activation.blocked'));
   }
-  const action = { label: t('activation.block'), run: block };
+  if (isFormerParent) {
+    const object = { label: t('activation.object'), run: report };
+    return [note('warn', t('activation.former')), form(confirmation(t('activation.disagree')), object)];
+  }
+  const action = { label: t('activation.block'), run: report };
   const last = phones.at(-1);
   if (!last) {
     return [note('warn', t('activation.replaced')), form(confirmation(t('activation.notAsked')), action)];
   }
-  const report = code.startsWith(LETTER)
+  const message = code.startsWith(LETTER)
     ? t('activation.used', { used: last.since })
     : [code.startsWith(RECOVERY) && t('activation.elsewhere'), ' ', deviceSentence(last)];
-  return [note('warn', report), form(confirmation(t('activation.notMe')), action)];
+  return [note('warn', message), form(confirmation(t('activation.notMe')), action)];
 }

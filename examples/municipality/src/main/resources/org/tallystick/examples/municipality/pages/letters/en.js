@@ -103,12 +103,18 @@ export default {
   'operation.LettersOf': 'Looked at a family’s letters and phones',
   'reason.NoLetters': 'There is no letter to print. Grant a right first, or replace a blocked letter.',
   'reason.AddressNotInRegister':
-    'No code can be posted to {names}: the population register has another address. Correct the address, add the ' +
-    'parent’s BSN, or make a new letter at the desk.',
+    'No code can be posted to {names}: the population register does not confirm the recipient. Correct the address, ' +
+    'add the parent’s BSN, or replace the letter, if need be at the desk. ' +
+    'If the register does not know the person, a changed address ' +
+    'counts after 14 days without a complaint.',
+  'reason.NotCurrentInRegister':
+    'According to the population register, {name} has died or emigrated, and gets no new credit.',
+  'reason.NotParentInRegister':
+    'The population register does not place {name} in this family. Correct the address, or add the parent’s BSN.',
   'reason.BsnInRegister':
     'The BSN of {name} is in the population register and has a right, so it cannot change. If it is the wrong ' +
     'person, withdraw the right and add the right person.',
-  'change.ADDRESS': 'Your letters now go to another address.',
+  'change.ADDRESS': 'Your letters now go to another address. After 14 days, codes and cards can go there too.',
   'change.NEW_LETTER': 'We have made a new code. Your earlier code and phone no longer work.',
   'change.PARENTS': 'Who counts as a parent, or who can sign in as one, has changed.',
   'change.MEMBERS': 'A child or adult is no longer listed with you, or has another citizen service number.',

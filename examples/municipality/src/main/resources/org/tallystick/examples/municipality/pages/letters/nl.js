@@ -107,12 +107,18 @@ export default {
   'operation.LettersOf': 'Bekeek de brieven en telefoons van een gezin',
   'reason.NoLetters': 'Er is geen brief om af te drukken. Ken eerst een tegoed toe, of vervang een geblokkeerde brief.',
   'reason.AddressNotInRegister':
-    'Er kan geen code worden verstuurd aan {names}: de basisregistratie heeft een ander adres. Verbeter het ' +
-    'adres, vul het BSN van de ouder in, of maak een nieuwe brief aan de balie.',
+    'Er kan geen code worden verstuurd aan {names}: de basisregistratie bevestigt de ontvanger niet. ' +
+    'Verbeter het adres, vul het BSN van de ouder in, of vervang de brief, zo nodig aan de balie. ' +
+    'Kent de basisregistratie de persoon niet, ' +
+    'dan telt een gewijzigd adres na 14 dagen zonder klacht.',
+  'reason.NotCurrentInRegister':
+    'Volgens de basisregistratie is {name} overleden of geëmigreerd. Er komt geen nieuw tegoed.',
+  'reason.NotParentInRegister':
+    'Volgens de basisregistratie hoort {name} niet bij dit gezin. Verbeter het adres, of vul het BSN van de ouder in.',
   'reason.BsnInRegister':
     'Het BSN van {name} staat in de basisregistratie en heeft een tegoed, dus het kan niet worden gewijzigd. Is ' +
     'het de verkeerde persoon, trek dan het tegoed in en voeg de juiste toe.',
-  'change.ADDRESS': 'Uw brieven gaan nu naar een ander adres.',
+  'change.ADDRESS': 'Uw brieven gaan nu naar een ander adres. Na 14 dagen kunnen ook codes en passen daarheen.',
   'change.NEW_LETTER': 'Wij hebben een nieuwe code gemaakt. Uw eerdere code en telefoon werken niet meer.',
   'change.PARENTS': 'Wie als ouder geldt, of wie als ouder kan inloggen, is gewijzigd.',
   'change.MEMBERS':

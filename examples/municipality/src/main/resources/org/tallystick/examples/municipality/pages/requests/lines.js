@@ -30,7 +30,7 @@ import { t } from './texts.js';
  * @typedef {object} ComplaintView
  * @property {string} id
  * @property {string} at
- * @property {'PAYMENT' | 'PAPER' | 'BANK_ACCOUNT' | 'LETTER' | 'AT_DESK'} topic
+ * @property {'PAYMENT' | 'PAPER' | 'BANK_ACCOUNT' | 'LETTER' | 'AT_DESK' | 'FORMER_PARENT'} topic
  * @property {string} household
  * @property {{shop: string, cents: number, at: string}} [sale]
  * @property {{name: string}[]} involved
