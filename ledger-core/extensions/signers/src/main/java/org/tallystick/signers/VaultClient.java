@@ -5,24 +5,18 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.TrustAnchors;
 import org.tallystick.internal.http.TimedExchange;
 import org.tallystick.model.Bytes;
 
@@ -125,26 +119,10 @@ final class VaultClient {
 
     private static SSLSocketFactory socketFactory(Optional<Path> caFile) {
         try {
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX", JdkProvider.JSSE.get());
-            trust.init(caFile.isPresent() ? certificatesIn(caFile.get()) : null);
-            SSLContext context = SSLContext.getInstance("TLS", JdkProvider.JSSE.get());
-            context.init(null, trust.getTrustManagers(), JdkProvider.random());
-            return context.getSocketFactory();
+            return TrustAnchors.clientContext(caFile).getSocketFactory();
         } catch (GeneralSecurityException | IOException e) {
             throw new DeviceException("the certificates of ca-file cannot be read: " + e, e);
         }
-    }
-
-    private static KeyStore certificatesIn(Path file) throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("PKCS12", JdkProvider.SUN.get());
-        store.load(null, null);
-        CertificateFactory reader = CertificateFactory.getInstance("X.509", JdkProvider.SUN.get());
-        try (InputStream input = Files.newInputStream(file)) {
-            for (Certificate certificate : reader.generateCertificates(input)) {
-                store.setCertificateEntry("ca-" + store.size(), certificate);
-            }
-        }
-        return store;
     }
 
     private String describeStatus(int status, String path) {

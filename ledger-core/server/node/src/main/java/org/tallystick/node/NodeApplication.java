@@ -2,11 +2,13 @@ package org.tallystick.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Call;
@@ -14,6 +16,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.crypto.TrustAnchors;
 import org.tallystick.model.Genesis;
 import org.tallystick.projection.SqlProjection;
 
@@ -110,6 +113,22 @@ public interface NodeApplication {
                 return OwnerOnlyFile.readSecretText(path(key)).strip();
             } catch (IOException e) {
                 throw wrong(key, "its file " + e.getMessage());
+            }
+        }
+
+        /**
+         * Returns a TLS client context that trusts only the certificates in the PEM file that an option specifies; empty if the
+         * option is not set.
+         *
+         * @throws SettingException if no certificate can be read from the file
+         */
+        default Optional<SSLContext> trust(String key) {
+            try {
+                return text(key).isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(TrustAnchors.clientContext(Optional.of(path(key))));
+            } catch (IOException | GeneralSecurityException e) {
+                throw wrong(key, "no certificate can be read from it; give a PEM file (" + e + ")");
             }
         }
 

@@ -1,23 +1,14 @@
 package org.tallystick.examples.municipality.books;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
@@ -55,7 +46,7 @@ final class LinkSettings {
         if (!isLoopback && file(values, SECRET_FILE).isEmpty()) {
             throw values.wrong(SECRET_FILE, "an address on another machine needs a secret");
         }
-        Optional<SSLContext> trust = file(values, CERTIFICATE_FILE).map(file -> trustIn(file, values));
+        Optional<SSLContext> trust = values.trust(CERTIFICATE_FILE);
         Optional<Supplier<String>> secret = file(values, SECRET_FILE).map(file -> () -> values.secret(SECRET_FILE));
         return Optional.of(new HttpFinanceLink(address, secret, trust, TIMEOUT));
     }
@@ -74,26 +65,6 @@ final class LinkSettings {
             return address;
         } catch (URISyntaxException e) {
             throw values.wrong(URL, rule);
-        }
-    }
-
-    private static SSLContext trustIn(Path file, Values values) {
-        try (InputStream content = Files.newInputStream(file)) {
-            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(content)) {
-                trusted.setCertificateEntry("trusted-" + trusted.size(), one);
-            }
-            if (trusted.size() == 0) {
-                throw new CertificateException("the file is empty");
-            }
-            TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            managers.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, managers.getTrustManagers(), null);
-            return context;
-        } catch (IOException | GeneralSecurityException e) {
-            throw values.wrong(CERTIFICATE_FILE, "no certificate can be read from it");
         }
     }
 }

@@ -3,15 +3,8 @@ package org.tallystick.application.mail;
 import jakarta.mail.PasswordAuthentication;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.UnsupportedEncodingException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,11 +14,8 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 import org.tallystick.application.Notification;
 import org.tallystick.application.Notifications.Contact;
-import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
@@ -87,28 +77,7 @@ record MailSettings(MailTransport transport, InternetAddress sender, Map<String,
                 : Optional.empty();
         credentials.get().ifPresent(readable -> {}); // an unreadable file fails the start
         return new SmtpMailTransport(
-                server, isSet(values, AUTHORITIES) ? Optional.of(trust(values)) : Optional.empty(), credentials);
-    }
-
-    private static SSLSocketFactory trust(Values values) {
-        try (InputStream pem = Files.newInputStream(values.path(AUTHORITIES.key()))) {
-            KeyStore authorities = KeyStore.getInstance("PKCS12", JdkProvider.SUN.get());
-            authorities.load(null, null);
-            for (Certificate authority : CertificateFactory.getInstance("X.509", JdkProvider.SUN.get())
-                    .generateCertificates(pem)) {
-                authorities.setCertificateEntry("authority" + authorities.size(), authority);
-            }
-            if (authorities.size() == 0) {
-                throw values.wrong(AUTHORITIES.key(), "the file has no certificate");
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX", JdkProvider.JSSE.get());
-            trust.init(authorities);
-            SSLContext context = SSLContext.getInstance("TLS", JdkProvider.JSSE.get());
-            context.init(null, trust.getTrustManagers(), JdkProvider.random());
-            return context.getSocketFactory();
-        } catch (IOException | GeneralSecurityException e) {
-            throw values.wrong(AUTHORITIES.key(), "expected a readable PEM file with certificates: " + e);
-        }
+                server, values.trust(AUTHORITIES.key()).map(SSLContext::getSocketFactory), credentials);
     }
 
     private static InternetAddress sender(String text) {

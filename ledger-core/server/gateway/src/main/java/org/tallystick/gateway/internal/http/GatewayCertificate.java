@@ -34,9 +34,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import org.tallystick.api.Metrics;
 import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.TrustAnchors;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -200,14 +200,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
      */
     private static TrustManager[] trusting(List<X509Certificate> certificates)
             throws IOException, GeneralSecurityException {
-        KeyStore anchors = KeyStore.getInstance("PKCS12", JdkProvider.SUN.get());
-        anchors.load(null, null);
-        for (X509Certificate certificate : certificates) {
-            anchors.setCertificateEntry("anchor " + anchors.size(), certificate);
-        }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX", JdkProvider.JSSE.get());
-        trust.init(anchors);
-        return trust.getTrustManagers();
+        return TrustAnchors.managersFor(certificates);
     }
 
     /** The context for a new connection. Open connections keep theirs. */
