@@ -99,6 +99,7 @@ class TownPollsIT extends TownBrowser {
         page.fill("[name=answers1]", "Speeltuin; 25000\nBankjes; 4000\nBomen");
         page.fill("[name=max1]", "2");
         page.fill("[name=budget1]", "30000");
+        desk.allowSmallPolls();
         page.fill("[name=minTurnout]", "2");
         page.fill("[name=opens]", today + "T00:00");
         page.fill("[name=closes]", today.plusDays(21) + "T21:00");

@@ -35,12 +35,14 @@ import org.tallystick.ballot.contract.PollRecords.Propose;
 import org.tallystick.ballot.contract.PollRecords.Terms;
 import org.tallystick.ballot.contract.PollRecords.Withdraw;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
 import org.tallystick.examples.municipality.polls.PollStore.PollDraft;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** Orders that propose and withdraw a poll, with four-eyes approval. */
@@ -89,6 +91,12 @@ final class PollOrders {
         } catch (ContractRevert revert) {
             throw Operation.rejection("Poll" + ((FlawedTerms) revert.reason().orElseThrow()).flaw());
         }
+        AccountId office = new Office(Town.POLL_OFFICER, kit.organisation()).account();
+        require(
+                outline.minTurnout() >= PollRecords.DEFAULT_MIN_TURNOUT || kit.hasRole(office, Poll.SMALL_POLLS),
+                "TurnoutBelowFloor",
+                "min",
+                PollRecords.DEFAULT_MIN_TURNOUT);
     }
 
     Draft propose(ProposePoll operation, WriteRequest request) {

@@ -73,6 +73,12 @@ public final class Poll extends RecordContract {
      */
     public static final String ORGANISER = "organiser";
 
+    /**
+     * The role that lets an office propose a minimum turnout below {@link PollRecords#DEFAULT_MIN_TURNOUT}, scoped to
+     * {@link Terms#organiser}. A governance proposal does not need it.
+     */
+    public static final String SMALL_POLLS = "small-polls";
+
     /** The role of the registrar's service, which executes approved cancellations. Scoped to {@link Terms#organiser}. */
     public static final String CLERK = "clerk";
 

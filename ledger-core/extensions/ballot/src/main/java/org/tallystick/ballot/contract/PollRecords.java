@@ -29,7 +29,7 @@ import org.tallystick.model.MaxItems;
 
 /** The records of {@link Poll} for organisers, voters and auditors. */
 public final class PollRecords {
-    /** The default minimum turnout to suggest to organisers. */
+    /** The default minimum turnout, and the lowest that an office can propose without {@link Poll#SMALL_POLLS}. */
     public static final int DEFAULT_MIN_TURNOUT = 20;
 
     /** The maximum number of voters in a poll. */

@@ -50,6 +50,10 @@ record ProposalRules(PollTables tables) {
         PollTermsValidator.check(terms, context.timestamp());
         long proposed = tables.mandates().get(context, context.sender()).orElse(0L) + 1;
         requireOrder(context, terms, Amount.of(proposed));
+        if (terms.minTurnout() < PollRecords.DEFAULT_MIN_TURNOUT
+                && context.order().isPresent()) {
+            context.requireRole(Poll.SMALL_POLLS, terms.organiser(), Amount.ZERO);
+        }
         require(tables.heads().get(context, new PollId(terms.poll())).isEmpty(), new KnownPoll());
         require(new PollCosts(terms).fit(limits(context)), new FlawedTerms(TermsFlaw.TOO_LARGE));
         tables.mandates().put(context, context.sender(), proposed);

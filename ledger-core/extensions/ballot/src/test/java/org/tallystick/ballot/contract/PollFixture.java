@@ -36,6 +36,7 @@ import org.tallystick.ballot.contract.internal.Election;
 import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contract.group.Group.Scalar;
@@ -70,6 +71,7 @@ public final class PollFixture {
     public PollFixture(PollDraft draft) {
         this(new ContractTestHarness(new Poll()), draft);
         harness.grant(ORGANISER.account(), Poll.ORGANISER, ORGANISER.scope());
+        harness.grant(ORGANISER.account(), Poll.SMALL_POLLS, AccessContract.EVERYWHERE);
         for (int trustee = 1; trustee <= draft.trustees; trustee++) {
             harness.grant(office(trustee).account(), Poll.TRUSTEE, PollDraft.organisation(trustee));
         }

@@ -53,6 +53,7 @@ class PollTablesTest {
     @BeforeEach
     void grant() {
         harness.grant(OFFICE.account(), Poll.ORGANISER, OFFICE.scope());
+        harness.grant(OFFICE.account(), Poll.SMALL_POLLS, OFFICE.scope());
     }
 
     @Test

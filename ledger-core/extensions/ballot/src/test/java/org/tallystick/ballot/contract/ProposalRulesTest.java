@@ -96,6 +96,19 @@ class ProposalRulesTest {
     }
 
     @Test
+    void anOfficeCannotLowerTheMinimumTurnoutWithoutARoleFromTheGovernors() throws Exception {
+        harness.decide(new AccessContract.Revoke(new AccessContract.Holder(
+                Poll.SMALL_POLLS, PollFixture.ORGANISER.account(), AccessContract.EVERYWHERE)));
+        PollFixture small = another("Nineteen234567", draft -> {
+            draft.voters = 20;
+            draft.minTurnout = 19;
+        });
+        assertThat(revertOf(() -> small.reach(Phase.PROPOSED)).code()).isEqualTo("MissingRole");
+
+        another("Twenty23456789", draft -> draft.voters = draft.minTurnout = 20).reach(Phase.PROPOSED);
+    }
+
+    @Test
     void theRolesAmountBoundsTheNumberOfPolls() throws Exception {
         AccessContract.Holder holder =
                 new AccessContract.Holder(Poll.ORGANISER, PollFixture.ORGANISER.account(), "town-1");

@@ -19,6 +19,8 @@ import java.util.zip.GZIPOutputStream;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.PostalLetter;
 import org.tallystick.ballot.RelayVoter;
+import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.CancellationGround;
 import org.tallystick.ballot.contract.PollRecords.DeadlineOf;
 import org.tallystick.ballot.contract.PollRecords.Head;
@@ -32,6 +34,8 @@ import org.tallystick.ballot.contract.TrusteeRecords.Consent;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Blob;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.polls.PollOperations.CancelVotingCode;
@@ -45,6 +49,7 @@ import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.ShowVoterRoll;
 import org.tallystick.examples.municipality.polls.PollOutline;
 import org.tallystick.examples.municipality.polls.VotingLetter;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.officefiles.lists.CellValues;
@@ -186,6 +191,9 @@ public final class PollDesk {
 
     /** Proposes a poll for the rows of {@link #DISTRICT} in a list, once the register has checked them. */
     public String propose(PollOutline outline, ResidentFile list) {
+        if (outline.minTurnout() < PollRecords.DEFAULT_MIN_TURNOUT) {
+            allowSmallPolls();
+        }
         ApplicationClient officer = town.pollOfficer(0);
         String poll = officer.call(new SavePollDraft(Optional.empty(), outline));
         officer.call(new ChooseVoters(poll, list, List.of(DISTRICT), MIN_AGE));
@@ -194,6 +202,13 @@ public final class PollDesk {
                 () -> officer.call(new ShowVoterRoll(poll)).orElseThrow().roll().isChecked());
         town.carryOut(Town.POLL_OFFICER, new ProposePoll(poll));
         return poll;
+    }
+
+    /** Has the governors allow a minimum turnout below the floor. {@link #propose} does so when its outline needs it. */
+    public void allowSmallPolls() {
+        AccountId office = new Office(Town.POLL_OFFICER, DemoTown.TOWN).account();
+        town.decide(new AccessContract.Grant(
+                new AccessContract.Holder(Poll.SMALL_POLLS, office, DemoTown.TOWN), AccessContract.Terms.UNLIMITED));
     }
 
     /** Consents as the governor of each trustee organisation, as a real governor would with {@code tallystick trustee}. */

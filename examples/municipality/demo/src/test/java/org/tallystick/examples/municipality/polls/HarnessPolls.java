@@ -87,6 +87,8 @@ final class HarnessPolls {
                         HarnessKit.TOWN, kit.service(), ledger.harness().custodians(HarnessKit.TOWN))
                 .cancellableWithin((int) CANCELLATION_PERIOD.toHours());
         PollsPart.addMandate(mandate);
+        mandate.officeRole(Town.POLL_OFFICER, Poll.SMALL_POLLS, Amount.UNLIMITED)
+                .printService(HarnessService.printerKey());
         ledger.decide(mandate.calls());
         ledger.appoint(HarnessKit.TOWN, Town.POLL_OFFICER, officer, colleague);
         for (String organisation : TRUSTEES) {

@@ -14,15 +14,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
+import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.PollRecords.Phase;
+import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.access.AccessContract.Revoke;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.demo.PollDesk;
+import org.tallystick.examples.municipality.harness.HarnessKit;
 import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.SavePollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
 import org.tallystick.examples.municipality.polls.RollFile.RollEntry;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 class PollOrdersTest {
@@ -72,6 +79,17 @@ class PollOrdersTest {
         desk.rejects("NoVoters", new ProposePoll(poll));
         desk.choose(poll, 19);
         desk.rejects("PollTURNOUT", new ProposePoll(poll));
+    }
+
+    @Test
+    void officersCannotLowerTheMinimumTurnout() {
+        String poll = desk.draftFor(19);
+        Draft order = desk.officer(new ProposePoll(poll));
+        AccountId office = new Office(Town.POLL_OFFICER, HarnessKit.TOWN).account();
+        desk.ledger.decide(List.of(new Revoke(new Holder(Poll.SMALL_POLLS, office, HarnessKit.TOWN))));
+
+        desk.rejects("TurnoutBelowFloor", new SavePollDraft(Optional.empty(), HarnessPolls.outline("A", 19, "Yes")));
+        assertThat(desk.service.approve(desk.colleague, order)).containsExactly("MissingRole");
     }
 
     @Test

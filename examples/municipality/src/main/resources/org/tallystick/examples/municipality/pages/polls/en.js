@@ -220,7 +220,9 @@ export default {
   'reason.PollLIMITS': '“At least” is more than “at most”, or a question has fewer answers than a voter may choose.',
   'reason.PollBUDGET': 'A budget must be above zero, and no answer may cost more than the budget.',
   'reason.PollDATES': 'Voting must end after it begins, in the future, and within a year.',
-  'reason.PollTURNOUT': 'The minimum number of votes must be at least 1, and no more than the number of voters.',
+  'reason.TurnoutBelowFloor':
+    'The minimum number of votes must be at least {min}, or the result could show what a person chose.',
+  'reason.PollTURNOUT': 'The minimum number of votes must be positive, and no more than the number of voters.',
   'reason.PollTRUSTEES': 'A poll needs three to ten key holders. Ask your administrator to name them.',
   'reason.PollTOO_LARGE': 'The poll is too large. Take fewer questions or answers.',
   'reason.PollWaits': 'This poll waits for approval. To change it, reject that order first.',

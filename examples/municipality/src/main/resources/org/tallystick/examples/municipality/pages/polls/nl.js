@@ -228,7 +228,9 @@ export default {
     '‘Minstens’ is meer dan ‘hoogstens’, of een vraag heeft minder antwoorden dan een stemmer mag kiezen.',
   'reason.PollBUDGET': 'Een budget moet boven nul zijn, en geen antwoord mag meer kosten dan het budget.',
   'reason.PollDATES': 'Het stemmen moet eindigen na het begin, in de toekomst, en binnen een jaar.',
-  'reason.PollTURNOUT': 'Het minimum aantal stemmen moet minstens 1 zijn, en niet meer dan het aantal stemmers.',
+  'reason.TurnoutBelowFloor':
+    'Het minimum aantal stemmen moet minstens {min} zijn, anders kan de uitslag verraden wat iemand koos.',
+  'reason.PollTURNOUT': 'Het minimum aantal stemmen moet positief zijn, en niet meer dan het aantal stemmers.',
   'reason.PollTRUSTEES': 'Een peiling heeft drie tot tien sleutelhouders nodig. Vraag uw beheerder ze aan te wijzen.',
   'reason.PollTOO_LARGE': 'De peiling is te groot. Neem minder vragen of antwoorden.',
   'reason.PollWaits': 'Deze peiling wacht op goedkeuring. Wijs die opdracht eerst af om de peiling te wijzigen.',
