@@ -11,7 +11,7 @@ import org.tallystick.model.Hash;
  * operation, and never file one.
  *
  * <p>Thread-safe; methods block. Those that send letters reject the operation with {@code NoPrintService} if none is
- * configured.
+ * configured, or if governance has not approved its key.
  */
 public interface PrintService {
     /** The maximum number of letters in one call. */
@@ -86,7 +86,7 @@ public interface PrintService {
      */
     DeskCode printAtDesk(WriteRequest request, char kind, String page);
 
-    /** Rejects the operation with {@code NoPrintService} if none is configured. Call it before a handler's first change. */
+    /** Rejects the operation with {@code NoPrintService} if no approved key is configured. Call it before a handler's first change. */
     void requireConfigured();
 
     /** Returns a warning if no print service is configured. An application that needs one passes this to {@link Definition#warnings}. */

@@ -75,6 +75,7 @@ public final class HarnessTown {
         harness.advanceTo(START);
         harness.timeZone(Town.ZONE);
         ledger.decide(new Mandate(HarnessKit.TOWN, kit.service(), harness.custodians(HarnessKit.TOWN))
+                .printService(HarnessService.printerKey())
                 .retainFor(TownMandate.RETENTION_DAYS)
                 .cancellableWithin(TownMandate.CANCELLATION_HOURS)
                 .office(Town.OFFICER, Entitlement.ISSUER, Entitlement.PAYER, MembersContract.GATEKEEPER)

@@ -1,5 +1,6 @@
 package org.tallystick.application.bootstrap;
 
+import java.security.interfaces.RSAPublicKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,13 +13,17 @@ import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.KitOptions;
 import org.tallystick.application.internal.signin.DemoDevice;
 import org.tallystick.application.internal.signin.StaffRoles;
+import org.tallystick.application.print.PrintChannel;
+import org.tallystick.application.print.PrintFolder;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Grant;
+import org.tallystick.contract.access.AccessContract.Held;
 import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.access.AccessContract.HoldersOf;
 import org.tallystick.contract.access.AccessContract.Terms;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
@@ -73,7 +78,7 @@ public final class Mandate {
      * Creates a mandate from the kit's settings. The custodians are the {@linkplain #nodeOf nodes} of the organisation and of
      * {@link KitOptions#SECOND_CUSTODIAN}, which a single-validator ledger does not need. If the node
      * {@linkplain KitOptions#AUDITS audits} an organisation, its service becomes inspector there. On a ledger without members
-     * no account is admitted. May block.
+     * no account is admitted. A configured {@linkplain #printService print service's key} replaces any earlier one. May block.
      *
      * @throws org.tallystick.node.SettingException if a setting names no organisation with a node
      */
@@ -90,7 +95,26 @@ public final class Mandate {
         if (!audited.isEmpty()) {
             mandate.grants.add(new Grant(new Holder(DossierContract.INSPECTOR, service, audited), Terms.UNLIMITED));
         }
+        PrintFolder.fromSettings(values).map(PrintChannel::printerKey).ifPresent(key -> {
+            mandate.revokePrintKeysExcept(PrintChannel.fingerprintOf(key), ledger);
+            mandate.printService(key);
+        });
         return mandate;
+    }
+
+    private void revokePrintKeysExcept(AccountId fingerprint, Ledger ledger) {
+        List<Held> page =
+                ledger.query(new HoldersOf(PrintChannel.ROLE, Optional.empty())).join();
+        while (!page.isEmpty()) {
+            page.stream()
+                    .map(Held::holder)
+                    .filter(holder -> holder.scope().equals(organisation)
+                            && !holder.account().equals(fingerprint))
+                    .forEach(holder -> grants.add(new AccessContract.Revoke(holder)));
+            Holder last = page.get(page.size() - 1).holder();
+            page = ledger.query(new HoldersOf(PrintChannel.ROLE, Optional.of(last)))
+                    .join();
+        }
     }
 
     /**
@@ -178,6 +202,13 @@ public final class Mandate {
         Stream.of(names)
                 .forEach(name -> grants.add(new AppointDevice(
                         organisation, DemoDevice.of(signInKey, name).account())));
+        return this;
+    }
+
+    /** Approves the print service's key. The service encrypts letters for no other key. */
+    public Mandate printService(RSAPublicKey printerKey) {
+        Holder holder = new Holder(PrintChannel.ROLE, PrintChannel.fingerprintOf(printerKey), organisation);
+        grants.add(new AccessContract.GrantToGuest(holder, Terms.UNLIMITED));
         return this;
     }
 

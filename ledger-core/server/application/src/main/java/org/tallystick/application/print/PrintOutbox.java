@@ -48,6 +48,7 @@ public final class PrintOutbox implements PrintService {
     private final Kit kit;
     private final DeskPrinting desk;
     private volatile Optional<PrintChannel> channel = Optional.empty();
+    private volatile Optional<String> keyWarning = Optional.empty();
     private volatile Optional<String> deliveryWarning = Optional.empty();
     private volatile Optional<String> collectionWarning = Optional.empty();
     private volatile Optional<String> lossWarning = Optional.empty();
@@ -77,9 +78,10 @@ public final class PrintOutbox implements PrintService {
         application.write(
                 TakeSecondShare.class, enrolled, (take, request) -> desk.takeSecondShare(take.order(), request));
         if (configured.isPresent()) {
+            application.every(POLL_INTERVAL, clerk -> checkKey());
             application.every(POLL_INTERVAL, this::deliverQueued);
             application.every(COLLECTION_CHECK_INTERVAL, clerk -> checkCollection());
-            application.warnings(() -> Stream.of(deliveryWarning, collectionWarning, lossWarning)
+            application.warnings(() -> Stream.of(keyWarning, deliveryWarning, collectionWarning, lossWarning)
                     .flatMap(Optional::stream)
                     .toList());
         }
@@ -113,7 +115,22 @@ public final class PrintOutbox implements PrintService {
 
     @Override
     public void requireConfigured() {
-        Operation.require(channel.isPresent(), "NoPrintService");
+        Operation.require(isKeyApproved(), "NoPrintService");
+    }
+
+    /** Otherwise whoever edits the node's settings could have every code encrypted for a key of their own. */
+    private boolean isKeyApproved() {
+        return channel.filter(configured ->
+                        kit.hasRole(PrintChannel.fingerprintOf(configured.printerKey()), PrintChannel.ROLE))
+                .isPresent();
+    }
+
+    private void checkKey() {
+        keyWarning = isKeyApproved()
+                ? Optional.empty()
+                : Optional.of(
+                        "No letters can be sent: the governors have not approved the key in"
+                                + " application.print.public-key. Restore the approved key, or run: tallystick propose mandate");
     }
 
     @Override

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,15 +19,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.Definition;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.KitOptions;
+import org.tallystick.application.print.PrintChannel;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Grant;
+import org.tallystick.contract.access.AccessContract.GrantToGuest;
+import org.tallystick.contract.access.AccessContract.Held;
 import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.access.AccessContract.HoldersOf;
+import org.tallystick.contract.access.AccessContract.Revoke;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
@@ -31,8 +42,10 @@ import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -45,6 +58,7 @@ import org.tallystick.node.SettingException;
 class ApplicationTest {
     private final Map<String, PrivateKey> keys = new HashMap<>();
     private final Map<String, String> options = new HashMap<>(Map.of(KitOptions.ORGANISATION, "town"));
+    private final List<Held> printKeys = new ArrayList<>();
     private final Application application = new WithRoles(List.of("officer"));
 
     private static final class WithRoles extends Application {
@@ -165,6 +179,26 @@ class ApplicationTest {
                 .contains(new Holder(DossierContract.INSPECTOR, account(KitOptions.SERVICE), "city"));
     }
 
+    @Test
+    void theConfiguredPrintKeyReplacesTheOrganisationsEarlierOne(@TempDir Path folder) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(2_048);
+        byte[] der = generator.generateKeyPair().getPublic().getEncoded();
+        String pem = "-----BEGIN PUBLIC KEY-----\n" + Base64.getMimeEncoder().encodeToString(der)
+                + "\n-----END PUBLIC KEY-----";
+        options.put(
+                "print.public-key",
+                Files.writeString(folder.resolve("print.pem"), pem).toString());
+        Holder earlier = new Holder(PrintChannel.ROLE, account("earlier"), "town");
+        Stream.of(earlier, new Holder(PrintChannel.ROLE, account("earlier"), "city"))
+                .forEach(holder -> printKeys.add(new Held(holder, AccessContract.Terms.UNLIMITED, false)));
+
+        List<Call<?>> calls = mandateOn(genesis("town"));
+        assertThat(all(calls, Revoke.class)).containsExactly(new Revoke(earlier));
+        assertThat(all(calls, GrantToGuest.class).map(GrantToGuest::holder))
+                .containsExactly(new Holder(PrintChannel.ROLE, new AccountId(Sha256.hash(Bytes.copyOf(der))), "town"));
+    }
+
     private PrivateKey key(String name) {
         return keys.computeIfAbsent(name, absent -> PrivateKey.generate(new SecureRandom()));
     }
@@ -186,7 +220,7 @@ class ApplicationTest {
         return genesis;
     }
 
-    /** A mandate asks its ledger only for the genesis, the present configuration and the members. */
+    /** A mandate asks its ledger only for the genesis, the present configuration, the members and the print keys. */
     private List<Call<?>> mandateOn(Genesis.Builder builder) {
         Genesis genesis = builder.build();
         Directory.Organisation observer = new Directory.Organisation(
@@ -196,7 +230,9 @@ class ApplicationTest {
         Ledger ledger = (Ledger) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {Ledger.class},
-                (proxy, method, arguments) -> responses.get(method.getName()));
+                (proxy, method, arguments) -> arguments != null && arguments[0] instanceof HoldersOf holders
+                        ? CompletableFuture.completedFuture(holders.after().isEmpty() ? printKeys : List.of())
+                        : responses.get(method.getName()));
         return application.mandate(new GivenValues(), ledger);
     }
 

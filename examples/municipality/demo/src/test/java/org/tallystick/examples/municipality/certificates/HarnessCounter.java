@@ -75,7 +75,7 @@ final class HarnessCounter {
         Mandate mandate =
                 new Mandate(HarnessKit.TOWN, kit.service(), ledger.harness().custodians(HarnessKit.TOWN));
         CertificatesPart.addMandate(mandate);
-        ledger.decide(mandate.calls());
+        ledger.decide(mandate.printService(HarnessService.printerKey()).calls());
         ledger.appoint(HarnessKit.TOWN, Town.CERTIFICATE_OFFICER, officer, colleague);
         restart();
         carryOut(CertificateDesk.extractKind(90));

@@ -18,7 +18,7 @@ final class HarnessPrinter implements PrintChannel {
     private final Map<String, String> files = new LinkedHashMap<>();
     private final List<PostalLetter> printed = new ArrayList<>();
 
-    /** Generated on first use, since most tests send no letters. */
+    /** Generated once, on first use. */
     private static final class LazyKey {
         static final KeyPair PAIR = FakePrintService.newKeyPair();
     }

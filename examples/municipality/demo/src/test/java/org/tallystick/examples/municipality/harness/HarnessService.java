@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.harness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,6 +64,11 @@ public final class HarnessService implements Definition {
         keep(Notifications.KIND);
         keep(DeviceLog.KIND);
         kit.printService().install(this, Optional.of(printer));
+    }
+
+    /** Returns the key of the print service, which a mandate must approve before letters can be sent. */
+    public static RSAPublicKey printerKey() {
+        return new HarnessPrinter().printerKey();
     }
 
     /** Runs a caller's operation. Any order that it drafts is signed immediately. */

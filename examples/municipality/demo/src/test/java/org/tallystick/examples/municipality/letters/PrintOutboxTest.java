@@ -6,11 +6,13 @@ import static org.tallystick.examples.municipality.HarnessTown.assertRejected;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Access;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Operation;
@@ -24,11 +26,13 @@ import org.tallystick.application.PrintService.TakeSecondShare;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.application.print.PrintChannel;
+import org.tallystick.application.print.PrintFolder;
 import org.tallystick.application.print.PrintRecords.EncryptedLetters;
 import org.tallystick.application.print.PrintRecords.PrintJob;
 import org.tallystick.application.print.PrintRecords.PrintJobState;
 import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
 import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
+import org.tallystick.examples.municipality.demo.FakePrintService;
 import org.tallystick.examples.municipality.harness.HarnessKit;
 import org.tallystick.examples.municipality.harness.HarnessService;
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
@@ -61,6 +65,7 @@ class PrintOutboxTest {
         ledger.decide(
                 new Mandate(HarnessKit.TOWN, kit.service(), ledger.harness().custodians(HarnessKit.TOWN))
                         .office(ROLE)
+                        .printService(HarnessService.printerKey())
                         .calls());
         ledger.appoint(HarnessKit.TOWN, ROLE, anna, bram, cees);
         service.order(KIND);
@@ -139,6 +144,27 @@ class PrintOutboxTest {
     }
 
     @Test
+    void nothingIsEncryptedForAKeyThatTheGovernorsHaveNotApproved(@TempDir Path folder) {
+        RSAPublicKey own = (RSAPublicKey) FakePrintService.newKeyPair().getPublic();
+        kit.printService().install(service, Optional.of(new PrintFolder(folder, own)));
+
+        assertRejected("NoPrintService", () -> service.call(anna, new Post(false)));
+        assertRejected("NoPrintService", () -> kit.printService().send(service.clerk(), "notice", List.of(letter)));
+        service.runTasks();
+        assertThat(jobs()).isEmpty();
+        assertThat(service.health()).isNotEmpty().allMatch(warning -> warning.contains("propose mandate"));
+
+        ledger.decide(
+                new Mandate(HarnessKit.TOWN, kit.service(), ledger.harness().custodians(HarnessKit.TOWN))
+                        .printService(own)
+                        .calls());
+        kit.printService().send(service.clerk(), "notice", List.of(letter));
+        service.runTasks();
+        assertThat(folder).isNotEmptyDirectory();
+        assertThat(service.health()).isEmpty();
+    }
+
+    @Test
     void onlyTheApproverGetsTheSecondShareAndOnlyOnce() {
         DeskOrder prepared = service.call(anna, new AtDesk());
         TakeSecondShare take = new TakeSecondShare(prepared.order().draftOrder());
@@ -185,7 +211,7 @@ class PrintOutboxTest {
     private static final class FullDisk implements PrintChannel {
         @Override
         public RSAPublicKey printerKey() {
-            throw new UnsupportedOperationException();
+            return HarnessService.printerKey();
         }
 
         @Override

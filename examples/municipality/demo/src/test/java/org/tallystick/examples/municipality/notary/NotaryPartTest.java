@@ -48,7 +48,9 @@ class NotaryPartTest {
 
     @BeforeEach
     void install() {
-        ledger.decide(new Mandate(HarnessKit.TOWN, kit.service(), harness.custodians(HarnessKit.TOWN)).calls());
+        ledger.decide(new Mandate(HarnessKit.TOWN, kit.service(), harness.custodians(HarnessKit.TOWN))
+                .printService(HarnessService.printerKey())
+                .calls());
         NotaryPart.install(town, service, ROOTS_A_DAY);
     }
 
