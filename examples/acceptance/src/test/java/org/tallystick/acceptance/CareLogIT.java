@@ -24,6 +24,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.care.CareBilling.ReceivedCare;
@@ -32,6 +33,7 @@ import org.tallystick.examples.municipality.care.CareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
 import org.tallystick.examples.municipality.care.CarePart;
+import org.tallystick.examples.municipality.care.Mother;
 import org.tallystick.examples.municipality.care.MotherNotices;
 import org.tallystick.examples.municipality.care.MotherNotices.RemindedVisit;
 import org.tallystick.examples.municipality.care.MotherNotices.ReminderValues;
@@ -41,6 +43,7 @@ import org.tallystick.examples.municipality.demo.DemoOrganisation;
 import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.DemoWait;
+import org.tallystick.examples.municipality.demo.FakePolicyRecords;
 import org.tallystick.examples.municipality.demo.WorkDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
 import org.tallystick.model.Bytes;
@@ -109,6 +112,8 @@ class CareLogIT extends TownBrowser {
     }
 
     private String openCase(Page office) throws IOException {
+        Address address = new Address(STREET, "7", "9912 AB", "Kerfstede");
+        new FakePolicyRecords(town).insure(new Mother(NAME, address, DemoTopology.INSURER, POLICY, born));
         go(office, "care/new");
         fill(office, "name", NAME, "street", STREET, "number", "7", "postcode", "9912 AB", "place", "Kerfstede");
         fill(office, "insured", POLICY, "due", born.toString());

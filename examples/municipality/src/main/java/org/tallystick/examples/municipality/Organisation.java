@@ -17,6 +17,7 @@ import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
 import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
 import org.tallystick.contracts.agreement.TermsRecords.SupplierWithKey;
+import org.tallystick.examples.municipality.register.PolicyRegister;
 import org.tallystick.examples.municipality.register.PopulationRegister;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -51,10 +52,16 @@ public final class Organisation {
     private final String name;
     private final URI publicUrl;
     private final PopulationRegister populationRegister;
+    private final PolicyRegister policyRegister;
 
     /** Creates the context for an organisation without access to the population register. */
     public Organisation(Kit kit, String name, URI publicUrl) {
         this(kit, name, publicUrl, PopulationRegister.notConnected());
+    }
+
+    /** Creates the context for an organisation that is no insurer. */
+    public Organisation(Kit kit, String name, URI publicUrl, PopulationRegister populationRegister) {
+        this(kit, name, publicUrl, populationRegister, PolicyRegister.notConnected());
     }
 
     /**
@@ -63,11 +70,13 @@ public final class Organisation {
      * @param name the display name
      * @param publicUrl the URL of its web UI, ending with {@code /app/}
      */
-    public Organisation(Kit kit, String name, URI publicUrl, PopulationRegister populationRegister) {
+    public Organisation(
+            Kit kit, String name, URI publicUrl, PopulationRegister populationRegister, PolicyRegister policyRegister) {
         this.kit = kit;
         this.name = name;
         this.publicUrl = publicUrl;
         this.populationRegister = populationRegister;
+        this.policyRegister = policyRegister;
     }
 
     /** A kind of order that one budget holder prepares and another approves. */
@@ -93,6 +102,11 @@ public final class Organisation {
     /** Returns the population register, to which only a municipality is connected. */
     public PopulationRegister register() {
         return populationRegister;
+    }
+
+    /** Returns the addresses of the policies, which only an insurer has. */
+    public PolicyRegister policyRegister() {
+        return policyRegister;
     }
 
     /** The organisation as a party to agreements. */

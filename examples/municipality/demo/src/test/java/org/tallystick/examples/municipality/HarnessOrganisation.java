@@ -28,6 +28,8 @@ import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.harness.HarnessKit;
 import org.tallystick.examples.municipality.harness.HarnessService;
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
+import org.tallystick.examples.municipality.register.PolicyRegister;
+import org.tallystick.examples.municipality.register.PopulationRegister;
 import org.tallystick.model.AccountId;
 
 /** One organisation of a {@link HarnessRegion}, with its service, its dossiers and all parts for agreements and care. For one thread. */
@@ -37,10 +39,11 @@ public final class HarnessOrganisation {
     private final Organisation organisation;
     private final Set<AccountId> appointed = new HashSet<>();
 
-    HarnessOrganisation(TownHarnessLedger ledger, String id, Map<String, String> options) {
+    HarnessOrganisation(TownHarnessLedger ledger, String id, Map<String, String> options, PolicyRegister policies) {
         this.ledger = ledger;
         HarnessKit kit = new HarnessKit(ledger, id);
         Mandate mandate = new Mandate(id, kit.service(), ledger.harness().custodians(id))
+                .printService(HarnessService.printerKey())
                 .retainFor(TownMandate.RETENTION_DAYS)
                 .cancellableWithin(TownMandate.CANCELLATION_HOURS);
         ledger.decide(TownMandate.addAgreements(mandate).office(CarePart.OFFICE).calls());
@@ -50,7 +53,8 @@ public final class HarnessOrganisation {
         settings.putAll(options);
         this.service = new HarnessService(kit, settings);
         service.keep(Kind.of(StaffName.class).listed());
-        this.organisation = new Organisation(kit, id, URI.create("http://127.0.0.1/app/"));
+        this.organisation = new Organisation(
+                kit, id, URI.create("http://127.0.0.1/app/"), PopulationRegister.notConnected(), policies);
         TownApplication.installParts(organisation, EnumSet.of(TownSubject.AGREEMENTS, TownSubject.CARE), service);
     }
 

@@ -1,5 +1,7 @@
 package org.tallystick.examples.municipality;
 
+import java.io.BufferedReader;
+import java.io.StringReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -12,8 +14,11 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
+import org.tallystick.examples.municipality.care.Mother;
+import org.tallystick.examples.municipality.demo.FakePolicyRecords;
 import org.tallystick.examples.municipality.harness.HarnessRace;
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
+import org.tallystick.examples.municipality.register.PolicyRegister;
 import org.tallystick.model.AccountId;
 import org.tallystick.testkit.ContractTestHarness;
 
@@ -27,6 +32,7 @@ public final class HarnessRegion {
 
     private final TownHarnessLedger ledger = new TownHarnessLedger();
     private final Map<String, HarnessOrganisation> organisations = new LinkedHashMap<>();
+    private final StringBuilder policies = new StringBuilder();
 
     /** Makes a statement from what makes it fresh. */
     public interface Fresh<S extends Statement> {
@@ -47,9 +53,19 @@ public final class HarnessRegion {
 
     /** Creates an organisation with the given application options; the others keep their defaults. */
     public HarnessOrganisation create(String id, Map<String, String> options) {
-        HarnessOrganisation created = new HarnessOrganisation(ledger, id, options);
+        HarnessOrganisation created = new HarnessOrganisation(
+                ledger,
+                id,
+                options,
+                new PolicyRegister(() -> new BufferedReader(new StringReader(policies.toString()))));
         organisations.put(id, created);
         return created;
+    }
+
+    /** Adds a mother's address to her policy at the insurer. */
+    public Mother insure(Mother mother) {
+        policies.append(FakePolicyRecords.lineOf(mother));
+        return mother;
     }
 
     /** For what this class lacks. */

@@ -55,6 +55,7 @@ import org.tallystick.examples.municipality.paper.Pins;
 import org.tallystick.examples.municipality.parties.PartiesPart;
 import org.tallystick.examples.municipality.payouts.PayoutsPart;
 import org.tallystick.examples.municipality.polls.PollsPart;
+import org.tallystick.examples.municipality.register.PolicyRegister;
 import org.tallystick.examples.municipality.register.PopulationRegister;
 import org.tallystick.examples.municipality.register.RegisterSettings;
 import org.tallystick.examples.municipality.requests.RequestsPart;
@@ -168,7 +169,7 @@ public final class TownApplication extends Application {
                         TownSettings.OPTIONS,
                         Branding.OPTIONS,
                         TownMandate.OPTIONS,
-                        List.of(TrialLetterbox.OPTION),
+                        List.of(TrialLetterbox.OPTION, PolicyRegister.OPTION),
                         BooksPart.OPTIONS,
                         RegisterSettings.OPTIONS,
                         PollsPart.OPTIONS,
@@ -213,7 +214,11 @@ public final class TownApplication extends Application {
         if (hasBenefits) {
             defineBenefits(application, settings, register, isOperator);
         }
-        installParts(new Organisation(kit, settings.name(), settings.publicUrl(), register), subjects, application);
+        PolicyRegister policies = PolicyRegister.fromSettings(setup.values());
+        installParts(
+                new Organisation(kit, settings.name(), settings.publicUrl(), register, policies),
+                subjects,
+                application);
 
         StaffSignIn.fromSettings(setup.values()).install(application);
         TownReadRights.install(subjects, isOperator, application);

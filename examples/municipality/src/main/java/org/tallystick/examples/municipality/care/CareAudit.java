@@ -86,6 +86,10 @@ record CareAudit(Kit kit, BilledCare billed, Collection<CareBill> beside) {
     Optional<LineFault> faultOfHours(CareLine line, CareBill bill) {
         if (!isWellFormed(line)) {
             return Optional.of(LineFault.MALFORMED);
+        } else if (line.billed() > 0 && line.addresses().isEmpty()) {
+            return Optional.of(LineFault.CARE_WITHOUT_POSTED_LETTER);
+        } else if (line.billed() > 0 && new ContestedBills(kit).isContested(bill.supplier(), line)) {
+            return Optional.of(LineFault.CARE_CONTESTED);
         } else if (!line.extras().stream().allMatch(extra -> isSigned(extra, line, bill.supplier()))) {
             return Optional.of(LineFault.CARE_WITHOUT_MIDWIFE);
         } else if (line.indicated() < Indication.MIN_QUARTERS

@@ -4,6 +4,7 @@ import java.util.List;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contracts.agreement.CareRecords.CareKey;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.care.Indication.EarlierCare;
@@ -12,7 +13,7 @@ import org.tallystick.model.Hash;
 
 /**
  * The lines of a work statement for care, shared by the care organisation with the insurer. They contain what the insurer's
- * node needs for {@code CareAudit}, but no names, dates, visits or reasons. Durations are in quarter-hours.
+ * node needs for {@code CareAudit}, but no names, addresses, dates, visits or reasons. Durations are in quarter-hours.
  */
 public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
     static final Index<CareBill> BY_INSURED = Index.of(
@@ -24,8 +25,18 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
                     .toList());
     static final Index<CareBill> BY_COMMITMENT =
             Index.of(CareBill.class, "commitment", bill -> List.of(bill.commitment()));
-    static final Kind<CareBill> KIND =
-            Kind.of(CareBill.class).shared().with(BY_INSURED).with(BY_COMMITMENT);
+    static final Index<CareBill> BY_CONTEST_NOTICE = Index.of(
+            CareBill.class,
+            "contest notice",
+            bill -> bill.lines().stream()
+                    .map(line -> new CareKey(bill.supplier(), line.contestNotice()))
+                    .distinct()
+                    .toList());
+    static final Kind<CareBill> KIND = Kind.of(CareBill.class)
+            .shared()
+            .with(BY_INSURED)
+            .with(BY_COMMITMENT)
+            .with(BY_CONTEST_NOTICE);
 
     private static final int HUNDREDTHS_A_QUARTER = 25;
 
@@ -58,6 +69,7 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
      * @param notices the reminders after which silence has accepted visits
      * @param quarters all care of this case
      * @param before what earlier statements have billed of it
+     * @param addresses the salted hashes of the addresses of all used letters; empty while the signing phone has a code from staff
      */
     public record CareLine(
             Hash careCase,
@@ -68,7 +80,8 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
             List<SaltedQuarters> notices,
             int quarters,
             int before,
-            KeyHistory keys) {
+            KeyHistory keys,
+            List<Hash> addresses) {
         static CareLine of(CareCase care, int before) {
             Indication indication = care.indication();
             EarlierCare earlier = indication.earlier();
@@ -86,7 +99,20 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
                             .toList(),
                     care.log().counted(),
                     before,
-                    KeyHistory.of(care.consent().letters()));
+                    KeyHistory.of(care.consent().letters()),
+                    care.consent().isLastFromDesk() ? List.of() : addressesOf(care));
+        }
+
+        private static List<Hash> addressesOf(CareCase care) {
+            return care.consent().letters().stream()
+                    .map(letter -> CareHashes.address(care.ids().salt(), letter.addressKey()))
+                    .distinct()
+                    .toList();
+        }
+
+        /** Returns the notice that is on the ledger if the mother has contested a phone. */
+        Hash contestNotice() {
+            return CareHashes.contest(signed.salt(), careCase);
         }
 
         /** Returns the quarter hours that this work statement adds; negative for some corrections. */
@@ -121,6 +147,8 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
             out.i32(line.indicated()).i32(line.takenOff()).i32(line.quarters()).i32(line.before());
             KeyHistory keys = line.keys();
             out.i32(keys.phones()).i32(keys.hasDeskCode() ? 1 : 0).i32(keys.isRedirected() ? 1 : 0);
+            out.i32(line.addresses().size());
+            line.addresses().forEach(out::hash);
             for (List<SaltedQuarters> salted : List.of(line.extras(), line.notices())) {
                 out.i32(salted.size());
                 salted.forEach(each -> out.hash(each.salt()).i32(each.quarters()));

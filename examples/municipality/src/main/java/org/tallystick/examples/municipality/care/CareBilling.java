@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.WriteRequest;
@@ -68,16 +71,22 @@ public final class CareBilling {
     /** Relays a proposed work statement, with the mothers' consents and the lines for the insurer. Returns its id. */
     public record PrepareCareBill(Signed<WorkList> signed) implements Operation.Write<Hash> {}
 
-    /** Returns the lines of the latest care work statements received. */
+    /** Returns the lines of the care work statements that await a credit, and then of the latest ones received. */
     public record ReceivedCare() implements Operation.Read<List<ReceivedBill>> {}
 
-    /** A bill as shown to the insurer's staff. */
-    public record ReceivedBill(CareParty supplier, Instant at, List<ReceivedLine> lines) {}
+    /**
+     * A bill as shown to the insurer's staff.
+     *
+     * @param toCredit its work statement, if that has a contested case and is not yet credited
+     */
+    public record ReceivedBill(
+            CareParty supplier, Instant at, List<ReceivedLine> lines, Optional<WorkEntry> toCredit) {}
 
     /**
      * A case on it, in quarters of an hour.
      *
      * @param unsigned the part of the quarters accepted by silence, and so attested only by the care organisation
+     * @param isContested whether the mother has since reported one of its phones as not hers
      */
     public record ReceivedLine(
             String insured,
@@ -87,7 +96,8 @@ public final class CareBilling {
             int quarters,
             int unsigned,
             int before,
-            KeyHistory keys) {}
+            KeyHistory keys,
+            boolean isContested) {}
 
     private record ReadyCase(StoredCase kept, CareLine line, Optional<Hash> last) {
         Signed<CareConsent> consent() {
@@ -279,17 +289,29 @@ public final class CareBilling {
     }
 
     List<ReceivedBill> received() {
+        ContestedBills contested = new ContestedBills(kit);
+        Map<Version<CareBill>, WorkEntry> toCredit = new LinkedHashMap<>();
+        contested
+                .uncredited()
+                .forEach(bill -> toCredit.put(bill.lines(), bill.work().entry()));
         Set<CareBill> shown = new HashSet<>();
-        return kit.dossiers().newest(CareBill.class, 0, BILLS_SHOWN).versions().stream()
+        return Stream.concat(
+                        toCredit.keySet().stream(),
+                        kit.dossiers().newest(CareBill.class, 0, BILLS_SHOWN).versions().stream())
                 .filter(version -> !version.value().supplier().equals(kit.organisation()) && shown.add(version.value()))
                 .map(version -> new ReceivedBill(
                         parties.named(version.value().supplier()),
                         version.at(),
-                        version.value().lines().stream().map(CareBilling::shown).toList()))
+                        version.value().lines().stream()
+                                .map(line -> shown(
+                                        line,
+                                        contested.isContested(version.value().supplier(), line)))
+                                .toList(),
+                        Optional.ofNullable(toCredit.get(version))))
                 .toList();
     }
 
-    private static ReceivedLine shown(CareLine line) {
+    private static ReceivedLine shown(CareLine line, boolean isContested) {
         LogSummary signed = line.signed();
         return new ReceivedLine(
                 signed.insured(),
@@ -299,6 +321,7 @@ public final class CareBilling {
                 line.quarters(),
                 Math.max(0, line.quarters() - signed.quarters()),
                 line.before(),
-                line.keys());
+                line.keys(),
+                isContested);
     }
 }

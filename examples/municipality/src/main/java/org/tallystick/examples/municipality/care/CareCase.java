@@ -50,12 +50,8 @@ public record CareCase(
             CareCase.class,
             "carer week",
             kept -> CarerSchedule.weeksOf(Shift.allOf(kept.log().claims())));
-    static final Index<CareCase> CONTESTED = Index.of(
-            CareCase.class,
-            "contested",
-            kept -> kept.consent().isContested() && kept.course().phase() != Phase.ON_PAPER
-                    ? List.of(true)
-                    : List.of());
+    static final Index<CareCase> CONTESTED =
+            Index.of(CareCase.class, "is contested", kept -> kept.consent().isContested() ? List.of(true) : List.of());
     static final Kind<CareCase> KIND = Kind.of(CareCase.class)
             .with(BY_ARRIVAL)
             .with(BY_INSURED)

@@ -52,11 +52,17 @@ record CareCases(Kit kit) {
                 .toList();
     }
 
+    List<StoredCase> contestedAndUnsettled() {
+        return with(CareCase.CONTESTED, true).stream()
+                .filter(kept -> kept.now().course().phase() != Phase.ON_PAPER)
+                .toList();
+    }
+
     /** Searches cases by name or number. An empty query returns those in the open or closed phase, and contested ones. */
     List<StoredCase> search(String text, int max) {
         if (text.isBlank()) {
             return Stream.of(
-                            with(CareCase.CONTESTED, true),
+                            contestedAndUnsettled(),
                             with(CareCase.BY_PHASE, Phase.OPEN),
                             with(CareCase.BY_PHASE, Phase.CLOSED))
                     .flatMap(List::stream)

@@ -15,6 +15,9 @@ public final class CareHashes {
     /** The expiry of every consent. It is on-chain, so a value relative to the signing date would reveal that date. */
     public static final Instant CONSENT_END = Instant.parse("2200-01-01T00:00:00Z");
 
+    /** The first digits of every {@link #contest} notice, by which the parties find them among the reminders. */
+    static final String CONTEST_PREFIX = Bytes.utf8("contest:").toHex();
+
     private static final int NUMBER_DIGITS = 15;
 
     private CareHashes() {}
@@ -41,6 +44,18 @@ public final class CareHashes {
     /** Returns the on-chain commitment to a reminder. */
     static Hash notice(Hash salt, Hash careCase, int quarters) {
         return of("care notice " + salt.toHex() + " " + careCase.toHex() + " " + quarters);
+    }
+
+    /** Returns the on-chain notice that a mother has contested a phone of a case. */
+    static Hash contest(Hash salt, Hash careCase) {
+        String digits =
+                of("care contest " + salt.toHex() + " " + careCase.toHex()).toHex();
+        return Hash.fromHex(CONTEST_PREFIX + digits.substring(CONTEST_PREFIX.length()));
+    }
+
+    /** Returns the hash of a letter's address, which the insurer compares with the policy. It is never on-chain. */
+    static Hash address(Hash salt, String addressKey) {
+        return of("care address " + salt.toHex() + " " + addressKey);
     }
 
     static Hash of(String text) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
@@ -22,6 +23,7 @@ import org.tallystick.model.Hash;
 public final class CareLines implements LineKind {
     private final Kit kit;
     private final BilledCare billed;
+    private final LetterAddresses letterAddresses;
 
     /** Cache of bills read from suppliers, by work statement id. */
     private final Map<Hash, CareBill> received = new HashMap<>();
@@ -35,6 +37,7 @@ public final class CareLines implements LineKind {
     public CareLines(Organisation organisation) {
         this.kit = organisation.kit();
         this.billed = new BilledCare(kit);
+        this.letterAddresses = new LetterAddresses(kit, organisation.policyRegister());
     }
 
     @Override
@@ -63,12 +66,20 @@ public final class CareLines implements LineKind {
 
     private Optional<LineFault> faultOfCases(CareBill bill, WorkRow work) {
         Hash id = work.entry().id();
-        List<RefusedCase> cases =
-                new CareAudit(kit, billed, List.copyOf(validated.values())).rejectedCasesOf(bill, work);
+        List<RefusedCase> cases = new ArrayList<>(
+                new CareAudit(kit, billed, List.copyOf(validated.values())).rejectedCasesOf(bill, work));
+        // The insurer copies only valid lines, so it scans its policies once for each work statement.
+        if (received.containsKey(id)) {
+            Set<Hash> unconfirmed = letterAddresses.unconfirmedCases(bill.lines());
+            List<Hash> refused = cases.stream().map(RefusedCase::careCase).toList();
+            bill.cases().stream()
+                    .filter(careCase -> unconfirmed.contains(careCase) && !refused.contains(careCase))
+                    .forEach(careCase -> cases.add(new RefusedCase(careCase, LineFault.CARE_OTHER_ADDRESS)));
+        }
         if (cases.isEmpty()) {
             validated.put(id, bill);
         } else {
-            rejected.put(id, new RefusedCases(cases));
+            rejected.put(id, new RefusedCases(id, cases));
         }
         return cases.stream().map(RefusedCase::fault).findFirst();
     }

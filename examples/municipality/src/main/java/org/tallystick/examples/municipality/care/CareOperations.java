@@ -175,7 +175,8 @@ public final class CareOperations {
 
     /**
      * Reports newer letters and phones as not the mother's, and blocks them. The caller is her present or former phone, or the code
-     * in the notice about a phone. If such a phone exists, the case is no longer billed.
+     * in the notice about a phone. If such a phone exists, the case is no longer billed, and the insurer is told
+     * if it was.
      */
     public record ContestCareLetter() implements Operation.Write<Void> {}
 

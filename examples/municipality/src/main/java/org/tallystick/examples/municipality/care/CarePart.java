@@ -59,6 +59,7 @@ public final class CarePart {
     private static final int MAX_UNKNOWN_KEYS_PER_MINUTE = 120;
 
     private static final Duration ARCHIVE_INTERVAL = Duration.ofHours(6);
+    private static final Duration RECHECK_INTERVAL = Duration.ofHours(1);
 
     private CarePart() {}
 
@@ -95,7 +96,7 @@ public final class CarePart {
                 key -> PendingTask.ofCount(
                         "ContestedCarePhones",
                         "care/",
-                        cases.with(CareCase.CONTESTED, true).size(),
+                        cases.contestedAndUnsettled().size(),
                         Optional.empty()));
         application.write(SendCareLetter.class, OFFICES, (send, request) -> letters.prepare(send, request, page));
 
@@ -103,11 +104,18 @@ public final class CarePart {
         application.order(erasures.kind());
         application.write(EraseCareCase.class, OFFICES, erasures::prepare);
 
-        CareBilling billing = new CareBilling(kit, cases, parties, billed);
+        installBilling(organisation, application, new CareBilling(kit, cases, parties, billed));
+    }
+
+    private static void installBilling(Organisation organisation, Definition application, CareBilling billing) {
+        Kit kit = organisation.kit();
         application.read(CareToBill.class, Organisation.STAFF, (query, request) -> billing.proposals());
         application.write(PrepareCareBill.class, Organisation.STAFF, billing::prepare);
         application.read(ReceivedCare.class, Organisation.APPROVERS, (query, request) -> billing.received());
         application.every(ARCHIVE_INTERVAL, billing::archiveBilled);
+        application.every(RECHECK_INTERVAL, new LetterAddresses(kit, organisation.policyRegister())::releaseConfirmed);
+        application.warnings(organisation.policyRegister()::warnings);
+        application.every(RECHECK_INTERVAL, new ContestedBills(kit)::reportAll);
     }
 
     /** Returns the recipient of e-mail for a mother's present phone; empty for any other key. May block. */

@@ -28,6 +28,7 @@ record CaseErasures(Kit kit, CareCases cases, BilledCare billed, CarerSchedule s
         Operation.require(!billing.isUnderWay(), "CareBeingBilled");
         boolean isSettled = care.log().open().isEmpty() && care.log().counted() == billing.quarters();
         Operation.require(isSettled || care.course().phase() == Phase.ON_PAPER, "CareNotSettled");
+        Operation.require(!care.consent().isContested() || billing.rounds() == 0, "ContestedCareNotCredited");
         // otherwise the task archives it later, which invalidates the order
         if (care.course().phase() == Phase.CLOSED) {
             kept.save(care.in(Phase.DONE), request);

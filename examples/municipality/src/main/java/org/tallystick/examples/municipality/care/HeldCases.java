@@ -61,11 +61,13 @@ final class HeldCases {
             return kit.dossiersOf(work.client().name())
                     .find(RefusedCases.idOf(id), RefusedCases.class)
                     .map(Version::value)
-                    .orElse(new RefusedCases(List.of()));
+                    .orElse(new RefusedCases(id, List.of()));
         } catch (LedgerBusyException away) {
-            return new RefusedCases(work.entry().cases().stream()
-                    .map(careCase -> new RefusedCase(careCase, LineFault.UNREACHABLE))
-                    .toList());
+            return new RefusedCases(
+                    id,
+                    work.entry().cases().stream()
+                            .map(careCase -> new RefusedCase(careCase, LineFault.UNREACHABLE))
+                            .toList());
         }
     }
 }

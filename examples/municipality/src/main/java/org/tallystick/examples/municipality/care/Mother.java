@@ -7,6 +7,7 @@ import java.util.Locale;
 import org.tallystick.application.Operation;
 import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.register.PolicyRegister;
 import org.tallystick.model.MaxBytes;
 
 /**
@@ -36,6 +37,11 @@ public record Mother(
         return insurer.equals(other.insurer)
                 && insured.equals(other.insured)
                 && isSameBirth(YearMonth.from(due), YearMonth.from(other.due));
+    }
+
+    /** Returns her address as the insurer compares it. */
+    String addressKey() {
+        return PolicyRegister.addressKey(address.postcode(), address.number());
     }
 
     /** Returns a normalised copy; rejects the operation if the input is invalid. */

@@ -38,9 +38,11 @@ public record MotherConsent(
      * A letter that was used on a phone.
      *
      * @param credential its id in {@code ResidentDevices}
+     * @param addressKey its address, as {@code PolicyRegister} compares it
      * @param isRedirected whether an earlier letter of the case had another address or policy
      */
-    public record UsedLetter(Hash credential, boolean isFromDesk, boolean isRedirected, Instant at) {}
+    public record UsedLetter(
+            Hash credential, String addressKey, boolean isFromDesk, boolean isRedirected, Instant at) {}
 
     /** A consent addressed to another care organisation, with the log summary at that time. */
     public record MoveWish(Signed<CareConsent> consent, LogSummary summary) {
@@ -73,11 +75,17 @@ public record MotherConsent(
                 || withdrawnWith.filter(count -> count != letters.size()).isPresent();
     }
 
-    /** Her signatures remain valid, and her rejections so far become binding. */
+    /** Whether the phone that may sign got its code from two employees. */
+    boolean isLastFromDesk() {
+        return !letters.isEmpty() && letters.get(letters.size() - 1).isFromDesk();
+    }
+
+    /** Her rejections so far become binding. Her signatures remain valid, unless they were made with a code from staff. */
     MotherConsent withLetter(UsedLetter letter, VisitLog log) {
         List<UsedLetter> all =
                 Stream.concat(letters.stream(), Stream.of(letter)).toList();
-        return new MotherConsent(all, signed, move, withdrawnWith, log.rejections(), isContested);
+        MotherConsent next = new MotherConsent(all, signed, move, withdrawnWith, log.rejections(), isContested);
+        return isLastFromDesk() ? next.lapsed() : next;
     }
 
     MotherConsent given(Signed<CareConsent> consent) {

@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.care;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.api.RevertedException;
 import org.tallystick.application.DeviceLog;
 import org.tallystick.application.DeviceLog.DeviceOrigin;
 import org.tallystick.application.Dossiers.Version;
@@ -11,6 +12,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.ResidentDevices.CredentialHolder;
 import org.tallystick.application.ResidentDevices.NewDevice;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.examples.municipality.care.CareCases.StoredCase;
 import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
 import org.tallystick.examples.municipality.care.MotherConsent.UsedLetter;
@@ -74,7 +76,8 @@ record MotherPhones(Kit kit, CareCases cases, CareLetters letters) {
         if (consent.positionOf(letter.credential()) < 0) {
             consent.lastCredential().ifPresent(former -> kit.devices().block(request, former, kept.id()));
             boolean isRedirected = !all.stream().allMatch(earlier -> earlier.covers(letter.mother()));
-            UsedLetter used = new UsedLetter(letter.credential(), letter.isFromDesk(), isRedirected, kit.now());
+            UsedLetter used = new UsedLetter(
+                    letter.credential(), letter.mother().addressKey(), letter.isFromDesk(), isRedirected, kit.now());
             kept.save(kept.now().withLetter(used), request);
         }
     }
@@ -102,9 +105,15 @@ record MotherPhones(Kit kit, CareCases cases, CareLetters letters) {
         List<Hash> contested = new ArrayList<>(phones);
         letters.unused(kept).ifPresent(letter -> contested.add(letter.value().credential()));
         Operation.require(!contested.isEmpty(), "NoNewerCareLetter");
-        if (!phones.isEmpty()) {
-            kept.save(kept.now().withConsent(consent.contested()), request);
-        }
+        CareCase next = phones.isEmpty() ? kept.now() : kept.now().withConsent(consent.contested());
+        kept.save(next, request);
         contested.forEach(credential -> kit.devices().contest(request, credential, kept.id()));
+        try {
+            new ContestedBills(kit).report(next, request);
+        } catch (RevertedException e) {
+            if (!e.code().equals(AccessContract.Stopped.class.getSimpleName())) { // after a pause, the task reports it
+                throw e;
+            }
+        }
     }
 }

@@ -10,7 +10,7 @@ import org.tallystick.model.Hash;
  * The cases that caused the insurer's node to dispute a work statement. Shared with the care organisation, which then bills the
  * others.
  */
-public record RefusedCases(List<RefusedCase> cases) {
+public record RefusedCases(Hash work, List<RefusedCase> cases) {
     static final Kind<RefusedCases> KIND = Kind.of(RefusedCases.class).shared();
 
     /** A rejected case, identified by its on-chain id. */
@@ -19,6 +19,21 @@ public record RefusedCases(List<RefusedCase> cases) {
     /** Returns the dossier id for a work statement. */
     static Hash idOf(Hash work) {
         return CareHashes.of("care refusal " + work.toHex());
+    }
+
+    List<Hash> with(LineFault fault) {
+        return cases.stream()
+                .filter(refused -> refused.fault() == fault)
+                .map(RefusedCase::careCase)
+                .toList();
+    }
+
+    RefusedCases without(List<Hash> released) {
+        return new RefusedCases(
+                work,
+                cases.stream()
+                        .filter(refused -> !released.contains(refused.careCase()))
+                        .toList());
     }
 
     Optional<LineFault> faultOf(Hash careCase) {

@@ -28,7 +28,13 @@ public enum LineFault {
     /** A case's extra hours lack a midwife's signature. */
     CARE_WITHOUT_MIDWIFE,
     /** Hours for a birth have already been billed, by this or another organisation. */
-    CARE_TWICE;
+    CARE_TWICE,
+    /** The phone that signed a case did not get its code by post. */
+    CARE_WITHOUT_POSTED_LETTER,
+    /** The insurer does not know a case's policy, or one of its used letters went to an address that the policy does not have. */
+    CARE_OTHER_ADDRESS,
+    /** The mother has reported a phone of a case as not hers. */
+    CARE_CONTESTED;
 
     /** Returns the exception that rejects an operation for this fault. */
     public OperationRejectedException rejection() {

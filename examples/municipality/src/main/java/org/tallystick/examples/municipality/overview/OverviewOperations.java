@@ -94,6 +94,8 @@ public final class OverviewOperations {
     public enum ChoreKind {
         /** These work statements are accepted by silence after the given day. */
         ANSWER_NOTICE,
+        /** A mother has contested a phone of a case on these work statements, so they need a credit. */
+        CONTESTED_CARE,
         /** The financial system has rejected entries. */
         REFUSED_ENTRIES,
         /** Incoming invoices are overdue. */

@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.application.Orders.Content;
 import org.tallystick.application.PendingTask;
@@ -23,6 +24,8 @@ import org.tallystick.contracts.agreement.TermsRecords.YearBudgetOf;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.Agreements;
 import org.tallystick.examples.municipality.books.BooksBacklog;
+import org.tallystick.examples.municipality.care.ContestedBills;
+import org.tallystick.examples.municipality.invoices.PartyAgreements.PartyAgreement;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
 import org.tallystick.examples.municipality.overview.OverviewOperations.NextStep;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
@@ -76,6 +79,7 @@ record Overviews(Organisation organisation, Agreements agreements) {
         return Stream.of(
                         new PendingWorkTasks(portfolio, organisation.today()).of(new WaitingWork(organisation).of(key)),
                         new PendingOfficeTasks(organisation, agreements, viewer, portfolio).all(orders),
+                        contestedCare(viewer, portfolio),
                         viewer.keepsBooks()
                                 ? tasksOf(organisation.kit().query(new BooksOf(viewer.party())))
                                 : List.<WaitingChore>of())
@@ -86,6 +90,26 @@ record Overviews(Organisation organisation, Agreements agreements) {
                         .thenComparing(
                                 task -> task.period().map(YearMonth::toString).orElse("")))
                 .toList();
+    }
+
+    private List<WaitingChore> contestedCare(Viewer viewer, Portfolio portfolio) {
+        Map<Hash, String> titles = portfolio.agreements().stream()
+                .filter(agreement -> agreement.terms().minCases() > 0)
+                .collect(Collectors.toMap(PartyAgreement::id, PartyAgreement::title));
+        if (titles.isEmpty() || !(viewer.isBudgetHolder() || viewer.isManager())) {
+            return List.of();
+        }
+        return new ContestedBills(organisation.kit())
+                .uncreditedWork().stream()
+                        .map(work -> new WaitingChore(
+                                ChoreKind.CONTESTED_CARE,
+                                Optional.of(work.entry().agreement()),
+                                titles.getOrDefault(work.entry().agreement(), ""),
+                                Optional.of(work.entry().period()),
+                                1,
+                                work.amount().units(),
+                                Optional.empty()))
+                        .toList();
     }
 
     private List<WaitingChore> tasksOf(BookProgress books) {

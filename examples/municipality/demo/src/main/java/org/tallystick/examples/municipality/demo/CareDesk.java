@@ -116,8 +116,9 @@ public record CareDesk(DemoOrganisation organisation) {
                 organisation);
     }
 
-    /** Has the office open a case. The mother has no letter yet. */
+    /** Adds a mother to the insurer's policy records, and has the office open her case. She has no letter yet. */
     public CaseView open(Mother mother, Assessment assessment, CareTeam team) {
+        new FakePolicyRecords(organisation.region()).insure(mother);
         return office().call(new OpenCareCase(mother, assessment, team));
     }
 

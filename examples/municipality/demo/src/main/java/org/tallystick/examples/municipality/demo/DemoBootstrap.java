@@ -36,6 +36,7 @@ import org.tallystick.examples.municipality.TownSubject;
 import org.tallystick.examples.municipality.app.TownApplication;
 import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.demo.DemoTopology.DemoMember;
+import org.tallystick.examples.municipality.register.PolicyRegister;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -102,6 +103,9 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
         if (member.hasApplication()) {
             settings.putAll(ofApplication(member));
             settings.putAll(ofSubjects(member));
+            if (member.id().equals(DemoTopology.INSURER)) {
+                settings.put("application." + PolicyRegister.OPTION.key(), "../" + FakePolicyRecords.FILE);
+            }
             settings.put("application.mail.from", member.name() + " <no-reply@" + member.id() + ".example>");
             if (DemoTownNode.read(home)
                     .getProperty("application.mail.server", "")

@@ -38,7 +38,16 @@ class CareAuditTest {
     private CareLine line(
             int indicated, int takenOff, List<SaltedQuarters> extras, List<SaltedQuarters> notices, int quarters) {
         return new CareLine(
-                honest.careCase(), honest.signed(), indicated, takenOff, extras, notices, quarters, 0, honest.keys());
+                honest.careCase(),
+                honest.signed(),
+                indicated,
+                takenOff,
+                extras,
+                notices,
+                quarters,
+                0,
+                honest.keys(),
+                honest.addresses());
     }
 
     private CareBill billWith(CareLine first) {
@@ -96,7 +105,17 @@ class CareAuditTest {
         LogSummary signed = honest.signed();
         LogSummary raised =
                 new LogSummary(signed.salt(), "insurer", signed.insured(), signed.due(), 44, signed.visits());
-        assertThat(faultOf(new CareLine(honest.careCase(), raised, 196, 0, List.of(), List.of(), 44, 0, honest.keys())))
+        assertThat(faultOf(new CareLine(
+                        honest.careCase(),
+                        raised,
+                        196,
+                        0,
+                        List.of(),
+                        List.of(),
+                        44,
+                        0,
+                        honest.keys(),
+                        honest.addresses())))
                 .contains(LineFault.CARE_NOT_ACCEPTED);
     }
 
@@ -128,7 +147,16 @@ class CareAuditTest {
     void aLineNeitherPadsAStatementNorMisstatesWhatWasBilledBefore() {
         assertThat(faultOf(line(196, 0, List.of(), List.of(), 0))).contains(LineFault.MALFORMED);
         assertThat(faultOf(new CareLine(
-                        honest.careCase(), honest.signed(), 196, 0, List.of(), List.of(), 40, -8, honest.keys())))
+                        honest.careCase(),
+                        honest.signed(),
+                        196,
+                        0,
+                        List.of(),
+                        List.of(),
+                        40,
+                        -8,
+                        honest.keys(),
+                        honest.addresses())))
                 .contains(LineFault.CARE_TWICE);
     }
 }

@@ -109,7 +109,8 @@ final class HarnessCare {
     }
 
     OpenCareCase opening(int mother) {
-        return new OpenCareCase(CareDesk.mother(mother, "insurer", BORN), Feeding.BREAST.basic(), team());
+        return new OpenCareCase(
+                region.insure(CareDesk.mother(mother, "insurer", BORN)), Feeding.BREAST.basic(), team());
     }
 
     /** The mother has consented, and the birth is entered. */
@@ -169,13 +170,10 @@ final class HarnessCare {
     void addClosed(int mother, int quarters) {
         VisitLine line = SyntheticCases.visit(Secrets.random(), SyntheticCases.at(3, "08:00"), quarters);
         Assessment basic = Feeding.BREAST.basic();
-        CareCase care = CareCase.create(
-                        CaseIds.random(Optional.empty()),
-                        CareDesk.mother(mother, "insurer", BORN),
-                        team(),
-                        Indication.of(basic))
+        Mother insured = region.insure(CareDesk.mother(mother, "insurer", BORN));
+        CareCase care = CareCase.create(CaseIds.random(Optional.empty()), insured, team(), Indication.of(basic))
                 .assessed(basic, BORN, region.today())
-                .withLetter(new UsedLetter(Secrets.random(), false, false, region.now()))
+                .withLetter(new UsedLetter(Secrets.random(), insured.addressKey(), false, false, region.now()))
                 .withLog(VisitLog.EMPTY.with(line).answered(line.id(), true));
         Hash log = care.summary().commitment();
         CareConsent consent = new CareConsent(

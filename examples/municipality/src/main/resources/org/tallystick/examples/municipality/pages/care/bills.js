@@ -9,6 +9,7 @@ import {
   form,
   formatMonth,
   keyFigures,
+  link,
   note,
   pathInRole,
   read,
@@ -30,8 +31,9 @@ import { t } from './texts.js';
 
 /** @typedef {{phones: number, hasDeskCode: boolean, isRedirected: boolean}} KeyHistory */
 /** @typedef {'indicated' | 'extra' | 'quarters' | 'unsigned' | 'before'} HoursField */
-/** @typedef {Record<HoursField, number> & {insured: string, due: string, keys: KeyHistory}} Line */
-/** @typedef {{supplier: CareParty, at: string, lines: Line[]}} ReceivedBill */
+/** @typedef {Record<HoursField, number> & {insured: string, due: string, keys: KeyHistory, isContested: boolean}} Line */
+/** @typedef {{agreement: string, period: string}} BilledPeriod */
+/** @typedef {{supplier: CareParty, at: string, lines: Line[], toCredit?: BilledPeriod}} ReceivedBill */
 
 const HUNDREDTHS_A_QUARTER = 25;
 
@@ -73,13 +75,24 @@ function keysText({ phones, hasDeskCode, isRedirected }) {
     .join(', ');
 }
 
-/** @param {KeyHistory} keys */
-function keysBadge(keys) {
+/** @param {Line} line */
+function keysBadge({ keys, isContested }) {
+  if (isContested) {
+    return badge('bad', t('bill.contested'));
+  }
   return keys.phones > 1 || keys.hasDeskCode || keys.isRedirected ? badge('warn', keysText(keys)) : keysText(keys);
 }
 
+/** @param {BilledPeriod} billed */
+function creditNote({ agreement, period }) {
+  return [
+    note('warn', t('bill.toCredit')),
+    el('p', link(pathInRole('period', { agreement, period }), t('bill.openWork'))),
+  ];
+}
+
 /** @param {ReceivedBill} bill */
-function receivedCard({ supplier, at, lines }) {
+function receivedCard({ supplier, at, lines, toCredit }) {
   /** @type {(title: string, field: HoursField) => import('../kit/kit.js').Column<Line>} */
   const hours = (title, field) => ({
     title,
@@ -90,6 +103,7 @@ function receivedCard({ supplier, at, lines }) {
   const name = t('bill.received', { supplier: supplier.name, at });
   return card(
     name,
+    toCredit && creditNote(toCredit),
     dataTable({
       name,
       rows: lines,
@@ -101,7 +115,7 @@ function receivedCard({ supplier, at, lines }) {
         hours(t('hours.received'), 'quarters'),
         hours(t('bill.unsigned'), 'unsigned'),
         hours(t('bill.before'), 'before'),
-        { title: t('bill.keys'), value: ({ keys }) => keysText(keys), show: ({ keys }) => keysBadge(keys) },
+        { title: t('bill.keys'), value: ({ keys }) => keysText(keys), show: keysBadge },
       ],
     }),
   );

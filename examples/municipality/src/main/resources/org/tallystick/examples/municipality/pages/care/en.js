@@ -113,6 +113,11 @@ export default {
   'case.address': 'Address',
   'held.twice': 'Together with another case this birth is above its indication. Correct it, or settle it on paper.',
   'held.unreachable': 'The insurer has disputed its statement, and cannot be asked why now. This case waits.',
+  'held.address':
+    'The insurer does not have the address of her letter on this policy. Ask her to give it to the insurer; ' +
+    'the case is then billed. Otherwise settle it on paper.',
+  'held.deskCode':
+    'Her code came from colleagues. Post her a letter: the case is billed once she has used it and consented.',
   'held.other': 'The hours of this case do not pass the check. Correct them, or settle the case on paper.',
   'case.billed': 'Billed',
   'case.close': 'Close the case',
@@ -263,6 +268,11 @@ export default {
   'bill.phones.one': '{count} phone',
   'bill.deskCode': 'code from staff',
   'bill.redirected': 'address or policy changed',
+  'bill.contested': 'The mother contests a phone',
+  'bill.toCredit':
+    'A mother reports that a phone which signed for her is not hers. Ask for a credit of this statement, ' +
+    'or dispute it if it is still open.',
+  'bill.openWork': 'Open the statement',
   'bill.hours': 'Hours',
   'bill.tooFew': 'Too few new cases. They wait for more, also into the next year or agreement.',
   'bill.prepare': 'Sign as preparer',
@@ -323,6 +333,8 @@ export default {
   'reason.CarePhoneEnded': 'This phone has been blocked or replaced. Reload the page.',
   'reason.CarePhoneUnknown': 'This phone no longer works for your care. Use your newest letter, or call us.',
   'reason.CareBeingBilled': 'This case stands in a statement for the insurer.',
+  'reason.ContestedCareNotCredited': 'The mother contests a phone of this case. Credit its statement first.',
+  'reason.NoPolicyRecords': 'The addresses of the policies cannot be read. Ask your administrator to check the export.',
   'reason.CareNotSettled': 'Hours of this case are not settled. Bill them first, or settle them on paper.',
   'reason.TooFewClosedCases': 'Too few new cases are closed to bill them together.',
 

@@ -113,6 +113,12 @@ export default {
   'case.address': 'Adres',
   'held.twice': 'Met een ander dossier erbij komt deze geboorte boven de indicatie. Verbeter het, of kies papier.',
   'held.unreachable': 'De verzekeraar betwist de declaratie en is nu niet te bereiken. Dit dossier wacht.',
+  'held.address':
+    'De verzekeraar kent het adres van haar brief niet bij deze polis. Vraag haar het door te geven; ' +
+    'daarna wordt het dossier gedeclareerd. Kies anders papier.',
+  'held.deskCode':
+    'Haar code kwam van collega’s. Stuur een brief per post: het dossier wordt gedeclareerd als zij die ' +
+    'heeft gebruikt en toestemming geeft.',
   'held.other': 'De uren van dit dossier komen niet door de controle. Verbeter ze, of handel ze op papier af.',
   'case.billed': 'Gedeclareerd',
   'case.close': 'Dossier afsluiten',
@@ -272,6 +278,11 @@ export default {
   'bill.phones.one': '{count} telefoon',
   'bill.deskCode': 'code van medewerkers',
   'bill.redirected': 'adres of polis gewijzigd',
+  'bill.contested': 'De moeder betwist een telefoon',
+  'bill.toCredit':
+    'Een moeder meldt dat een telefoon die voor haar tekende niet van haar is. Vraag om creditering van ' +
+    'deze declaratie, of betwist haar als ze nog open is.',
+  'bill.openWork': 'Declaratie openen',
   'bill.hours': 'Uren',
   'bill.tooFew': 'Te weinig nieuwe dossiers. Ze wachten op meer, ook tot in een volgend jaar of contract.',
   'bill.prepare': 'Ondertekenen als opsteller',
@@ -333,6 +344,9 @@ export default {
   'reason.CarePhoneEnded': 'Deze telefoon is geblokkeerd of vervangen. Laad de pagina opnieuw.',
   'reason.CarePhoneUnknown': 'Deze telefoon werkt niet meer voor uw zorg. Gebruik uw nieuwste brief, of bel ons.',
   'reason.CareBeingBilled': 'Dit dossier staat in een declaratie voor de verzekeraar.',
+  'reason.ContestedCareNotCredited': 'De moeder betwist een telefoon van dit dossier. Crediteer eerst de declaratie.',
+  'reason.NoPolicyRecords':
+    'De adressen van de polissen zijn niet te lezen. Vraag uw beheerder de export te controleren.',
   'reason.CareNotSettled': 'Er staan nog uren open. Declareer die eerst, of handel ze op papier af.',
   'reason.TooFewClosedCases': 'Er zijn te weinig nieuwe dossiers afgesloten om samen te declareren.',
 

@@ -75,6 +75,12 @@ function heldText(fault) {
   if (fault === 'UNREACHABLE') {
     return t('held.unreachable');
   }
+  if (fault === 'CARE_OTHER_ADDRESS') {
+    return t('held.address');
+  }
+  if (fault === 'CARE_WITHOUT_POSTED_LETTER') {
+    return t('held.deskCode');
+  }
   return fault === 'CARE_TWICE' ? t('held.twice') : t('held.other');
 }
 

@@ -37,6 +37,8 @@ export default {
   'task.APPROVE_CREDIT.one': 'Approve a colleague’s credit',
   'task.CORRECT_WORK': 'Correct or withdraw {count:number} disputed or outdated statements',
   'task.CORRECT_WORK.one': 'Correct or withdraw a disputed or outdated statement',
+  'task.CONTESTED_CARE': 'Mothers contest the care on {count:number} statements, which need a credit',
+  'task.CONTESTED_CARE.one': 'A mother contests the care on a statement, which needs a credit',
   'task.ANSWER_WISH': 'The client asks for a credit on {count:number} statements',
   'task.ANSWER_WISH.one': 'The client asks for a credit on a statement',
   'task.STATE_WORK': 'State the last period’s work under {count:number} agreements',

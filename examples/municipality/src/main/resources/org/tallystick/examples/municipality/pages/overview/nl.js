@@ -37,6 +37,8 @@ export default {
   'task.APPROVE_CREDIT.one': 'Keur een creditering van een collega goed',
   'task.CORRECT_WORK': 'Corrigeer {count:number} betwiste of verouderde verklaringen, of trek ze in',
   'task.CORRECT_WORK.one': 'Corrigeer een betwiste of verouderde verklaring, of trek die in',
+  'task.CONTESTED_CARE': 'Moeders betwisten de zorg op {count:number} verklaringen; crediteren is nodig',
+  'task.CONTESTED_CARE.one': 'Een moeder betwist de zorg op een verklaring; crediteren is nodig',
   'task.ANSWER_WISH': 'De opdrachtgever vraagt een creditering op {count:number} verklaringen',
   'task.ANSWER_WISH.one': 'De opdrachtgever vraagt een creditering op een verklaring',
   'task.STATE_WORK': 'Geef het werk van de vorige periode op voor {count:number} overeenkomsten',

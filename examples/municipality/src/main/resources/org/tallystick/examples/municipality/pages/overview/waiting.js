@@ -36,7 +36,7 @@ import { t } from './texts.js';
 /** Additional tasks of one kind are collapsed into one line. */
 const MAX_UNFOLDED = 2;
 
-const URGENT = ['ANSWER_NOTICE', 'REFUSED_ENTRIES', 'STUCK_ENTRIES', 'PAY_OVERDUE'];
+const URGENT = ['ANSWER_NOTICE', 'CONTESTED_CARE', 'REFUSED_ENTRIES', 'STUCK_ENTRIES', 'PAY_OVERDUE'];
 
 /** @param {PendingTask} task */
 function pathOf({ kind, subject, period }) {

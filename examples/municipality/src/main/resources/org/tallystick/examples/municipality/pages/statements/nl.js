@@ -81,6 +81,10 @@ export default {
   'fault.CARE_NOT_ACCEPTED': 'Een dossier heeft meer uren dan de moeder heeft goedgekeurd.',
   'fault.CARE_ABOVE_INDICATION': 'Een dossier heeft meer uren dan de indicatie.',
   'fault.CARE_WITHOUT_MIDWIFE': 'De extra uren van een dossier zijn niet door een verloskundige ondertekend.',
+  'fault.CARE_WITHOUT_POSTED_LETTER':
+    'Een dossier is getekend met een code van medewerkers, niet met een brief per post.',
+  'fault.CARE_OTHER_ADDRESS': 'De brief van een moeder ging naar een adres dat niet bij haar polis hoort.',
+  'fault.CARE_CONTESTED': 'Een moeder meldt dat een telefoon die voor haar tekende niet van haar is.',
   'fault.CARE_TWICE': 'Uren van één geboorte zijn al gedeclareerd, misschien door een andere organisatie.',
   'fault.OTHER_SUMS': 'De regels tellen op tot een ander totaal dan de verklaring.',
   'fault.DAY_OUTSIDE': 'Een dag valt buiten de periode, of moest nog komen.',

@@ -20,6 +20,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.FakePolicyRecords;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
@@ -104,13 +105,14 @@ final class PersonalDataSearch {
 
     /**
      * Searches every file under a directory, including logs. Databases may be compressed, so they are also searched via SQL.
-     * All nodes must be stopped.
+     * All nodes must be stopped. Skips the insurer's policy export, which is an input.
      */
     void inFiles(Path directory) throws IOException {
         List<Path> files;
         try (Stream<Path> all = Files.walk(directory)) {
             Path libraries = directory.resolve(DemoTown.NATIVE);
             files = all.filter(file -> Files.isRegularFile(file) && !file.startsWith(libraries))
+                    .filter(file -> !file.equals(directory.resolve(FakePolicyRecords.FILE)))
                     .toList();
         }
         for (Path file : files) {
