@@ -45,7 +45,7 @@ export function parseQuarters(typed) {
 
 /** @returns {string} the organisation's day, by the server's clock */
 export function today() {
-  return formatIsoDay(session.client.now());
+  return formatIsoDay(session.client?.now() ?? Date.now()); // the print station has no client
 }
 
 /**
