@@ -129,6 +129,7 @@ public interface Dossiers {
      * @param isSelfRegistered whether callers that are not staff may cause a draft
      * @param isShared whether a version can have a receiver; such a kind is neither listed nor guarded
      * @param searchable the texts in which {@link Dossiers#search} looks
+     * @param changeView see {@link #showsChanges(Function)}; empty if the kind has not opted in
      */
     record Kind<T extends Record>(
             Class<T> type,
@@ -137,7 +138,8 @@ public interface Dossiers {
             boolean isSelfRegistered,
             boolean isShared,
             List<Index<T>> indexes,
-            Function<T, List<String>> searchable) {
+            Function<T, List<String>> searchable,
+            Optional<Function<Version<T>, T>> changeView) {
         /** Rejects a shared kind that is listed or guarded. */
         public Kind {
             if (isShared && (isListed || isGuarded)) {
@@ -148,22 +150,22 @@ public interface Dossiers {
 
         /** A kind that is private and not guarded. */
         public static <T extends Record> Kind<T> of(Class<T> type) {
-            return new Kind<>(type, false, false, false, false, List.of(), value -> List.of());
+            return new Kind<>(type, false, false, false, false, List.of(), value -> List.of(), Optional.empty());
         }
 
         /** Returns a copy that the auditor's organisation can also read. Reads are not recorded in the journal. */
         public Kind<T> listed() {
-            return new Kind<>(type, true, isGuarded, isSelfRegistered, isShared, indexes, searchable);
+            return new Kind<>(type, true, isGuarded, isSelfRegistered, isShared, indexes, searchable, changeView);
         }
 
         /** Returns a copy whose new versions are drafts until an order adopts them. */
         public Kind<T> guarded() {
-            return new Kind<>(type, isListed, true, isSelfRegistered, isShared, indexes, searchable);
+            return new Kind<>(type, isListed, true, isSelfRegistered, isShared, indexes, searchable, changeView);
         }
 
         /** Returns a guarded copy for which non-staff callers may submit drafts, such as a shop that registers itself. */
         public Kind<T> selfRegistered() {
-            return new Kind<>(type, isListed, true, true, isShared, indexes, searchable);
+            return new Kind<>(type, isListed, true, true, isShared, indexes, searchable, changeView);
         }
 
         /**
@@ -171,19 +173,38 @@ public interface Dossiers {
          * without a receiver, such as the receiver's own copy, is private.
          */
         public Kind<T> shared() {
-            return new Kind<>(type, isListed, isGuarded, isSelfRegistered, true, indexes, searchable);
+            return new Kind<>(type, isListed, isGuarded, isSelfRegistered, true, indexes, searchable, changeView);
         }
 
         /** Returns a copy with an additional index. */
         public Kind<T> with(Index<T> index) {
             List<Index<T>> all =
                     Stream.concat(indexes.stream(), Stream.of(index)).toList();
-            return new Kind<>(type, isListed, isGuarded, isSelfRegistered, isShared, all, searchable);
+            return new Kind<>(type, isListed, isGuarded, isSelfRegistered, isShared, all, searchable, changeView);
         }
 
         /** Returns a copy with keyword search over the given texts. The first is the title that an approver sees above a change. */
         public Kind<T> searchedBy(Function<T, List<String>> texts) {
-            return new Kind<>(type, isListed, isGuarded, isSelfRegistered, isShared, indexes, texts);
+            return new Kind<>(type, isListed, isGuarded, isSelfRegistered, isShared, indexes, texts, changeView);
+        }
+
+        /**
+         * Returns a copy whose versions staff with oversight can read in full, with {@code ShowChange}. Without this, the kit shows a
+         * private version only in the order that adopts it.
+         */
+        public Kind<T> showsChanges() {
+            return showsChanges(Version::value);
+        }
+
+        /**
+         * Like {@link #showsChanges()}, but {@code ShowChange} and an order's steps show only what the view returns. An order's notes
+         * and its counts of changed fields use the stored values.
+         *
+         * @param view redacts a version or a draft. It runs on the request's thread and may block; if it throws, nothing is shown
+         */
+        public Kind<T> showsChanges(Function<Version<T>, T> view) {
+            return new Kind<>(
+                    type, isListed, isGuarded, isSelfRegistered, isShared, indexes, searchable, Optional.of(view));
         }
     }
 

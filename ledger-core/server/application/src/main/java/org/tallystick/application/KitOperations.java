@@ -246,14 +246,17 @@ public final class KitOperations {
     /** A dossier and the version filed for it; version 0 means that it was only read. */
     public record TouchView(Hash id, int version) {}
 
-    /** Requests the diff between a version and its predecessor. */
+    /**
+     * Requests the diff between a version and its predecessor. A private kind has content here only if it
+     * {@linkplain Dossiers.Kind#showsChanges() opts in}.
+     */
     public record ShowChange(Hash dossier, int version) implements Read<VersionChange> {}
 
     /** Whether a version's content can be shown. */
     public enum Visibility {
         /** It is shown. */
         SHOWN,
-        /** This node may not read it. */
+        /** This node or this caller may not read it. */
         PRIVATE,
         /** It is erased or expired. */
         ERASED

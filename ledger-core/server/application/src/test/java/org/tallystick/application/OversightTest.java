@@ -20,6 +20,8 @@ import org.tallystick.application.KitOperations.ListJournal;
 import org.tallystick.application.KitOperations.ShowChange;
 import org.tallystick.application.KitOperations.ShowOrder;
 import org.tallystick.application.KitOperations.ShowSteps;
+import org.tallystick.application.KitOperations.TouchView;
+import org.tallystick.application.KitOperations.VersionChange;
 import org.tallystick.application.KitOperations.Visibility;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
@@ -48,6 +50,10 @@ class OversightTest {
 
     record Payslip(String name) {}
 
+    record Bonus(String name, String reason) {}
+
+    record DraftBonus() implements Operation.Write<Orders.Draft> {}
+
     record DraftPayslip() implements Operation.Write<Orders.Draft> {}
 
     /** Officers oversee the expenses. Auditors work in the ward, which only doctors oversee. */
@@ -61,7 +67,7 @@ class OversightTest {
         protected void define(Definition clinic) {
             clinic.oversight("officer", "doctor");
             clinic.department(List.of("officer"), () -> {
-                clinic.keep(Kind.of(ClinicExpense.class));
+                clinic.keep(Kind.of(ClinicExpense.class).showsChanges());
                 clinic.write(
                         FileExpense.class,
                         Access.staff("officer"),
@@ -70,7 +76,7 @@ class OversightTest {
             });
             definePayslips(clinic);
             clinic.department(List.of("doctor", "auditor"), () -> {
-                clinic.keep(Kind.of(Diagnosis.class));
+                clinic.keep(Kind.of(Diagnosis.class).showsChanges());
                 clinic.write(
                         FileDiagnosis.class,
                         Access.staff("auditor"),
@@ -86,7 +92,18 @@ class OversightTest {
                                     Note.of("pays", "name", slip.after().value().name()))
                             .toList());
             clinic.keep(Kind.of(Payslip.class).guarded().searchedBy(slip -> List.of(slip.name())));
+            clinic.keep(Kind.of(Bonus.class)
+                    .guarded()
+                    .showsChanges(bonus -> new Bonus(bonus.value().name(), "withheld")));
             clinic.order(pay);
+            clinic.write(
+                    DraftBonus.class,
+                    Access.staff("officer"),
+                    (draft, request) -> request.prepare(
+                            pay,
+                            clinic.kit()
+                                    .dossiers()
+                                    .adoption(request.draft(Edit.create(new Bonus("Smit", "illness"))))));
             clinic.write(
                     DraftPayslip.class,
                     Access.staff("officer"),
@@ -149,6 +166,59 @@ class OversightTest {
 
         assertRejected("NotConfirmed", () -> forged.call(new ShowChange(expense, 1)));
         assertThat(officer.call(new ShowChange(expense, 1)).visibility()).isEqualTo(Visibility.SHOWN);
+    }
+
+    private static VersionChange adoptedBy(Orders.Draft draft, ApplicationClient reader) {
+        return reader.call(ShowSteps.of(draft.draftOrder(), 0))
+                .steps()
+                .get(0)
+                .calls()
+                .get(0)
+                .change()
+                .orElseThrow();
+    }
+
+    @Test
+    void aKindThatHasNotOptedInIsShownOnlyInItsOrder() {
+        ApplicationClient officer = fixture.staff(0, "dirk", "officer");
+        VersionChange inOrder = adoptedBy(officer.call(new DraftPayslip()), officer);
+
+        VersionChange alone = officer.call(new ShowChange(inOrder.dossier(), 1));
+
+        assertThat(inOrder.toString()).contains("Jansen");
+        assertThat(alone.visibility()).isEqualTo(Visibility.PRIVATE);
+        assertThat(alone.toString()).doesNotContain("Jansen");
+    }
+
+    @Test
+    void aKindsViewRedactsBothTheOrderAndTheChange() {
+        ApplicationClient officer = fixture.staff(0, "eva", "officer");
+        VersionChange inOrder = adoptedBy(officer.call(new DraftBonus()), officer);
+
+        assertThat(inOrder.toString()).contains("Smit", "withheld").doesNotContain("illness");
+        assertThat(officer.call(new ShowChange(inOrder.dossier(), 1))).isEqualTo(inOrder);
+    }
+
+    @Test
+    void theJournalOmitsWhatAnotherDepartmentReadThroughTheKit() {
+        ApplicationClient officer = fixture.staff(0, "femke", "officer");
+        ApplicationClient doctor = fixture.staff(0, "gijs", "officer");
+        asSignInKey(grant("doctor", doctor), grant("auditor", doctor));
+        Hash diagnosis = doctor.call(new FileDiagnosis());
+        Hash expense = doctor.call(new FileExpense());
+        doctor.call(new ShowChange(diagnosis, 1));
+        doctor.call(new ShowChange(expense, 1));
+
+        assertThat(readWithShowChange(doctor)).contains(diagnosis, expense);
+        assertThat(readWithShowChange(officer)).contains(expense).doesNotContain(diagnosis);
+    }
+
+    private static List<Hash> readWithShowChange(ApplicationClient reader) {
+        return reader.call(ListJournal.first(Optional.empty())).entries().stream()
+                .filter(entry -> entry.operation().equals("ShowChange"))
+                .flatMap(entry -> entry.dossiers().stream())
+                .map(TouchView::id)
+                .toList();
     }
 
     @Test

@@ -146,6 +146,11 @@ final class ApplicationDefinition implements Definition {
                 role -> (oversightRoles.contains(role) || orderRoles.contains(role)) && kit.hasRole(caller, role));
     }
 
+    boolean isInDepartment(String operation) {
+        return departments.stream()
+                .anyMatch(department -> department.operations().contains(operation));
+    }
+
     Map<Class<?>, Set<String>> departmentsByOperation() {
         Map<Class<?>, Set<String>> roles = new LinkedHashMap<>();
         operations.values().forEach(operation -> roles.put(operation.type(), Set.of()));

@@ -3,10 +3,14 @@ package org.tallystick.application.internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.HeadOf;
 import org.tallystick.application.DossierContract.JournalEntry;
 import org.tallystick.application.DossierContract.JournalEntryOf;
 import org.tallystick.application.DossierContract.Numbered;
+import org.tallystick.application.DossierContract.VersionId;
 import org.tallystick.application.KitOperations.EntryView;
 import org.tallystick.application.KitOperations.JournalPage;
 import org.tallystick.application.KitOperations.ListJournal;
@@ -16,7 +20,12 @@ import org.tallystick.application.KitOperations.TouchView;
 import org.tallystick.model.Hash;
 
 /** Lists the orders and the journal of the responsible organisation. SQL selects them; their content comes from the state. */
-record AuditQueries(RunningKit kit, ProjectedSqlTables lists, OrderStore orders) {
+record AuditQueries(
+        RunningKit kit,
+        ProjectedSqlTables lists,
+        OrderStore orders,
+        VersionChanges changes,
+        Predicate<String> isInDepartment) {
     private static final int PAGE_SIZE = 50;
     private static final int DOSSIERS_PER_ENTRY = 20;
 
@@ -87,8 +96,33 @@ record AuditQueries(RunningKit kit, ProjectedSqlTables lists, OrderStore orders)
         return new JournalPage(
                 page.stream()
                         .map(number -> entry(number, touches.getOrDefault(number, List.of()), request.dossier()))
+                        .filter(entry -> !isOfHiddenDossiers(entry, hidden))
                         .toList(),
                 next(numbers));
+    }
+
+    /**
+     * An operation outside all departments, such as {@code ShowChange}, counts as part of the departments of its dossiers. Their
+     * kinds are not in SQL, so a page can come out shorter. An auditor's node cannot tell the kind of a private dossier, and shows
+     * the entry.
+     */
+    private boolean isOfHiddenDossiers(EntryView entry, Department hidden) {
+        return !hidden.roles().isEmpty()
+                && kit.responsible().equals(kit.organisation())
+                && !isInDepartment.test(entry.operation())
+                && entry.order().isEmpty()
+                && !entry.dossiers().isEmpty()
+                && entry.dossiers().stream()
+                        .flatMap(touch -> kindOf(touch.id()).stream())
+                        .allMatch(hidden.kinds()::contains);
+    }
+
+    /** A new dossier has only a draft, and a draft expires before the current version. Empty after erasure. */
+    private Optional<String> kindOf(Hash id) {
+        DossierId dossier = new DossierId(kit.responsible(), id);
+        return kit.query(new HeadOf(dossier))
+                .flatMap(head -> changes.kindOf(new VersionId(dossier, head.filed()))
+                        .or(() -> changes.kindOf(new VersionId(dossier, head.current()))));
     }
 
     /** The first dossiers of each entry, with the requested one first. Omits an order's own dossier. */

@@ -31,6 +31,7 @@ import org.tallystick.application.Orders;
 import org.tallystick.application.PendingTask;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.application.internal.VersionChanges.Disclosure;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.approvals.ApprovalsContract;
@@ -48,7 +49,7 @@ record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runna
         OrderStore orders = kit.ordersOf(kit.responsible());
         VersionChanges changes = new VersionChanges(kit.dossierKinds(), kit.reader(), kit.seen());
         Function<Request, OrderViews> views = request -> new OrderViews(kit, orders, changes, isConfirmed(request));
-        AuditQueries lists = new AuditQueries(kit, kit.lists(), orders);
+        AuditQueries lists = new AuditQueries(kit, kit.lists(), orders, changes, definition::isInDepartment);
 
         // Every write needs this, so it has no rate limit that unknown callers could exhaust. It costs one query.
         definition.read(AboutKit.class, Access.of(caller -> true), this::about);
@@ -136,10 +137,15 @@ record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runna
 
     private VersionChange change(VersionChanges changes, ShowChange operation, Request request) {
         DossierId dossier = new DossierId(kit.responsible(), operation.dossier());
-        VersionChange change = changes.of(new VersionId(dossier, operation.version()), /* showsPrivate= */ true)
-                .orElseThrow(() -> Operation.rejection("NotFound"));
+        VersionId version = new VersionId(dossier, operation.version());
+        Operation.require(operation.version() > 0, "NotFound");
         Operation.require(
-                change.kind().filter(hiddenFrom(request).kinds()::contains).isEmpty(), "NotAllowed");
+                changes.kindOf(version)
+                        .filter(hiddenFrom(request).kinds()::contains)
+                        .isEmpty(),
+                "NotAllowed");
+        VersionChange change =
+                changes.of(version, Disclosure.OPTED_IN).orElseThrow(() -> Operation.rejection("NotFound"));
         if (change.kind().equals(Optional.of(FiledOrder.class.getSimpleName()))) {
             visibleOrder(operation.dossier(), request);
         }

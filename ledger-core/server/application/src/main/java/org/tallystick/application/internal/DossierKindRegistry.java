@@ -10,6 +10,7 @@ import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.internal.json.TypedJson;
 import org.tallystick.codec.MalformedException;
@@ -89,6 +90,19 @@ final class DossierKindRegistry {
                 "TooLarge");
         return new Sheet(
                 edit.value().getClass().getSimpleName(), content, edit.file().size() > 0);
+    }
+
+    /** Whether a value's kind has opted in to {@code ShowChange}. */
+    boolean showsChanges(Record value) {
+        return of(value.getClass()).changeView().isPresent();
+    }
+
+    /** Returns the value as its kind lets staff see it. May block. */
+    Record redact(Version<Record> version) {
+        return of(version.value().getClass())
+                .changeView()
+                .map(view -> view.apply(version))
+                .orElse(version.value());
     }
 
     /** The first searchable text of a value. */

@@ -27,6 +27,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.Standing;
 import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.internal.VersionChanges.Disclosure;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
@@ -57,8 +58,9 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
                 order.steps().stream().flatMap(step -> step.calls().stream()).toList();
         CallTotals totals = new CallTotals();
         calls.forEach(call -> totals.add(call.contract(), decoded(call)));
-        List<VersionChange> adopted = withoutJournal(() ->
-                calls.stream().flatMap(call -> changeOf(order, call).stream()).toList());
+        List<VersionChange> adopted = withoutJournal(() -> calls.stream()
+                .flatMap(call -> changeOf(order, call, Disclosure.STORED).stream())
+                .toList());
         Map<String, Integer> fields = new TreeMap<>();
         adopted.forEach(change -> changedFields(change).forEach(field -> fields.merge(field, 1, Integer::sum)));
         int created = (int) adopted.stream().filter(VersionChange::isNew).count();
@@ -138,7 +140,7 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
                 .flatMap(call -> decoded(call).stream())
                 .anyMatch(call -> call.type().name().equals(name));
         Predicate<String> alters = field -> withoutJournal(() -> calls.stream()
-                .flatMap(call -> changeOf(order, call).stream())
+                .flatMap(call -> changeOf(order, call, Disclosure.STORED).stream())
                 .anyMatch(change -> changedFields(change).contains(field)));
         return (!request.failed().orElse(false) || order.failure(index).isPresent())
                 && request.call().stream().allMatch(makes)
@@ -152,11 +154,12 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
                 call.call(),
                 value.map(record -> record.type().name()).orElse(""),
                 value.map(record -> ValueJson.write(record.type(), record)),
-                changeOf(order, call));
+                changeOf(order, call, Disclosure.REDACTED));
     }
 
-    private Optional<VersionChange> changeOf(OrderContent order, Part call) {
-        return order.as(call, Adopt.class).flatMap(adopt -> changes.of(adopt.version(), showsPrivate));
+    private Optional<VersionChange> changeOf(OrderContent order, Part call, Disclosure disclosure) {
+        return order.as(call, Adopt.class)
+                .flatMap(adopt -> changes.of(adopt.version(), showsPrivate ? disclosure : Disclosure.LISTED));
     }
 
     private FailureView viewOf(StepFailure failure) {

@@ -66,7 +66,7 @@ export default {
   'change.file': 'File',
   'change.new': 'New',
   'change.changed': 'Changed',
-  'change.PRIVATE': 'Only the organisation itself can read what this file holds, in a confirmed browser.',
+  'change.PRIVATE': 'The content of this file is private, and is not shown here or in this browser.',
   'change.ERASED': 'What this file held has been erased.',
 
   'stage.DRAFT': 'This is a draft. It has not been approved, and does not count.',

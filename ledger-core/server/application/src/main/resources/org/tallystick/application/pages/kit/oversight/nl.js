@@ -66,7 +66,7 @@ export default {
   'change.file': 'Dossier',
   'change.new': 'Nieuw',
   'change.changed': 'Gewijzigd',
-  'change.PRIVATE': 'Alleen de organisatie zelf kan lezen wat in dit dossier staat, in een bevestigde browser.',
+  'change.PRIVATE': 'De inhoud van dit dossier is vertrouwelijk, en wordt hier of in deze browser niet getoond.',
   'change.ERASED': 'Wat in dit dossier stond, is gewist.',
 
   'stage.DRAFT': 'Dit is een concept. Het is niet goedgekeurd, en geldt niet.',
