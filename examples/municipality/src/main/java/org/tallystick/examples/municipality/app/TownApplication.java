@@ -32,6 +32,7 @@ import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households;
 import org.tallystick.examples.municipality.Offers;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.SecretAddresses;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TownSettings;
 import org.tallystick.examples.municipality.TownSubject;
@@ -252,7 +253,8 @@ public final class TownApplication extends Application {
 
     /** Registers the dossiers, orders and operations for benefits. They depend only on the application kit. */
     public static void installParts(Town town, Definition application) {
-        application.keep(Household.KIND);
+        SecretAddresses secrets = new SecretAddresses(town.register());
+        application.keep(Household.KIND.showsChanges(version -> secrets.redact(town.dossiers(), version)));
         application.keep(Business.KIND);
         PARTS.forEach(part -> part.accept(town, application));
     }

@@ -8,11 +8,13 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Request;
+import org.tallystick.application.Secrets;
 import org.tallystick.application.Staff;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Blob;
@@ -39,6 +41,7 @@ import org.tallystick.examples.municipality.applications.ApplicationOperations.P
 import org.tallystick.examples.municipality.applications.ApplicationOperations.WithdrawApplication;
 import org.tallystick.examples.municipality.applications.RegisterFacts.HouseholdPerson;
 import org.tallystick.examples.municipality.requests.BillPhotos;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.officefiles.bank.Iban;
@@ -101,7 +104,7 @@ record ApplicationIntake(Town town) {
         Operation.require(remark.length() <= MAX_REMARK_LENGTH, "BadText", "max", MAX_REMARK_LENGTH);
         requireRoom(bsn, officer.isPresent());
         List<CheckedFile> files = check(form.evidence());
-        RegisterFacts facts = RegisterFacts.of(town, bsn);
+        RegisterFacts facts = officer.isPresent() ? factsForPaper(bsn) : RegisterFacts.of(town, bsn);
         ApplicationDetails submission = new ApplicationDetails(
                 bsn,
                 facts.addressee(),
@@ -115,9 +118,26 @@ record ApplicationIntake(Town town) {
                 form.wantsPaper() || officer.isPresent(),
                 officer.map(Staff::person));
         officer.ifPresent(staff -> new Recusals(town).requireNotOwn(submission, staff));
-        Hash id = clerk.file(Edit.create(BenefitApplication.of(submission))).id();
+        Hash id = Secrets.random();
+        if (officer.isPresent()) {
+            new PaperReceipts(town).send(id, submission, clerk);
+        }
+        clerk.file(Edit.create(id, BenefitApplication.of(submission)));
         store(id, files, clerk);
         return id;
+    }
+
+    /** A rejection sends no receipt, so it must not tell the officer whether the person has died, has moved or is a minor. */
+    private RegisterFacts factsForPaper(String bsn) {
+        try {
+            RegisterFacts facts = RegisterFacts.of(town, bsn);
+            facts.requireMayApply(town.today());
+            return facts;
+        } catch (OperationRejectedException e) {
+            boolean isOutage =
+                    Set.of("RegisterUnavailable", "RegisterNotConnected").contains(e.getMessage());
+            throw isOutage ? e : Operation.rejection("CannotApplyOnPaper");
+        }
     }
 
     /** The yearly limit bounds what one resident can store. It does not apply to paper, which an officer has seen. */

@@ -155,7 +155,6 @@ public final class ApplicationOperations {
             int version,
             String name,
             String bsn,
-            Address address,
             boolean isFromPaper,
             Optional<Hash> household,
             Optional<Hash> order,
@@ -198,7 +197,6 @@ public final class ApplicationOperations {
      * @param addsParent whether a grant gives the applicant access to that household's entitlements
      */
     public record AssessmentView(
-            Optional<Address> address,
             Optional<String> partner,
             List<PersonView> persons,
             int incomePercent,

@@ -33,7 +33,7 @@ import org.tallystick.examples.municipality.register.RegisterDate;
 import org.tallystick.model.Hash;
 import org.tallystick.officefiles.lists.CellValues;
 
-/** Shows applications to their applicants and to officers. */
+/** Shows applications to their applicants and to officers. Officers get no address: a decision does not need it. */
 record ApplicationViews(Town town) {
     private static final int MAX_LISTED = 200;
 
@@ -76,7 +76,6 @@ record ApplicationViews(Town town) {
                 version.number(),
                 submission.name(),
                 submission.bsn(),
-                submission.address(),
                 submission.enteredBy().isPresent(),
                 version.value().decision().flatMap(BenefitDecision::household),
                 order,
@@ -94,7 +93,6 @@ record ApplicationViews(Town town) {
                         person.flags()))
                 .toList();
         return new AssessmentView(
-                facts.address(),
                 facts.partner(),
                 persons,
                 assessment.incomePercent(),

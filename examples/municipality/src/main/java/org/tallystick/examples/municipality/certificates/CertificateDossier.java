@@ -48,13 +48,18 @@ record CertificateDossier(
             .with(BY_LAST_YEAR)
             .searchedBy(dossier -> List.of(dossier.subject()));
 
-    /** Returns the identifying values, falling back to the first value. */
-    static String subjectOf(List<Field> fields, Map<String, String> values) {
+    /** Returns the identifying values, falling back to the first value. Never the address, which can become secret. */
+    static String subjectOf(List<Field> all, Map<String, String> values) {
+        List<Field> fields = all.stream()
+                .filter(field -> !field.name().equals(RegisterSource.ADDRESS.fieldName()))
+                .toList();
         String identifying = fields.stream()
                 .filter(Field::identifies)
                 .map(field -> values.get(field.name()))
                 .collect(Collectors.joining(", "));
-        return identifying.isEmpty() ? values.get(fields.get(0).name()) : identifying;
+        return identifying.isEmpty() && !fields.isEmpty()
+                ? values.get(fields.get(0).name())
+                : identifying;
     }
 
     /** Returns the id of the dossier that answers a request or an order. */

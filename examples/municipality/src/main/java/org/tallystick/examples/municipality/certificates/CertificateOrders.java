@@ -25,6 +25,7 @@ import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.certificates.contract.CertificateRecords.Wording;
 import org.tallystick.contract.Call;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.SecretAddresses;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.certificates.CertificateIssuance.Unsigned;
@@ -114,11 +115,15 @@ final class CertificateOrders {
                 .toList();
     }
 
+    OrderedCertificate redact(Version<OrderedCertificate> version) {
+        return OrderedCertificate.redact(version, new SecretAddresses(register));
+    }
+
     private List<Note> notes(Content order) {
         TownCatalogue catalogue = TownCatalogue.of(kit);
         List<Note> notes = new ArrayList<>();
         for (Adoption<OrderedCertificate> adoption : order.adoptions(OrderedCertificate.class)) {
-            OrderedCertificate ordered = adoption.after().value();
+            OrderedCertificate ordered = redact(adoption.after());
             Definition definition =
                     catalogue.all().kind(ordered.kind()).orElseThrow().definition();
             notes.add(Note.of(

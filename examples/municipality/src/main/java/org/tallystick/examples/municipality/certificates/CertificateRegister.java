@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality.certificates;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Step;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.examples.municipality.SecretAddresses;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateLine;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
@@ -20,10 +22,11 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.F
 import org.tallystick.model.Hash;
 
 /** Finds and erases the certificates that the town has issued. */
-record CertificateRegister(Kit kit) {
+record CertificateRegister(Kit kit, SecretAddresses secrets) {
     static final OrderKind ERASING = OrderKind.of("erase-certificates", Town.CERTIFICATE_OFFICER);
 
     private static final int MAX_RESULTS = 50;
+    private static final Duration TIME_TO_PRINT = Duration.ofDays(1);
 
     /** No dossier outlives the mandate's retention period. */
     private static final int RETENTION_YEARS = 10;
@@ -37,13 +40,28 @@ record CertificateRegister(Kit kit) {
         return found.stream().map(TownCatalogue.of(kit)::lineOf).toList();
     }
 
-    /** Omits the content of a certificate on a phone. An officer need not print it, and its subject may have a secrecy flag. */
+    /** Omits the content of a certificate on a phone, which an officer need not print, and of one with a withheld address. */
     CertificateView show(Hash id) {
         Version<CertificateDossier> version = get(id);
         CertificateView view = TownCatalogue.of(kit).viewOf(version);
-        return view.line().isForPhone()
+        return view.line().isForPhone() || hasWithheldAddress(version)
                 ? new CertificateView(view.line(), view.kind(), Map.of(), view.key(), "", "", List.of())
                 : view;
+    }
+
+    /** An address that the person herself gave at the counter can be printed for a day. */
+    private boolean hasWithheldAddress(Version<CertificateDossier> version) {
+        CertificateDossier dossier = version.value();
+        boolean hasAddress = dossier.values().containsKey(RegisterSource.ADDRESS.fieldName())
+                || !dossier.delivery().recipient().isEmpty();
+        boolean awaitsPrinting = kit.now().isBefore(dossier.issuedAt().plus(TIME_TO_PRINT))
+                && kit.dossiers()
+                        .find(OrderedCertificate.idFor(version.id()), OrderedCertificate.class)
+                        .filter(ordered -> ordered.value().concerns().contains(OrderedCertificate.Concern.SECRECY))
+                        .isPresent();
+        return hasAddress
+                && !awaitsPrinting
+                && dossier.delivery().bsn().filter(secrets::isWithheld).isPresent();
     }
 
     /** A certificate can no longer be revoked once its dossier is erased. */

@@ -7,6 +7,7 @@ import org.tallystick.application.Kit;
 import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.certificates.contract.Certificates;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.SecretAddresses;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
@@ -86,7 +87,7 @@ public final class CertificatesPart {
         CertificateRevocation revocation = new CertificateRevocation(kit);
         installRevocation(revocation, application);
         installForResidents(new ResidentCertificates(kit, organisation.register(), issuing, revocation), application);
-        installRegister(new CertificateRegister(kit), application);
+        installRegister(new CertificateRegister(kit, new SecretAddresses(organisation.register())), application);
         application.publish("certificates", new PublicLists(kit, keys, address)::at);
         CertificateMaintenanceTask maintenance = new CertificateMaintenanceTask(kit, keys);
         application.every(MAINTENANCE_INTERVAL, maintenance::run);
@@ -125,7 +126,7 @@ public final class CertificatesPart {
     }
 
     private static void installOrders(CertificateOrders orders, Definition application) {
-        application.keep(OrderedCertificate.KIND);
+        application.keep(OrderedCertificate.KIND.showsChanges(orders::redact));
         application.order(orders.kind());
         application.write(OrderCertificate.class, Town.CERTIFICATE_OFFICERS, orders::prepare);
     }

@@ -1,10 +1,14 @@
 package org.tallystick.examples.municipality.certificates;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Stage;
+import org.tallystick.application.Dossiers.Version;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.SecretAddresses;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -39,6 +43,32 @@ record OrderedCertificate(
     /** Returns the id of the dossier that belongs to a certificate's, so that both are erased together. */
     static Hash idFor(Hash certificate) {
         return Sha256.hash(Bytes.utf8("order for the certificate " + certificate.toHex()));
+    }
+
+    /** Returns a version as officers may see it. The approver sees what a person with a secrecy flag has given as her address. */
+    static OrderedCertificate redact(Version<OrderedCertificate> version, SecretAddresses secrets) {
+        OrderedCertificate ordered = version.value();
+        CertificateDelivery delivery = ordered.delivery();
+        boolean awaitsApproval =
+                version.stage() == Stage.DRAFT && ordered.concerns().contains(Concern.SECRECY);
+        if (awaitsApproval || delivery.bsn().filter(secrets::isWithheld).isEmpty()) {
+            return ordered;
+        }
+        return new OrderedCertificate(
+                ordered.request(),
+                ordered.kind(),
+                ordered.subject(),
+                masked(ordered.values()),
+                masked(ordered.registerValues()),
+                ordered.concerns(),
+                ordered.validity(),
+                new CertificateDelivery(delivery.bsn(), delivery.asker(), delivery.holderKey(), List.of()));
+    }
+
+    private static Map<String, String> masked(Map<String, String> values) {
+        Map<String, String> copy = new HashMap<>(values);
+        copy.replace(RegisterSource.ADDRESS.fieldName(), SecretAddresses.MASK);
+        return copy;
     }
 
     @Override

@@ -13,6 +13,8 @@ import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.SecretAddresses;
+import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
@@ -41,7 +43,7 @@ record FamilyForms(BiFunction<String, Optional<Address>, Guardian> newGuardian, 
                 form.members().stream().map(member -> member(member, before)).toList();
         Household next = new Household(
                 number,
-                address(form.address()),
+                address(form.address(), before.map(Household::address)),
                 before.flatMap(Household::account),
                 form.income(),
                 List.copyOf(parents),
@@ -85,7 +87,9 @@ record FamilyForms(BiFunction<String, Optional<Address>, Guardian> newGuardian, 
 
     private Guardian guardian(ParentForm form, Optional<Guardian> before) {
         String name = need(PersonalDetails.name(form.name()), "BadName");
-        Optional<Address> address = form.address().isBlank() ? Optional.empty() : Optional.of(address(form.address()));
+        Optional<Address> address = form.address().isBlank()
+                ? Optional.empty()
+                : Optional.of(address(form.address(), before.flatMap(Guardian::address)));
         Optional<String> bsn = form.bsn().map(typed -> need(CellValues.bsn(typed), "BadBsn"));
         return before.filter(old -> !form.isOtherPerson()
                         && (old.bsn().isEmpty() || old.bsn().equals(bsn)))
@@ -104,8 +108,10 @@ record FamilyForms(BiFunction<String, Optional<Address>, Guardian> newGuardian, 
                 .orElseGet(() -> Member.of(bsn, name, form.born(), form.self()));
     }
 
-    private static Address address(String typed) {
-        return need(PersonalDetails.address(typed), "IncompleteAddress");
+    /** A form that has the mask of a withheld address keeps the address on file. */
+    private static Address address(String typed, Optional<Address> onFile) {
+        boolean isMasked = TypedText.clean(typed).equals(SecretAddresses.MASK);
+        return need(isMasked ? onFile : PersonalDetails.address(typed), "IncompleteAddress");
     }
 
     private static <T> T need(Optional<T> value, String reason) {

@@ -17,6 +17,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.SecretAddresses;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
@@ -26,7 +27,8 @@ import org.tallystick.model.MaxItems;
 public final class FamilyOperations {
     private FamilyOperations() {}
 
-    /** Finds up to 50 families by client number, BSN, IBAN, or word prefixes in names and addresses. */
+    /** Finds up to 50 families by client number, BSN, IBAN, or word prefixes in names and addresses. A
+     * {@linkplain SecretAddresses withheld} address is neither matched nor returned. */
     public record FindFamilies(@MaxBytes(200) String search) implements Operation.Read<List<FoundFamily>> {}
 
     /** A family search result, with member names. */

@@ -3,6 +3,8 @@ package org.tallystick.examples.municipality.families;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
@@ -11,9 +13,11 @@ import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.examples.municipality.BankAccount;
 import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Households;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.SecretAddresses;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.families.FamilyOperations.FamilyView;
@@ -31,6 +35,7 @@ import org.tallystick.officefiles.lists.CellValues;
 record FamilyViews(Town town) {
     private static final int MAX_RESULTS = 50;
     private static final int MAX_VERSIONS = 20;
+    private static final Pattern WORD_SEPARATOR = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]+");
 
     List<FoundFamily> find(String search) {
         Households households = town.households();
@@ -45,25 +50,45 @@ record FamilyViews(Town town) {
                     .lookup(Household.BY_IBAN, new Iban(search).value(), 0, MAX_RESULTS)
                     .versions());
         }
-        if (found.isEmpty()) {
+        boolean isByWords = found.isEmpty();
+        if (isByWords) {
             found.addAll(town.dossiers().search(Household.class, search, MAX_RESULTS));
         }
+        Set<Hash> withheld = new SecretAddresses(town.register()).withheldAmong(town.dossiers(), found);
         return found.stream()
                 .distinct()
-                .map(FamilyViews::found)
+                .filter(version ->
+                        !isByWords || !withheld.contains(version.id()) || matchesNames(version.value(), search))
+                .map(version -> found(
+                        version.id(),
+                        withheld.contains(version.id()) ? SecretAddresses.masked(version.value()) : version.value()))
                 .sorted(Comparator.comparing(FoundFamily::name))
                 .toList();
     }
 
-    private static FoundFamily found(Version<Household> version) {
-        Household household = version.value();
+    /** A match on the street or the postcode would disclose a withheld address. */
+    private static boolean matchesNames(Household household, String search) {
+        List<String> words = Stream.of(
+                        Stream.of(household.clientNumber()),
+                        household.parents().stream().map(Guardian::name),
+                        household.members().stream().map(Member::name))
+                .flatMap(texts -> texts.flatMap(FamilyViews::wordsOf))
+                .toList();
+        return wordsOf(search).allMatch(start -> words.stream().anyMatch(word -> word.startsWith(start)));
+    }
+
+    private static Stream<String> wordsOf(String text) {
+        return WORD_SEPARATOR.splitAsStream(text).map(PersonalDetails::folded);
+    }
+
+    private static FoundFamily found(Hash id, Household household) {
         List<String> members = household.members().stream().map(Member::name).toList();
-        return new FoundFamily(version.id(), household.clientNumber(), household.name(), household.address(), members);
+        return new FoundFamily(id, household.clientNumber(), household.name(), household.address(), members);
     }
 
     FamilyView show(Hash id) {
         Version<Household> version = town.dossiers().get(id, Household.class);
-        Household household = version.value();
+        Household household = new SecretAddresses(town.register()).redact(town.dossiers(), version);
         List<ParentView> parents = Stream.of(Parent.values())
                 .flatMap(parent -> household.guardian(parent).stream()
                         .map(guardian -> new ParentView(parent, guardian.name(), guardian.address(), guardian.bsn())))

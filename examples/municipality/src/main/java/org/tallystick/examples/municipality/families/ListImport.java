@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
@@ -18,6 +19,7 @@ import org.tallystick.examples.municipality.AddressCheck;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.SecretAddresses;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.families.Grants.Grant;
 import org.tallystick.examples.municipality.families.ListOperations.Aspect;
@@ -26,6 +28,7 @@ import org.tallystick.examples.municipality.families.ListOperations.ListPreview;
 import org.tallystick.examples.municipality.families.ListOperations.Remark;
 import org.tallystick.examples.municipality.families.ListOperations.SchemeTotal;
 import org.tallystick.examples.municipality.families.ListOperations.Upload;
+import org.tallystick.model.Hash;
 
 /** Compares a list with the dossiers and the ledger, and prepares an order for the differences. Request-scoped. */
 final class ListImport {
@@ -85,7 +88,30 @@ final class ListImport {
         List<SchemeTotal> totals =
                 schemes.stream().map(view -> Grants.total(view, grants())).toList();
         return new ListPreview(
-                newFamilies, work.size() - newFamilies, postponed, alreadyIssued, totals, changes(), remarks);
+                newFamilies, work.size() - newFamilies, postponed, alreadyIssued, totals, redactedChanges(), remarks);
+    }
+
+    private List<ListChange> redactedChanges() {
+        List<Version<Household>> moved = work.stream()
+                .filter(family -> family.changes.stream().anyMatch(change -> change.aspect() == Aspect.ADDRESS))
+                .flatMap(family -> family.known.stream())
+                .toList();
+        Set<Hash> withheld = new SecretAddresses(town.register()).withheldAmong(town.dossiers(), moved);
+        Set<String> clientNumbers = moved.stream()
+                .filter(version -> withheld.contains(version.id()))
+                .map(version -> version.value().clientNumber())
+                .collect(Collectors.toSet());
+        return changes().stream()
+                .map(change -> change.aspect() == Aspect.ADDRESS && clientNumbers.contains(change.clientNumber())
+                        ? new ListChange(
+                                change.line(),
+                                change.clientNumber(),
+                                change.name(),
+                                Aspect.ADDRESS,
+                                SecretAddresses.MASK,
+                                change.after())
+                        : change)
+                .toList();
     }
 
     boolean changesAccounts() {

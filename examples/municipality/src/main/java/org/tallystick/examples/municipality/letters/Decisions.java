@@ -123,7 +123,6 @@ record Decisions(Town town) {
                 guardian.letter(),
                 household.clientNumber(),
                 guardian.name(),
-                addressee.address(),
                 date,
                 date.plusWeeks(WEEKS_TO_OBJECT),
                 household.income(),

@@ -10,7 +10,6 @@ import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
-import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -83,7 +82,7 @@ public final class LetterOperations {
     public record BlockLetter(Hash household, Parent parent) implements Operation.Write<Void> {}
 
     /**
-     * The content of a letter.
+     * The content of a letter. Officers get it as a preview, so the address is only on the envelope.
      *
      * @param letter its id
      * @param date of the decision, from which the six weeks for objections count
@@ -96,7 +95,6 @@ public final class LetterOperations {
             AccountId letter,
             String clientNumber,
             String name,
-            Address address,
             LocalDate date,
             LocalDate lastDayToObject,
             int income,

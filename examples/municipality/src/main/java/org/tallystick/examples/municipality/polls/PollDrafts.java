@@ -15,6 +15,7 @@ import org.tallystick.application.PendingTask;
 import org.tallystick.ballot.Registrar;
 import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.examples.municipality.SecretAddresses;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
@@ -29,7 +30,7 @@ import org.tallystick.examples.municipality.polls.PollStore.PollDraft;
 import org.tallystick.model.Hash;
 
 /** Edits the questions and voters of a draft poll. Needs only one officer. */
-record PollDrafts(PollStore store, PollOrders orders, RollChecks checks) {
+record PollDrafts(PollStore store, PollOrders orders, RollChecks checks, SecretAddresses secrets) {
     private static final int PAGE = 50;
     private static final int LOWEST_MIN_AGE = 12;
     private static final int HIGHEST_MIN_AGE = 100;
@@ -110,7 +111,9 @@ record PollDrafts(PollStore store, PollOrders orders, RollChecks checks) {
     }
 
     List<ListedVoter> find(FindVoters query) {
-        return checkedRoll(query.poll()).map(roll -> roll.find(query.text())).orElse(List.of());
+        return checkedRoll(query.poll())
+                .map(roll -> roll.find(query.text(), secrets))
+                .orElse(List.of());
     }
 
     private Optional<RollFile> checkedRoll(String poll) {

@@ -13,6 +13,7 @@ import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.examples.municipality.ListFile.ListLayout;
+import org.tallystick.examples.municipality.SecretAddresses;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
@@ -127,7 +128,7 @@ public final class PollOperations {
      * A voter, as the register described her when the roll was checked.
      *
      * @param number her row in the uploaded list
-     * @param address empty if she has asked for secrecy
+     * @param address empty if it is {@linkplain SecretAddresses withheld}
      */
     public record ListedVoter(int number, String name, String address) {}
 

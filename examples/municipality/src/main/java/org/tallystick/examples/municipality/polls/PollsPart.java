@@ -7,6 +7,7 @@ import org.tallystick.application.Kit;
 import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.ballot.contract.Poll;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.SecretAddresses;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.polls.PollOperations.AnnulPoll;
 import org.tallystick.examples.municipality.polls.PollOperations.CancelVotingCode;
@@ -57,7 +58,13 @@ public final class PollsPart {
         String named = values.text(TRUSTEES.key()).strip();
         PollOrders orders =
                 new PollOrders(store, () -> named.isEmpty() ? validatorsOf(kit) : List.of(named.split("[,\\s]+", -1)));
-        installDrafts(new PollDrafts(store, orders, new RollChecks(store, organisation.register())), application);
+        installDrafts(
+                new PollDrafts(
+                        store,
+                        orders,
+                        new RollChecks(store, organisation.register()),
+                        new SecretAddresses(organisation.register())),
+                application);
         installOrders(orders, new PollWatch(store), application);
         installInterventions(new PollInterventions(store, organisation.register()), application);
         PollRegistrarTasks tasks = new PollRegistrarTasks(store);

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.SecretAddresses;
 import org.tallystick.examples.municipality.polls.PollOperations.LeftOut;
 import org.tallystick.examples.municipality.polls.PollOperations.LineFlaw;
 import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
@@ -90,13 +92,31 @@ record RollFile(Hash salt, List<RollEntry> voters, SortedMap<Integer, LineFlaw> 
 
     /** Returns the first voters whose name and address match each search word by prefix, or the voter with a BSN. */
     List<ListedVoter> find(String text) {
+        return matches(text).stream()
+                .map(voter -> new ListedVoter(voter.number(), voter.name(), voter.address()))
+                .toList();
+    }
+
+    /** Like {@link #find(String)}, but neither matches nor returns an address that has become secret since the roll was checked. */
+    List<ListedVoter> find(String text, SecretAddresses secrets) {
+        List<RollEntry> found = matches(text);
+        Set<String> withheld =
+                secrets.withheldAmong(found.stream().map(RollEntry::bsn).toList());
+        List<RollEntry> redacted = found.stream()
+                .map(voter -> withheld.contains(voter.bsn())
+                        ? new RollEntry(voter.number(), voter.bsn(), voter.name(), "")
+                        : voter)
+                .toList();
+        return new RollFile(salt, redacted, leftOut).find(text);
+    }
+
+    private List<RollEntry> matches(String text) {
         List<String> wanted =
                 Stream.of(wordsOf(text).split(" ", -1)).map(word -> " " + word).toList();
         return voters.stream()
                 .filter(voter -> voter.bsn().equals(text.strip())
                         || wanted.stream().allMatch((" " + wordsOf(voter.name() + " " + voter.address()))::contains))
                 .limit(MAX_RESULTS)
-                .map(voter -> new ListedVoter(voter.number(), voter.name(), voter.address()))
                 .toList();
     }
 

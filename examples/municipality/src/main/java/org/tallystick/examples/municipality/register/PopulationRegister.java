@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.tallystick.application.Operation;
 import org.tallystick.examples.municipality.register.RegisteredHousehold.ParentalAuthority;
 import org.tallystick.examples.municipality.register.RegisteredHousehold.RegisteredChild;
@@ -94,12 +95,19 @@ public final class PopulationRegister {
 
     /** Returns the BSNs of all living persons who are registered in a person's {@link RegisteredPerson#dwelling}. */
     public List<String> occupants(String dwelling) {
+        return livingIn(dwelling).map(RegisteredPerson::bsn).toList();
+    }
+
+    /** Whether one of the {@link #occupants} has a secrecy flag. */
+    public boolean hasSecretOccupant(String dwelling) {
+        return livingIn(dwelling).anyMatch(RegisteredPerson::isSecret);
+    }
+
+    private Stream<RegisteredPerson> livingIn(String dwelling) {
         ObjectNode query = query("ZoekMetAdresseerbaarObjectIdentificatie", List.of(BSN))
                 .put("adresseerbaarObjectIdentificatie", dwelling);
         return send(query, person -> new RegisteredPerson(person, Set.of(), municipality)).stream()
-                .filter(person -> person.status() == RecordStatus.CURRENT)
-                .map(RegisteredPerson::bsn)
-                .toList();
+                .filter(person -> person.status() == RecordStatus.CURRENT);
     }
 
     /** Returns a health warning if the latest query has failed. Does not block. */

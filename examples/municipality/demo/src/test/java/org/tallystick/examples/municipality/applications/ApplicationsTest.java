@@ -251,7 +251,7 @@ class ApplicationsTest {
         assertThat(sanne.latest().decisions().get(0).lastDayToAppeal())
                 .contains(town.today().plusWeeks(6));
         sanne.rejects("CannotObject", new LodgeObjection(id, "Again"));
-        assertThat(town.letters()).hasSize(2);
+        assertThat(town.letters()).hasSize(3);
 
         town.rejects("ApplicationNotFinal", new EraseApplication(id));
         town.advance(Duration.ofDays(43));

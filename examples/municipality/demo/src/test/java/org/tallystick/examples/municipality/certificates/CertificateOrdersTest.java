@@ -85,6 +85,26 @@ class CertificateOrdersTest {
     }
 
     @Test
+    void aSecretAddressOnPaperIsWithheldOnceItCanHaveBeenPrinted() {
+        ShowCertificate earlier =
+                new ShowCertificate(counter.onPaper(ANNA).line().id());
+        assertThat(counter.officer(earlier).values()).containsKey("address");
+        counter.anna.secret();
+        assertThat(counter.officer(earlier).values()).isEmpty();
+        assertThat(counter.officer(earlier).paper()).isEmpty();
+
+        Draft order = counter.officer(typed(ANNA, Map.of("address", "As she says 1")));
+        assertThat(counter.service.notes(order).toString()).contains("As she says");
+        counter.approve(order);
+        ShowCertificate given = new ShowCertificate(issued().get(0).id());
+
+        assertThat(counter.service.notes(order).toString()).doesNotContain("As she says");
+        assertThat(counter.officer(given).values()).containsEntry("address", "As she says 1");
+        counter.advanceDays(1);
+        assertThat(counter.officer(given).values()).isEmpty();
+    }
+
+    @Test
     void aPersonOutsideTheRegisterIsFlaggedAndErasedWithTheOrdersDossier() {
         Draft order = counter.officer(typed(
                 CertificateDesk.extract(""), Map.of("name", "Cas Nieuw", "born", "2000-01-01", "address", "Kade 1")));

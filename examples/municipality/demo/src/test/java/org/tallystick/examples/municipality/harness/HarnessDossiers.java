@@ -6,8 +6,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.DossierContract.Adopt;
@@ -217,7 +219,17 @@ record HarnessDossiers(TownHarnessLedger ledger, String owner, String reader) im
 
     @Override
     public <T extends Record> List<Version<T>> search(Class<T> kind, String text, int max) {
-        throw new UnsupportedOperationException("searching by words needs the kit's index");
+        Predicate<Filed> matches = filed -> Stream.of(
+                        text.toLowerCase(Locale.ROOT).split(" "))
+                .allMatch(start -> searchText(filed.kind(), filed.value()).contains(" " + start));
+        return where(kind, matches, Stage.CURRENT).stream().limit(max).toList();
+    }
+
+    /** Unlike the kit's index, it splits only at spaces, and keeps accents. */
+    private static <T extends Record> String searchText(Kind<T> kind, Record value) {
+        return " "
+                + String.join(" ", kind.searchable().apply(kind.type().cast(value)))
+                        .toLowerCase(Locale.ROOT);
     }
 
     @Override

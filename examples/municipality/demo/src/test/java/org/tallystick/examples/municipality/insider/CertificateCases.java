@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOperations.ShowChange;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.P256Key;
@@ -31,10 +32,12 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.O
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ReportKeyStolen;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RequestOutcome;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
+import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
 import org.tallystick.examples.municipality.certificates.CertificatesPart;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.DemoWait;
+import org.tallystick.examples.municipality.demo.FakePerson;
 import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Hash;
@@ -72,6 +75,20 @@ abstract class CertificateCases {
 
         assertThat(officer.call(new FindCertificates("Verzonnen"))).isEmpty();
         town.certificateOfficer(1).reject(order);
+    }
+
+    @Test
+    void theJournalDoesNotShowTheSecretAddressInAResidentsOwnCertificate() {
+        FakePerson gerda = town.population()
+                .add("Gerda Geheim", LocalDate.of(1980, 2, 3))
+                .livesAt("Schuilweg", 3, "9999 GH")
+                .secret();
+        desk.onPhone(CertificateDesk.extract(gerda.bsn()));
+        town.catchUp();
+        Hash id = officer.call(new FindCertificates("Gerda Geheim")).get(0).id();
+
+        assertThat(officer.call(new ShowCertificate(id)).values()).isEmpty();
+        assertThat(officer.call(new ShowChange(id, 1)).fields()).isEmpty();
     }
 
     @Test

@@ -27,6 +27,7 @@ import org.tallystick.application.KitOperations.OrderCalls;
 import org.tallystick.application.KitOperations.OrderStanding;
 import org.tallystick.application.KitOperations.ShowChange;
 import org.tallystick.application.KitOperations.ShowOrder;
+import org.tallystick.application.KitOperations.ShowSteps;
 import org.tallystick.application.Orders.Standing;
 import org.tallystick.application.signin.DemoResidentBroker;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
@@ -44,6 +45,7 @@ import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.Ow
 import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.demo.DemoOrganisation;
 import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.FakePerson;
 import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Phone;
@@ -56,6 +58,7 @@ import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
+import org.tallystick.examples.municipality.families.FamilyOperations.PreparedFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.ShowFamily;
 import org.tallystick.examples.municipality.insider.AccessSurvey.SamplePayment;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
@@ -148,6 +151,40 @@ abstract class ReadRightsCases {
                             "/v1/proofs/receipts/" + payment.transaction().toHex()))
                     .allMatch(path -> probe.get(path).status() == 403);
         }
+    }
+
+    @Test
+    void neitherAnOrderNorTheJournalShowsASecretAddress() {
+        FakePerson child = town.population()
+                .add("Sam Schuil", town.today().minusYears(8))
+                .livesAt("Schuilweg", 5, "9999 GH")
+                .secret();
+        FamilyForm form = new FamilyForm(
+                "S" + child.bsn(),
+                "Schuilweg 5, 9999 GH Kerfstede",
+                100,
+                List.of(new ParentForm("G. Schuil", "", false)),
+                List.of(new MemberForm(
+                        Optional.empty(),
+                        child.bsn(),
+                        "Sam Schuil",
+                        town.today().minusYears(8),
+                        Optional.empty())));
+        PreparedFamily family = town.officer(0).call(new NewFamily(form, "", List.of()));
+
+        assertThat(List.of(
+                        town.officer(1).call(ShowSteps.of(family.order().draftOrder(), 0)),
+                        town.officer(1).call(new ShowChange(family.id(), 1))))
+                .allSatisfy(shown ->
+                        assertThat(shown.toString()).contains("Sam Schuil").doesNotContain("Schuilweg", "9999 GH"));
+        assertThat(town.officer(0)
+                        .call(ListJournal.first(Optional.of(family.id())))
+                        .entries())
+                .anyMatch(entry -> entry.operation().equals("ShowChange"));
+        assertThat(town.pollOfficer(0)
+                        .call(ListJournal.first(Optional.of(family.id())))
+                        .entries())
+                .isEmpty();
     }
 
     @Test

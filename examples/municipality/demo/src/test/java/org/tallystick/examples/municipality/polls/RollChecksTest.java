@@ -84,6 +84,19 @@ class RollChecksTest {
     }
 
     @Test
+    void anAddressThatBecomesSecretAfterTheCheckIsWithheldToo() {
+        FakePerson voter = adult().livesAt("Kade", 1, "9999 AB");
+        upload(voter.bsn());
+        desk.checkRoll(poll);
+        assertThat(desk.officer(new FindVoters(poll, "Kade"))).hasSize(1);
+
+        voter.secret();
+
+        assertThat(desk.officer(new FindVoters(poll, "Vries"))).containsExactly(new ListedVoter(2, "J. de Vries", ""));
+        assertThat(desk.officer(new FindVoters(poll, "Kade"))).isEmpty();
+    }
+
+    @Test
     @Tag("slow")
     void aCheckContinuesAfterAnOutageAndNothingIsProposedBeforeItsEnd() {
         desk.officer(desk.choice(poll, RollChecks.PORTION + 1));

@@ -100,6 +100,10 @@ export default {
   'letter.applied': 'This is our decision on your application of {at:day}.',
   'letter.objected': 'You objected to our decision of {at:day}. This is our answer.',
   'letter.howToUse': 'Sign in at {address} to use your credit. If you do not, you get a separate letter with a code.',
+  'receipt.subject': 'We have received your application',
+  'receipt.entered':
+    'On {at:day} an officer entered a paper application in your name. To assess it, we look up you and your household in the population register. You get the decision by post.',
+  'receipt.notYours': 'Did you not apply? Then contact us at once: {help}. We record who has looked at your details.',
   'letter.closing': 'Yours sincerely, {town}',
   'list.title': 'Applications',
   'list.none': 'No application or objection is open.',
@@ -112,7 +116,8 @@ export default {
   'status.DECIDED': 'Decided',
   'status.WITHDRAWN': 'Withdrawn',
   'paper.title': 'Enter a paper application',
-  'paper.intro': 'Name, address and children come from the population register. The decision is sent by post.',
+  'paper.intro':
+    'Name, address and children come from the population register. The applicant gets a receipt and the decision by post.',
   'paper.bsn': 'BSN of the applicant',
   'paper.enter': 'Enter the application',
   'paper.entered': 'The application has been entered.',
@@ -184,6 +189,8 @@ export default {
   'note.applications.explanation': 'Your colleague explains: {text}',
   'note.applications.fromPaper': 'An officer entered this application. Compare it with the paper, above all the IBAN.',
   'reason.ApplicationsClosed': 'Applying is not possible here yet. Call the town.',
+  'reason.CannotApplyOnPaper':
+    'Only an adult who is registered at an address in this municipality can apply. Check the BSN.',
   'reason.NotAResident':
     'By the population register, the applicant does not live in this municipality. Apply where you are registered.',
   'reason.ApplicantDeceased':

@@ -1,4 +1,4 @@
-// The letter with a decision on an application, or with the answer to an objection.
+// The letters about an application: a decision or the answer to an objection, and the receipt for one on paper.
 /** @import { Decision } from './types.js' */
 import { town } from '../common/town.js';
 import { defineLetterTemplate, el, formatsIn, letter } from '../kit/kit.js';
@@ -27,4 +27,24 @@ defineLetterTemplate('application-decision', ({ recipient, language, values }) =
       ];
   const closing = el('p', say('letter.closing', { town: town.name }));
   return letter(heading, el('div.decision', el('p', say('letter.greeting', { name })), body, closing));
+});
+
+defineLetterTemplate('application-receipt', ({ recipient, language, values }) => {
+  /** @type {{name: string, appliedAt: string}} */
+  const { name, appliedAt } = values;
+  const say = t.in(language);
+  const heading = {
+    sender: [town.name, town.address],
+    recipient,
+    references: [[say('letter.date'), formatsIn(language).formatDay(appliedAt)]],
+    subject: say('receipt.subject'),
+    language,
+  };
+  return letter(
+    heading,
+    el('p', say('letter.greeting', { name })),
+    el('p', say('receipt.entered', { at: appliedAt })),
+    el('p', say('receipt.notYours', { help: town.help })),
+    el('p', say('letter.closing', { town: town.name })),
+  );
 });

@@ -102,6 +102,11 @@ export default {
   'letter.objected': 'U maakte bezwaar tegen ons besluit van {at:day}. Dit is ons antwoord.',
   'letter.howToUse':
     'Log in op {address} om uw tegoed te gebruiken. Doet u dat niet, dan krijgt u een aparte brief met een code.',
+  'receipt.subject': 'Wij hebben uw aanvraag ontvangen',
+  'receipt.entered':
+    'Op {at:day} heeft een medewerker een papieren aanvraag op uw naam ingevoerd. Om die te beoordelen zoeken wij u en uw huishouden op in de Basisregistratie Personen. U krijgt het besluit per post.',
+  'receipt.notYours':
+    'Hebt u niets aangevraagd? Neem dan meteen contact met ons op: {help}. Wij leggen vast wie uw gegevens heeft bekeken.',
   'letter.closing': 'Met vriendelijke groet, {town}',
   'list.title': 'Aanvragen',
   'list.none': 'Er staat geen aanvraag of bezwaar open.',
@@ -114,7 +119,8 @@ export default {
   'status.DECIDED': 'Besloten',
   'status.WITHDRAWN': 'Ingetrokken',
   'paper.title': 'Papieren aanvraag invoeren',
-  'paper.intro': 'Naam, adres en kinderen komen uit de Basisregistratie Personen. Het besluit gaat per post.',
+  'paper.intro':
+    'Naam, adres en kinderen komen uit de Basisregistratie Personen. De aanvrager krijgt een ontvangstbevestiging en het besluit per post.',
   'paper.bsn': 'BSN van de aanvrager',
   'paper.enter': 'Voer de aanvraag in',
   'paper.entered': 'De aanvraag is ingevoerd.',
@@ -187,6 +193,8 @@ export default {
   'note.applications.fromPaper':
     'Een medewerker heeft deze aanvraag ingevoerd. Vergelijk met het papier, vooral het IBAN.',
   'reason.ApplicationsClosed': 'Aanvragen kan hier nog niet. Bel de gemeente.',
+  'reason.CannotApplyOnPaper':
+    'Alleen een volwassene die op een adres in deze gemeente staat ingeschreven, kan aanvragen. Controleer het BSN.',
   'reason.NotAResident':
     'Volgens de Basisregistratie Personen woont de aanvrager niet in deze gemeente. Vraag aan waar u staat ' +
     'ingeschreven.',

@@ -1,7 +1,6 @@
 // An officer reviews an application with the register's facts and the evidence, decides on it, or answers an objection.
 /** @import { Child } from '../../parts.js' */
 /** @import { ApplicationFile, Assessment, Decision, Evidence, Findings, RegisteredPerson } from './types.js' */
-import { addressText } from '../common/words.js';
 import {
   badge,
   buttons,
@@ -57,14 +56,13 @@ export async function drawApplication({ id }) {
 }
 
 /** @param {ApplicationFile} file */
-function submissionCard({ application, name, bsn, address, isFromPaper, household }) {
+function submissionCard({ application, name, bsn, isFromPaper, household }) {
   const { at, status, schemes, income, iban, remark } = application;
   return card(
     household ? link(pathTo('office/family', { id: household }), name) : name,
     facts(
       [t('list.status'), t(`status.${status}`)],
       [t('paper.bsn'), bsn],
-      [t('apply.address'), addressText(address)],
       [t('review.received'), [formatMoment(at), isFromPaper && el('small', t('review.onPaper'))]],
       [t('review.schemes'), formatList(schemes)],
       [
@@ -171,7 +169,7 @@ function findingFields({ persons }, { income, exceptions }) {
 }
 
 /** @param {Assessment} assessment */
-function registerCard({ address, partner, persons }) {
+function registerCard({ partner, persons }) {
   /** @param {RegisteredPerson} person */
   const line = ({ name, bsn, born, obstacle, flags }) => [
     el('b', name),
@@ -181,10 +179,7 @@ function registerCard({ address, partner, persons }) {
   ];
   return card(
     t('review.register'),
-    facts(
-      [t('apply.address'), address && addressText(address)],
-      [t('review.partner'), partner ?? t('review.noPartner')],
-    ),
+    facts([t('review.partner'), partner ?? t('review.noPartner')]),
     lines(persons.map(line)),
   );
 }

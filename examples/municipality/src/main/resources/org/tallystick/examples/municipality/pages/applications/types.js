@@ -1,5 +1,5 @@
 // The JSON of `ApplicationOperations`.
-/** @import { Address, Offer, Quantity, SchemeName } from '../common/town.js' */
+/** @import { Offer, Quantity, SchemeName } from '../common/town.js' */
 
 /** @typedef {{monthlyCents: number, hasPartner: boolean}} Income */
 /** @typedef {{income: Income, exceptions: string[]}} Findings */
@@ -57,7 +57,6 @@
  * @property {number} version
  * @property {string} name
  * @property {string} bsn
- * @property {Address} address
  * @property {boolean} isFromPaper
  * @property {string} [household]
  * @property {string} [order]
@@ -75,7 +74,6 @@
 
 /**
  * @typedef {object} Assessment
- * @property {Address} [address]
  * @property {string} [partner]
  * @property {RegisteredPerson[]} persons
  * @property {number} incomePercent

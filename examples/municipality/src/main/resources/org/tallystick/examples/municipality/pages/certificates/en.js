@@ -18,6 +18,8 @@ export default {
   'certificate.standing': 'Standing',
   'certificate.issuedAt': 'Issued on',
   'certificate.validUntil': 'Valid until',
+  'certificate.withheld':
+    'The content is withheld: the address is secret, or the population register does not respond.',
   'certificate.signedWith': '{form}; signed with key {key}.',
 
   'counter.title': 'Counter',

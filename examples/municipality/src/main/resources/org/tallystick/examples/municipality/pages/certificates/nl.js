@@ -18,6 +18,7 @@ export default {
   'certificate.standing': 'Status',
   'certificate.issuedAt': 'Afgegeven op',
   'certificate.validUntil': 'Geldig tot',
+  'certificate.withheld': 'De inhoud is afgeschermd: het adres is geheim, of de basisregistratie reageert niet.',
   'certificate.signedWith': '{form}; ondertekend met sleutel {key}.',
 
   'counter.title': 'Balie',

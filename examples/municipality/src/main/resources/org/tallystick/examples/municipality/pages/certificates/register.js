@@ -77,7 +77,8 @@ export async function drawCertificate({ id }) {
   );
   const hasEnded = line.standing === 'REVOKED' || line.standing === 'EXPIRED';
   const actions = [
-    isGood(line.standing) && !line.isForPhone && card(t('sheet.title'), printForm(certificate)),
+    !line.isForPhone && !certificate.paper && el('p.soft', t('certificate.withheld')),
+    isGood(line.standing) && Boolean(certificate.paper) && card(t('sheet.title'), printForm(certificate)),
     hasEnded ? erasureCard(id) : revocationCard(id),
   ];
   return el('div.halves', details, el('div', actions));

@@ -2,6 +2,7 @@ export default {
   'reason.RegisterUnavailable':
     'The population register does not respond. Nothing has changed. Try again in a few minutes.',
   'reason.RegisterNotConnected': 'This server is not connected to the population register. Ask its administrator.',
+  'address.withheld': 'Withheld: it is secret, or the population register does not respond',
   'files.hint': 'Drop here, or press to choose',
   'files.many': '{count:number} files',
   'frame.needHelp': 'Need help? Call or visit us: {help}.',

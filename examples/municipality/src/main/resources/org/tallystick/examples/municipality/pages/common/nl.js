@@ -3,6 +3,7 @@ export default {
     'De basisregistratie personen reageert niet. Er is niets gewijzigd. Probeer het over een paar minuten opnieuw.',
   'reason.RegisterNotConnected':
     'Deze server is niet aangesloten op de basisregistratie personen. Vraag het de beheerder.',
+  'address.withheld': 'Afgeschermd: het is geheim, of de basisregistratie reageert niet',
   'files.hint': 'Sleep hierheen, of druk om te kiezen',
   'files.many': '{count:number} bestanden',
   'frame.needHelp': 'Hulp nodig? Bel of kom langs: {help}.',

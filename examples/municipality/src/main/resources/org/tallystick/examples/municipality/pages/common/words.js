@@ -38,8 +38,17 @@ export function quantityText({ measure, units }) {
 
 /**
  * @param {Address} address
+ * @returns {boolean} whether the server has replaced it by a mask, as `SecretAddresses` does
+ */
+export function isWithheld({ street }) {
+  return street === '***';
+}
+
+/**
+ * @param {Address} address
  * @returns {string} on one line
  */
-export function addressText({ street, number, postcode, place }) {
-  return `${street} ${number}, ${postcode} ${place}`;
+export function addressText(address) {
+  const { street, number, postcode, place } = address;
+  return isWithheld(address) ? t('address.withheld') : `${street} ${number}, ${postcode} ${place}`;
 }

@@ -90,6 +90,7 @@ export default {
   'form.firstParent': 'First parent, or single adult',
   'form.addParent': 'Add a second parent',
   'form.parentBsn': 'Parent’s BSN for signing in, if known',
+  'form.withheld': 'The address is withheld. Leave the asterisks to keep it.',
   'form.letterTo': 'Address for letters, if it differs',
   'form.otherPerson': 'This is another person. The earlier letter and phone stop working.',
   'form.howToRemove': 'Empty the name to remove this parent.',

@@ -2,7 +2,7 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { Family, Member } from './places.js' */
 import { listSchemes } from '../common/town.js';
-import { addressText } from '../common/words.js';
+import { addressText, isWithheld } from '../common/words.js';
 import {
   card,
   checkbox,
@@ -49,6 +49,11 @@ export async function drawFamilyForm({ id }) {
   return el('div.family-form', card(null, form(fields, { label: t('form.ask'), run })));
 }
 
+/** @param {Family['address']} address the server keeps the address on file if it gets the mask back */
+function addressValue(address) {
+  return isWithheld(address) ? address.street : addressText(address);
+}
+
 /** @param {Family} [family] */
 function householdFields(family) {
   return [
@@ -57,7 +62,8 @@ function householdFields(family) {
       inputField(t('common.clientNumber'), 'clientNumber', { value: family?.clientNumber }),
       inputField(t('form.income'), 'income', { type: 'number', min: 0, max: 999, value: family?.income }),
     ),
-    inputField(t('form.address'), 'address', { value: family && addressText(family.address) }),
+    inputField(t('form.address'), 'address', { value: family && addressValue(family.address) }),
+    family && isWithheld(family.address) && el('p.soft', t('form.withheld')),
     !family && inputField(t('form.iban'), 'iban', { required: false }),
   ];
 }
@@ -72,7 +78,7 @@ function parentFields(index, family) {
     inputField(t('common.name'), `parent${index}`, { value: parent?.name, required: index === 0, maxlength: MAX_NAME }),
     inputField(t('form.parentBsn'), `parentBsn${index}`, { value: parent?.bsn, required: false, inputmode: 'numeric' }),
     inputField(t('form.letterTo'), `letterTo${index}`, {
-      value: parent?.address && addressText(parent.address),
+      value: parent?.address && addressValue(parent.address),
       required: false,
     }),
     parent && checkbox(t('form.otherPerson'), `other${index}`),

@@ -91,6 +91,7 @@ export default {
   'form.firstParent': 'Eerste ouder, of alleenstaande',
   'form.addParent': 'Tweede ouder toevoegen',
   'form.parentBsn': 'BSN van de ouder om in te loggen, als dat bekend is',
+  'form.withheld': 'Het adres is afgeschermd. Laat de sterretjes staan om het te behouden.',
   'form.letterTo': 'Adres voor brieven, als dat afwijkt',
   'form.otherPerson': 'Dit is een andere persoon. De eerdere brief en telefoon werken dan niet meer.',
   'form.howToRemove': 'Maak de naam leeg om deze ouder te verwijderen.',
