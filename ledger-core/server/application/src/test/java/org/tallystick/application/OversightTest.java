@@ -48,6 +48,8 @@ class OversightTest {
 
     record FileDiagnosis() implements Operation.Write<Hash> {}
 
+    record ReadAnyDossier(Hash id) implements Operation.Read<Integer> {}
+
     record Payslip(String name) {}
 
     record Bonus(String name, String reason) {}
@@ -75,8 +77,13 @@ class OversightTest {
                                 .id());
             });
             definePayslips(clinic);
+            clinic.read(
+                    ReadAnyDossier.class,
+                    Access.staff("auditor"),
+                    (read, request) ->
+                            clinic.kit().dossiers().get(read.id(), Record.class).number());
             clinic.department(List.of("doctor", "auditor"), () -> {
-                clinic.keep(Kind.of(Diagnosis.class).showsChanges());
+                clinic.keep(Kind.of(Diagnosis.class));
                 clinic.write(
                         FileDiagnosis.class,
                         Access.staff("auditor"),
@@ -200,25 +207,18 @@ class OversightTest {
     }
 
     @Test
-    void theJournalOmitsWhatAnotherDepartmentReadThroughTheKit() {
+    void aReadOutsideAllDepartmentsIsListedOnlyForTheDepartmentOfItsDossier() {
         ApplicationClient officer = fixture.staff(0, "femke", "officer");
-        ApplicationClient doctor = fixture.staff(0, "gijs", "officer");
-        asSignInKey(grant("doctor", doctor), grant("auditor", doctor));
-        Hash diagnosis = doctor.call(new FileDiagnosis());
-        Hash expense = doctor.call(new FileExpense());
-        doctor.call(new ShowChange(diagnosis, 1));
-        doctor.call(new ShowChange(expense, 1));
+        ApplicationClient auditor = fixture.staff(0, "gijs", "auditor");
+        Hash diagnosis = auditor.call(new FileDiagnosis());
+        Hash expense = officer.call(new FileExpense());
+        auditor.call(new ReadAnyDossier(diagnosis));
+        auditor.call(new ReadAnyDossier(expense));
 
-        assertThat(readWithShowChange(doctor)).contains(diagnosis, expense);
-        assertThat(readWithShowChange(officer)).contains(expense).doesNotContain(diagnosis);
-    }
-
-    private static List<Hash> readWithShowChange(ApplicationClient reader) {
-        return reader.call(ListJournal.first(Optional.empty())).entries().stream()
-                .filter(entry -> entry.operation().equals("ShowChange"))
-                .flatMap(entry -> entry.dossiers().stream())
-                .map(TouchView::id)
-                .toList();
+        assertThat(officer.call(ListJournal.first(Optional.empty())).entries())
+                .filteredOn(entry -> entry.operation().equals("ReadAnyDossier"))
+                .flatExtracting(EntryView::dossiers)
+                .containsExactly(new TouchView(expense, 0));
     }
 
     @Test
