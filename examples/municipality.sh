@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts a demo town and prints a URL for each role: sh examples/municipality.sh; see --help.
+# Starts a demo town and prints the address of its welcome page: sh examples/municipality.sh; see --help.
 # shellcheck disable=SC2086 # options are split into words
 set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)

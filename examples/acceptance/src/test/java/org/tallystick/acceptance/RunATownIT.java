@@ -178,6 +178,7 @@ class RunATownIT {
                     + database.source().getPortNumbers()[0] + "/postgres?user=test&sslmode=disable";
         }
         String adapted = line.replace("0.0.0.0", host(organisation))
+                .replaceAll("(brp|mail)\\.example", "127.0.0.1")
                 .replace("/etc/town", directory.toString())
                 .replace("CODE", placeholders.getOrDefault("CODE", ""));
         for (String other : TownGuide.ORGANISATIONS) {

@@ -212,6 +212,10 @@ public final class TownApplication extends Application {
                 hasBenefits ? TownSettings.read(setup, isOperator) : TownSettings.withoutBenefits(setup);
         PopulationRegister register = RegisterSettings.read(setup.values());
         application.warnings(register::warnings);
+        if (hasBenefits && isOperator && !register.isConnected()) {
+            application.warnings(() -> List.of("no population register is connected, so residents cannot apply, and the"
+                    + " families and addresses that officers enter are not verified; set application.register.url"));
+        }
         if (hasBenefits) {
             defineBenefits(application, settings, register, isOperator);
         }

@@ -38,7 +38,9 @@ public record PrintFolder(Path folder, RSAPublicKey printerKey) implements Print
             return Optional.of(
                     new PrintFolder(values.path(FOLDER), parseKey(Files.readString(values.path(PUBLIC_KEY)))));
         } catch (IOException e) {
-            throw values.wrong(PUBLIC_KEY, "its file cannot be read");
+            throw values.wrong(
+                    PUBLIC_KEY,
+                    values.path(PUBLIC_KEY) + " cannot be read (" + e.getClass().getSimpleName() + ")");
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw values.wrong(
                     PUBLIC_KEY,

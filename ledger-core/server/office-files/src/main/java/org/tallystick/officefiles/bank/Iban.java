@@ -31,7 +31,10 @@ public record Iban(String value) {
     public Iban {
         Optional<Defect> defect = check(value);
         if (defect.isPresent()) {
-            throw new IllegalArgumentException("Invalid IBAN: " + defect.get());
+            throw new IllegalArgumentException(
+                    defect.get() == Defect.MISTYPED
+                            ? "Invalid IBAN: check its length and digits"
+                            : "Invalid IBAN: its country is outside SEPA");
         }
         value = compact(value);
     }
