@@ -24,6 +24,7 @@ import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.BankAccount;
 import org.tallystick.examples.municipality.Complaint;
 import org.tallystick.examples.municipality.Complaint.Topic;
 import org.tallystick.examples.municipality.Household;
@@ -188,11 +189,29 @@ public record Complaints(Town town) {
 
     /** The officers who may not dismiss a complaint: they issued the disputed key, or made a change that the complaint holds up. */
     Set<Hash> recusedFrom(Version<Complaint> complaint) {
-        Stream<Hash> ofChanges = new RecipientHistory(town)
-                .changesHeldUpBy(complaint).stream()
-                        .flatMap(version -> Versions.adoptedBy(town, version).stream())
-                        .flatMap(Complaints::signersOf);
+        Stream<Hash> ofChanges = Stream.concat(
+                        new RecipientHistory(town).changesHeldUpBy(complaint).stream(),
+                        disputedAccountOf(complaint).stream())
+                .flatMap(version -> Versions.adoptedBy(town, version).stream())
+                .flatMap(Complaints::signersOf);
         return Stream.concat(complaint.value().involved().stream(), ofChanges).collect(Collectors.toSet());
+    }
+
+    /** The version that put the present bank account on file, if the complaint contests that account. */
+    private Optional<Version<Household>> disputedAccountOf(Version<Complaint> version) {
+        Complaint complaint = version.value();
+        if (complaint.topic() != Topic.BANK_ACCOUNT && complaint.topic() != Topic.AT_DESK) {
+            return Optional.empty();
+        }
+        List<Version<Household>> history = town.dossiers().history(complaint.household(), Household.class);
+        return history.stream()
+                .takeWhile(earlier ->
+                        ibanOf(earlier).isPresent() && ibanOf(earlier).equals(ibanOf(history.get(0))))
+                .reduce((later, earlier) -> earlier);
+    }
+
+    private static Optional<String> ibanOf(Version<Household> version) {
+        return version.value().account().map(BankAccount::iban);
     }
 
     ComplaintPage page(long before) {

@@ -127,7 +127,10 @@ class AccountClearancesTest {
         assertThat(hold()).contains(Hold.UNCONFIRMED_ACCOUNT);
 
         Hash complaint = town.officer(new ListComplaints(0)).complaints().get(0).id();
-        town.carryOut(new CloseComplaint(complaint, false, "All is well"));
+        CloseComplaint dismissal = new CloseComplaint(complaint, false, "All is well");
+        town.rejects("InvolvedInComplaint", dismissal);
+        assertThat(town.tryToApprove(town.namedOfficer("Fourth"), town.call(town.namedOfficer("Third"), dismissal)))
+                .isEmpty();
         assertThat(notices()).hasSize(2);
         assertThat(hold()).contains(Hold.UNCONFIRMED_ACCOUNT);
 

@@ -58,7 +58,7 @@ class ComplaintsTest {
                     .complaint()
                     .orElseThrow();
             Draft first = town.officer(new CloseComplaint(complaint, true, "We are sorry"));
-            CloseComplaint second = new CloseComplaint(complaint, false, "It was not so");
+            CloseComplaint second = new CloseComplaint(complaint, true, "It was so");
 
             Throwable rejection = race.run(() -> catchThrowable(() -> town.officer(second)), () -> town.approve(first));
 
