@@ -20,6 +20,7 @@ import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
+import org.tallystick.examples.municipality.families.FamilyOperations.MoveMember;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Hold;
@@ -114,6 +115,21 @@ class AccountClearancesTest {
 
         assertThat(hold()).isEmpty();
         assertThat(notices()).isEmpty();
+    }
+
+    @Test
+    void aChildThatIsMovedToAClearedAccountBringsNoClearance() {
+        changeAccountAndEnterBill();
+        claimConfirming("4321");
+        Family other = people.family("Bos", scheme);
+        town.carryOut(new MoveMember(other.id(), other.child().bsn(), "Aal", Optional.empty()));
+
+        town.carryOut(new EnterCosts(other.right(scheme), trip(), Blob.of(Bytes.EMPTY)));
+
+        assertThat(town.officer(new ListOwed()).owed())
+                .filteredOn(owed -> owed.hold().isPresent())
+                .extracting(owed -> owed.payee().account())
+                .containsExactly(other.right(scheme));
     }
 
     @Test

@@ -14,7 +14,6 @@ export default {
   'standing.EXPIRED': 'Verlopen',
   'certificate.title': 'Verklaring',
   'certificate.subject': 'Voor',
-  'certificate.form': 'Vorm',
   'certificate.standing': 'Status',
   'certificate.issuedAt': 'Afgegeven op',
   'certificate.validUntil': 'Geldig tot',
