@@ -75,7 +75,7 @@ public final class LendingLibrary extends Application {
         kit = application.kit();
         Access staff = Access.staff(ROLE);
         application.files(Pages.beside(LendingLibrary.class.getResource("library/app.js")));
-        application.keep(Kind.of(Borrower.class).guarded());
+        application.keep(Kind.of(Borrower.class).guarded().showsChanges());
         application.order(NEW_MEMBERS);
         application.order(CHANGE);
         application.oversight(ROLE);

@@ -121,11 +121,7 @@ final class Club extends Application {
 
     @Override
     protected void define(Definition club) {
-        club.keep(Kind.of(Fellow.class)
-                .guarded()
-                .showsChanges()
-                .with(BY_NUMBER)
-                .searchedBy(one -> List.of(one.name(), one.number())));
+        club.keep(Kind.of(Fellow.class).guarded().with(BY_NUMBER).searchedBy(one -> List.of(one.name(), one.number())));
         club.keep(Kind.of(Vendor.class).listed().selfRegistered().with(BY_NAME).searchedBy(one -> List.of(one.name())));
         club.keep(Kind.of(Remark.class).with(BY_SENDER));
         club.keep(Kind.of(Challenge.class).shared().searchedBy(one -> List.of(one.text())));
