@@ -58,6 +58,7 @@ class ResidentJourneyIT extends TownBrowser {
     @Test
     void aResidentSignsInAppliesObjectsPaysAndGetsACertificate() throws IOException, GeneralSecurityException {
         openSchemesAndShops();
+        retryAtDemoBroker();
         try (SmtpProcess smtp = new SmtpProcess(directory.resolve("smtp"))) {
             inbox = new DemoMail(smtp.received());
             Map<String, String> mail = new HashMap<>();
@@ -83,9 +84,41 @@ class ResidentJourneyIT extends TownBrowser {
         receiveCredit();
         pay();
         getCertificate();
+        signOut();
+        lendPhone(broker);
+    }
+
+    private void retryAtDemoBroker() {
+        speak("nl");
+        Page page = open("resident");
+        press(page, "Inloggen");
+        type(page, "bsn", "123456789");
+        press(page, "Gebruik dit nummer");
+        read(page, "Inloggen is niet gelukt");
+        press(page, "Opnieuw proberen");
+        read(page, "Iemand anders");
+        page.close();
+    }
+
+    private void signOut() {
         press(phone, "Uitloggen");
         phone.waitForFunction("() => !document.querySelector('header').innerText.includes('Uitloggen')");
         read(phone, "€ 210,50"); // the phone keeps the credit
+        read(phone, "Laten zien");
+    }
+
+    private void lendPhone(ResidentBroker broker) throws IOException {
+        press(phone, "Berichten");
+        look(phone, "Dat gebruiken wij nog steeds", "journey-18-messages-signed-out");
+        assertThat(phone.innerText("main")).doesNotContain(EMAIL);
+        press(phone, "Start", "Inloggen");
+        broker.signIn(phone, DemoResident.SINGLE_ADULT);
+        read(phone, "Ingelogd: " + DemoResident.SINGLE_ADULT.fullName());
+        read(phone, "Wij hebben uw aanvraag");
+        look(phone, "Op deze telefoon staat het tegoed van S. de Boer", "journey-19-other-resident");
+        assertThat(phone.innerText("main"))
+                .doesNotContain("Mila", "210,50", "Laten zien", "Een apparaat heeft", "brief met een code");
+        signOut();
     }
 
     private void openSchemesAndShops() {
@@ -115,17 +148,30 @@ class ResidentJourneyIT extends TownBrowser {
     private void apply() throws IOException {
         press(phone, "Bekijk wat ik kan krijgen");
         read(phone, "Mila de Boer en Tim de Boer");
+        type(phone, "income", "1000");
+        press(phone, "Toon wat ik kan krijgen");
+        read(phone, "Verstuur mijn aanvraag");
         type(phone, "income", "1.525");
+        read(phone, "Reken opnieuw");
+        assertThat(phone.innerText("main")).doesNotContain("Verstuur mijn aanvraag");
         press(phone, "Toon wat ik kan krijgen");
         read(phone, "109% van de bijstandsnorm");
         phone.evaluate( // the shared town has other tests' schemes too
                 "own => document.querySelectorAll('.scheme-choice input').forEach(box => box.checked &&= own.includes(box.value))",
                 schemes.stream().map(Scheme::name).toList());
         type(phone, "iban", "NL02 ABNA 0123 4567 89");
+        press(phone, "Verstuur mijn aanvraag");
+        read(phone, "Voeg minstens één foto of pdf toe");
         choose(phone, "loonstrook.pdf", SampleEvidence.payslip(RESIDENT.fullName()));
         choose(phone, "specificatie.jpg", Caseworker.newPhoto().toArray());
         type(phone, "remark", "Sinds mei werk ik minder uren.");
         List.of("phone", "paper", "truthful").forEach(box -> tick(phone, box));
+        for (String file : List.of("brief.docx", "kapot.pdf")) {
+            choose(phone, file, new byte[] {1, 2, 3});
+            press(phone, "Verstuur mijn aanvraag");
+            phone.waitForSelector(".error-summary a:has-text('" + file + "')");
+            phone.getByLabel("Verwijder " + file).click();
+        }
 
         town.population().setAvailable(false);
         try {
@@ -136,6 +182,7 @@ class ResidentJourneyIT extends TownBrowser {
         }
         press(phone, "Verstuur mijn aanvraag");
         look(phone, "met 2 bewijsstukken", "journey-04-applied");
+        read(phone, "€ 1.525,00 per maand");
     }
 
     private void setEmailAddress() {
@@ -241,6 +288,7 @@ class ResidentJourneyIT extends TownBrowser {
         look(desk, "The decision is sent by post", "journey-10-paper-application");
         press(desk, "Enter the application", "Correct the income, or make an exception");
         type(desk, "income", "1820");
+        read(desk, "Calculate again");
         press(desk, "Recalculate");
         read(desk, "the income is above 120%");
     }
@@ -273,7 +321,9 @@ class ResidentJourneyIT extends TownBrowser {
     }
 
     private void getCertificate() throws IOException {
-        press(phone, "Verklaring aanvragen", "Op deze telefoon zetten");
+        press(phone, "Verklaring aanvragen");
+        tick(phone, "sure");
+        press(phone, "Op deze telefoon zetten");
         look(phone, "De verklaring staat op deze telefoon", "journey-16-certificate");
         read(phone, RESIDENT.fullName());
         press(phone, "Naar mijn overzicht");

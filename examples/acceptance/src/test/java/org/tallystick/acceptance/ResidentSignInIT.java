@@ -64,8 +64,7 @@ class ResidentSignInIT extends TownBrowser {
             press(phone, "Ik heb de code bewaard");
             look(phone, "Betalen", "on-phone");
             press(phone, "Uitloggen");
-            phone.getByText("U bent ingelogd")
-                    .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+            phone.getByText("Uitloggen").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
             read(phone, "Betalen");
 
             PostalLetter notice = town.printService()

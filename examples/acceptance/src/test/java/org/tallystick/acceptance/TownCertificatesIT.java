@@ -134,6 +134,7 @@ class TownCertificatesIT extends TownBrowser {
         speak("nl");
         Page phone = signedInPhone("nl");
         phone.selectOption("[name=wanted]", new SelectOption().setLabel("Bewijs van inschrijving"));
+        tick(phone, "sure");
         press(phone, "Op deze telefoon zetten");
         look(phone, ADDRESS, "certificates-mine");
         return phone;
@@ -297,6 +298,7 @@ class TownCertificatesIT extends TownBrowser {
         Page phone = signedInPhone("en");
         look(phone, "It has your details", "certificates-signed-in");
         phone.selectOption("[name=wanted]", new SelectOption().setLabel("Proof of residence"));
+        tick(phone, "sure");
         press(phone, "Put it on this phone");
         read(phone, "The certificate is on this phone");
         assertThat(phone.innerText("main")).contains(ADDRESS);

@@ -88,6 +88,12 @@ public final class BeneficiaryOperations {
     /** Returns the phones of the signed-in resident, for each household in which she is a parent. */
     public record MyPhones() implements Operation.Read<List<ParentPhones>> {}
 
+    /** Returns whether the phone that signs in with this key is the signed-in resident's, by the parent's BSN on file. */
+    public record IsMyPhone(AccountId key) implements Operation.Read<Boolean> {}
+
+    /** Returns the signed-in resident's name; empty if the population register does not know her. */
+    public record MyName() implements Operation.Read<Optional<String>> {}
+
     /** Returns the phones of each parent of a household to an officer. */
     public record PhonesOf(Hash household) implements Operation.Read<List<ParentPhones>> {}
 

@@ -13,10 +13,12 @@ import org.tallystick.examples.municipality.PhoneRequest;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ActivateRequestedPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ContestPhone;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.IsMyPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyHistory;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyName;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyPhones;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.PhonesOf;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RecoverPhone;
@@ -76,6 +78,11 @@ public final class BeneficiaryPart {
                 Access.resident(),
                 (query, request) -> views.phones(
                         town.households().byParentBsn(request.resident().bsn())));
+        application.read(
+                IsMyPhone.class,
+                Access.resident(),
+                (query, request) -> views.isPhoneOf(request.resident(), query.key()));
+        application.read(MyName.class, Access.resident(), (query, request) -> views.nameOf(request.resident()));
         application.read(
                 PhonesOf.class,
                 Town.OFFICERS,

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.application.SignedInResident;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
@@ -18,6 +19,8 @@ import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.Ow
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnMember;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnRight;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ParentPhones;
+import org.tallystick.examples.municipality.register.PersonField;
+import org.tallystick.examples.municipality.register.RegisteredPerson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -53,6 +56,14 @@ record BeneficiaryViews(Town town, Handsets handsets) {
 
     List<ParentPhones> phones(List<Addressee> addressees) {
         return addressees.stream().map(handsets::phonesOf).toList();
+    }
+
+    boolean isPhoneOf(SignedInResident resident, AccountId key) {
+        return town.households().byHandset(key).flatMap(Addressee::bsn).equals(Optional.of(resident.bsn()));
+    }
+
+    Optional<String> nameOf(SignedInResident resident) {
+        return town.register().person(resident.bsn(), PersonField.FULL_NAME).flatMap(RegisteredPerson::fullName);
     }
 
     private Optional<OwnRight> right(Addressee addressee, AccountId id, SpendingVisibility visibility) {

@@ -71,6 +71,7 @@ public final class CheckoutOperations {
      * @param code the text of the QR code
      * @param digits to read aloud
      * @param agreed the amount that the beneficiary has signed
+     * @param refusal why nothing was paid, according to the point of sale
      */
     public record PhoneView(
             String code,
@@ -78,7 +79,16 @@ public final class CheckoutOperations {
             Stage stage,
             Optional<TillQuestion> question,
             Optional<Quantity> agreed,
-            Optional<Booking> booking) {}
+            Optional<Booking> booking,
+            Optional<OfferRefusal> refusal) {}
+
+    /** A limit on which the ledger has rejected the payment for an offer. */
+    public enum OfferRefusal {
+        /** The person has already used the offer today. */
+        ONCE_PER_DAY,
+        /** The person has no uses of the offer left. */
+        LIMIT_REACHED
+    }
 
     /** The requesting point of sale's view. It does not reveal why a checkout ended. */
     public record TillView(Stage stage, Optional<Signed<Pass>> pass) {}
@@ -136,7 +146,8 @@ public final class CheckoutOperations {
     public record AwaitHolder(@MaxBytes(MAX_CODE_BYTES) String code) implements Operation.Read<TillView> {}
 
     /** Reports that the point of sale has booked the sale or given up. The phone is immediately updated from the ledger. */
-    public record EndCheckout(@MaxBytes(MAX_CODE_BYTES) String code) implements Operation.Write<Void> {}
+    public record EndCheckout(@MaxBytes(MAX_CODE_BYTES) String code, Optional<OfferRefusal> refusal)
+            implements Operation.Write<Void> {}
 
     /** Returns the data for offline sales, for each running scheme in which the shop takes part. */
     public record WorkingCards() implements Operation.Read<List<CardList>> {}

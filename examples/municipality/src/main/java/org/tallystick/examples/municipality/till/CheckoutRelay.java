@@ -178,7 +178,7 @@ final class CheckoutRelay {
     private void end(EndCheckout end, Request request) {
         checkouts.requestedBy(request.caller(), end.code()).ifPresent(checkout -> {
             syncWithLedger(checkout);
-            checkout.abandon();
+            checkout.abandon(end.refusal());
         });
     }
 

@@ -13,6 +13,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.examples.municipality.LongPolls;
+import org.tallystick.examples.municipality.till.CheckoutOperations.OfferRefusal;
 import org.tallystick.examples.municipality.till.CheckoutOperations.PhoneView;
 import org.tallystick.examples.municipality.till.CheckoutOperations.Stage;
 import org.tallystick.examples.municipality.till.CheckoutOperations.TillQuestion;
@@ -44,6 +45,7 @@ final class PhoneCheckout {
     private Optional<TillQuestion> question = Optional.empty();
     private Optional<Signed<Pass>> pass = Optional.empty();
     private Optional<Booking> booking = Optional.empty();
+    private Optional<OfferRefusal> refusal = Optional.empty();
 
     // Each side has one long poll at a time; a new poll completes the previous one.
     private CompletableFuture<Void> phoneWaits = new CompletableFuture<>();
@@ -123,9 +125,10 @@ final class PhoneCheckout {
     }
 
     /** Called when the point of sale abandons the checkout. */
-    synchronized void abandon() {
+    synchronized void abandon(Optional<OfferRefusal> reason) {
         end();
         if (stage == Stage.AGREED) {
+            refusal = reason;
             moveTo(Stage.ABANDONED);
         }
     }
@@ -151,7 +154,8 @@ final class PhoneCheckout {
                 stage,
                 question,
                 pass.map(signed -> signed.statement().amount()),
-                booking);
+                booking,
+                refusal);
     }
 
     private synchronized TillView tillView() {

@@ -23,6 +23,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.LongPolls;
+import org.tallystick.examples.municipality.till.CheckoutOperations.OfferRefusal;
 import org.tallystick.examples.municipality.till.CheckoutOperations.PhoneView;
 import org.tallystick.examples.municipality.till.CheckoutOperations.Stage;
 import org.tallystick.examples.municipality.till.CheckoutOperations.TillQuestion;
@@ -85,7 +86,7 @@ class CheckoutsTest {
         checkout.ask(question(80));
         assertThatThrownBy(() -> checkout.ask(question(800))).hasMessage("NotShowing");
 
-        checkout.abandon();
+        checkout.abandon(Optional.empty());
         assertThatThrownBy(() -> checkouts.shownTo(SHOP, shown.code(), NOW)).hasMessage("NotShowing");
         assertThatThrownBy(() -> checkout.agree(pass(Mode.EXACT, SHOP, Quantity.cents(80), 7), NOW))
                 .hasMessage("QuestionGone");
@@ -135,7 +136,8 @@ class CheckoutsTest {
     @Test
     void aPhoneGetsNoNewCodeWhileAShopCanUseItsYes() {
         agree();
-        checkout.abandon();
+        checkout.abandon(Optional.of(OfferRefusal.ONCE_PER_DAY));
+        assertThat(checkout.phoneView().refusal()).contains(OfferRefusal.ONCE_PER_DAY);
         assertThat(checkouts.open(PHONE, List.of(PHONE), NOW.plusSeconds(599))).isSameAs(checkout);
 
         checkout.settle(Optional.empty());

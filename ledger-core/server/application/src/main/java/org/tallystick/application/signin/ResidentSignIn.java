@@ -10,6 +10,7 @@ import org.tallystick.application.Definition;
 import org.tallystick.application.Operation;
 import org.tallystick.application.internal.ResidentSessionTable;
 import org.tallystick.application.signin.StaffSignIn.SignInStart;
+import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
@@ -57,9 +58,15 @@ public final class ResidentSignIn {
      * @param demo whether the broker is a {@link DemoResidentBroker}
      * @param endsAt the latest end of the caller's session, by the node's clock; empty without a session
      * @param maxIdleSeconds a session also ends after this time without a request
+     * @param subject the same in all sessions of one resident, and used nowhere else; a page marks what it stores for her with it
      */
     public record ResidentSessionState(
-            boolean isOffered, boolean demo, Instant now, Optional<Instant> endsAt, long maxIdleSeconds) {}
+            boolean isOffered,
+            boolean demo,
+            Instant now,
+            Optional<Instant> endsAt,
+            long maxIdleSeconds,
+            Optional<Hash> subject) {}
 
     /** Ends the caller's session, if it has one. */
     public record ResidentSignOut() implements Operation.Write<Void> {}

@@ -68,11 +68,14 @@ final class ResidentSignInService {
     }
 
     ResidentSessionState state(AccountId key) {
+        Optional<ResidentSession> session = sessions.use(key);
         return new ResidentSessionState(
                 broker.isPresent(),
                 broker.filter(DemoResidentBroker.class::isInstance).isPresent(),
                 kit.now(),
-                sessions.use(key).map(ResidentSession::endsAt),
-                maxIdle.toSeconds());
+                session.map(ResidentSession::endsAt),
+                maxIdle.toSeconds(),
+                session.map(found -> kit.secret(
+                        "kit resident subject " + found.resident().pseudonym().toHex())));
     }
 }

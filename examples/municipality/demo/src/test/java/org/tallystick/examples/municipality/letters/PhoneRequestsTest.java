@@ -18,7 +18,9 @@ import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.PhoneRequest.PhoneRequestState;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ActivateRequestedPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ContestPhone;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.IsMyPhone;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyName;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyPhones;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.demo.FakePerson;
@@ -89,6 +91,9 @@ class PhoneRequestsTest {
                 .containsExactly(DeviceOrigin.SIGN_IN);
         assertThat(state()).isEqualTo(PhoneRequestState.NONE);
         assertThat(town.officer(new FindDueLetters(0)).letters()).isEmpty();
+        assertThat(town.call(session, new MyName())).contains("Anna Bakker");
+        assertThat(town.call(session, new IsMyPhone(phone))).isTrue();
+        assertThat(town.call(town.signIn("999990019"), new IsMyPhone(phone))).isFalse();
     }
 
     @Test

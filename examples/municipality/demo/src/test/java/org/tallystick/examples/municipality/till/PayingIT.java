@@ -190,7 +190,7 @@ class PayingIT {
         PayingPhone phone = customer.phone();
         Signed<Pass> kept = shop.consent(phone, budget, cents(8_000));
         PhoneView waiting = phone.client().call(new OpenCheckout(List.of(kept.signer())));
-        shop.client().call(new EndCheckout(waiting.code()));
+        shop.client().call(new EndCheckout(waiting.code(), Optional.empty()));
         assertThat(phone.client()
                         .call(new WatchCheckout(waiting.code(), Stage.AGREED))
                         .stage())

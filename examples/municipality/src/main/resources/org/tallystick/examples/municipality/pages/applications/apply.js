@@ -21,9 +21,17 @@ import {
   write,
 } from '../kit/kit.js';
 import { residentClient, residentSignInCard } from '../kit/resident.js';
-import { isOnThisPhone, requestPhone } from '../holder/phone.js';
+import { holdsCredit, requestPhone } from '../holder/phone.js';
 import { byScheme, outcomeList, schemeRule } from './decision.js';
-import { evidencePicker, incomeFields, optionalText, tickedSchemes, typedIncome } from './fields.js';
+import {
+  evidencePicker,
+  incomeFields,
+  invalidateOnEdit,
+  optionalText,
+  tickedSchemes,
+  typedIncome,
+  unlessEdited,
+} from './fields.js';
 import { t } from './texts.js';
 
 /**
@@ -55,8 +63,11 @@ export async function drawApply() {
   /** @param {Record<string, string>} values */
   const calculate = async (values) => {
     const income = typedIncome(values);
-    showStep(result, request(income, await read('MyProspects', { income }, client)));
+    showStep(result, request(income, await unlessEdited(incomeForm, read('MyProspects', { income }, client))));
   };
+  /** @type {HTMLElement} */
+  const incomeForm = form(incomeFields({ hasPartner }), { label: t('apply.calculate'), run: calculate });
+  invalidateOnEdit(incomeForm, result);
   const household = facts(
     [t('apply.you'), name],
     [t('apply.address'), addressText(address)],
@@ -64,7 +75,7 @@ export async function drawApply() {
   );
   return [
     card(t('apply.household'), household, el('p.soft', t('apply.fromRegister'))),
-    card(t('apply.income'), form(incomeFields({ hasPartner }), { label: t('apply.calculate'), run: calculate })),
+    card(t('apply.income'), incomeForm),
     result,
   ];
 }
@@ -84,7 +95,7 @@ function requestForm(client) {
     optionalText(t('apply.remark'), 'remark'),
     el(
       'div.declarations',
-      !isOnThisPhone() && checkbox(t('apply.ownPhone'), 'phone'),
+      !holdsCredit() && checkbox(t('apply.ownPhone'), 'phone'),
       checkbox(t('apply.wantsPaper'), 'paper'),
       checkbox(t('apply.truthful'), 'truthful', { required: true }),
     ),
@@ -101,12 +112,13 @@ function requestForm(client) {
         iban: values.iban ?? '',
         remark: values.remark,
         wantsPaper: 'paper' in values,
-        evidence: await picker.encode(),
       };
-      if ('phone' in values) {
-        await requestPhone();
-      }
-      await write('ApplyForBenefits', { form: application }, { client });
+      await picker.send(async (evidence) => {
+        if ('phone' in values) {
+          await requestPhone();
+        }
+        await write('ApplyForBenefits', { form: { ...application, evidence } }, { client });
+      });
       await redraw(t('apply.received'), 'resident/messages');
     };
     const isReimbursed = outcomes.some(({ offer }) => ['BILLS', 'ON_REQUEST'].includes(offer.form));

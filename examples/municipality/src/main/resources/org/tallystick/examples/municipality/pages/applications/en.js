@@ -25,9 +25,10 @@ export default {
   'apply.truthful': 'I have filled this in truthfully',
   'apply.send': 'Send my application',
   'apply.received': 'Your application has been sent.',
-  'income.partner': 'Living with a partner',
+  'income.partner': 'With a partner at the same address',
   'income.monthly': 'Net income per month, in euros',
   'income.hint': 'With that of a partner, and with holiday pay. Without allowances and child benefit.',
+  'income.edited': 'The details above have changed. Calculate again with the button above to continue.',
   'evidence.title': 'Evidence',
   'evidence.choose': 'Take a photo or choose a file',
   'evidence.limits': 'Photo or PDF, at most 5 at a time',
@@ -88,6 +89,8 @@ export default {
   'own.received': 'We have your application',
   'own.summary': 'You applied for {schemes}, with {count} files as evidence.',
   'own.summary.one': 'You applied for {schemes}, with 1 file as evidence.',
+  'own.income': 'You declared a net income of {cents:money} a month, without a partner.',
+  'own.incomeOfCouple': 'You declared a net income of {cents:money} a month, together with your partner.',
   'own.next': 'The decision will be on this page. We tell you by e-mail, or by post if we have no e-mail address.',
   'own.replaced': 'There is a newer decision. Read the old one.',
   'own.see': 'See my application',
@@ -114,6 +117,9 @@ export default {
   'status.UNDER_REVIEW': 'To be decided',
   'status.OBJECTED': 'Objection to be answered',
   'status.DECIDED': 'Decided',
+  'status.granted': 'Granted',
+  'status.rejected': 'Rejected',
+  'status.awaitsApproval': 'Awaits approval',
   'status.WITHDRAWN': 'Withdrawn',
   'paper.title': 'Enter a paper application',
   'paper.intro':
@@ -208,6 +214,12 @@ export default {
   'reason.BadEvidence':
     'We cannot use file {number}. It is damaged, or a PDF with a password, a script or an attachment. Send a photo ' +
     'or screenshot of it.',
+  'reason.UnusableEvidence':
+    'We cannot use {name}. It is damaged, or a PDF with a password, a script or an attachment. Remove it, and ' +
+    'add a photo or screenshot of it.',
+  'reason.NotPhotoOrPdf':
+    '{name} is not a photo or PDF that we can read. Remove it, and add a photo, screenshot or PDF.',
+  'reason.EditedMeanwhile': 'You changed a field during the calculation. Press the button again.',
   'reason.EvidenceTooLarge': 'Send at most 5 files and 3 MB at a time. You can add more afterwards.',
   'reason.TooMuchEvidence': 'An application can have at most {max} files. Bring any others to the counter.',
   'reason.ApplicationClosed': 'This application is already decided or withdrawn. Reload the page.',

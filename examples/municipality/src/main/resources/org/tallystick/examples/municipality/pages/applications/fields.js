@@ -1,6 +1,7 @@
 // The form fields that residents and officers share.
 /** @import { Child } from '../../parts.js' */
 /** @import { Income } from './types.js' */
+import { LedgerError } from '../../tallystick.js';
 import {
   checkbox,
   el,
@@ -9,6 +10,7 @@ import {
   fill,
   form,
   moneyField,
+  note,
   parseCents,
   redraw,
   spread,
@@ -55,6 +57,34 @@ export function typedIncome(values) {
 }
 
 /**
+ * Replaces a calculated result, with the form that submits it, as soon as its input is edited. Nobody can then submit other
+ * values than the fields show.
+ * @param {HTMLElement} source contains the fields of the calculation
+ * @param {HTMLElement} result
+ */
+export function invalidateOnEdit(source, result) {
+  source.addEventListener('input', () => result.hasChildNodes() && fill(result, note('warn', t('income.edited'))));
+}
+
+/**
+ * Rejects the result of a calculation whose input was edited while it ran.
+ * @template Result
+ * @param {HTMLElement} source contains the fields of the calculation
+ * @param {Promise<Result>} calculation
+ * @returns {Promise<Result>}
+ */
+export async function unlessEdited(source, calculation) {
+  let isEdited = false;
+  const noteEdit = () => {
+    isEdited = true;
+  };
+  source.addEventListener('input', noteEdit, { once: true });
+  const result = await calculation;
+  ensure(!isEdited, 'EditedMeanwhile');
+  return result;
+}
+
+/**
  * @param {string} label
  * @param {string} name
  * @param {number} [maxlength]
@@ -87,18 +117,20 @@ export function tickedSchemes(values) {
 
 /**
  * A file field that adds to a list, since a phone's camera takes one photo at a time.
- * @returns {{element: Child, encode: () => Promise<string[]>}} `encode` returns the files in Base64
+ * @param {{required?: boolean}} [options] by default the form needs at least one file
+ * @returns {{element: Child, send: (submit: (evidence: string[]) => Promise<any>) => Promise<any>}} `send` passes the
+ *   files in Base64 to `submit`, and names a file that the browser or the server cannot use
  */
-export function evidencePicker() {
+export function evidencePicker({ required = true } = {}) {
   /** @type {File[]} */
   const files = [];
   const list = el('ul.outcomes', { 'aria-live': 'polite' });
-  const input = el('input', { type: 'file', accept: 'image/*,application/pdf', multiple: true });
+  const input = el('input', { type: 'file', name: 'evidence', accept: 'image/*,application/pdf', multiple: true });
   /** @param {File} file */
   const line = (file) => {
     const remove = () => {
       files.splice(files.indexOf(file), 1);
-      fill(list, files.map(line));
+      update();
       input.focus();
     };
     const label = t('evidence.removeFile', { name: file.name });
@@ -107,19 +139,47 @@ export function evidencePicker() {
       spread(file.name, el('button', { type: 'button', onclick: remove, 'aria-label': label }, t('evidence.remove'))),
     );
   };
+  function update() {
+    fill(list, files.map(line));
+    input.setCustomValidity(required && files.length === 0 ? t('reason.EvidenceNeeded') : '');
+  }
+  update();
   input.addEventListener('change', () => {
     files.push(...(input.files ?? []));
     input.value = '';
-    fill(list, files.map(line));
+    update();
   });
-  async function encode() {
+  /** @param {(evidence: string[]) => Promise<any>} submit */
+  async function send(submit) {
     ensure(files.length <= MAX_FILES, 'EvidenceTooLarge');
-    const isPdf = (/** @type {File} */ file) => file.type === 'application/pdf' || /\.pdf$/i.test(file.name);
-    const contents = await Promise.all(files.map((file) => (isPdf(file) ? file : shrink(file))));
+    const sent = [...files];
+    const contents = await Promise.all(sent.map(contentOf));
     ensure(contents.reduce((total, { size }) => total + size, 0) <= MAX_TOTAL_BYTES, 'EvidenceTooLarge');
-    return Promise.all(contents.map(fileToBase64));
+    return submit(await Promise.all(contents.map(fileToBase64))).catch((error) =>
+      error.reason === 'BadEvidence'
+        ? rejectFile('UnusableEvidence', sent[error.values.number - 1])
+        : Promise.reject(error),
+    );
   }
-  return { element: [el('label.drop', t('evidence.choose'), el('small', t('evidence.limits')), input), list], encode };
+  return { element: [el('label.drop', t('evidence.choose'), el('small', t('evidence.limits')), input), list], send };
+}
+
+/**
+ * @param {File} file
+ * @returns {Promise<Blob>}
+ */
+async function contentOf(file) {
+  const isPdf = file.type === 'application/pdf' || /\.pdf$/i.test(file.name);
+  return isPdf ? file : shrink(file).catch(() => rejectFile('NotPhotoOrPdf', file));
+}
+
+/**
+ * @param {string} reason
+ * @param {File} file
+ * @returns {never}
+ */
+function rejectFile(reason, { name }) {
+  throw new LedgerError(reason, reason, { values: { name, field: 'evidence' } });
 }
 
 /**
@@ -130,7 +190,7 @@ export function evidencePicker() {
 export function moreEvidenceForm(id, client) {
   const picker = evidencePicker();
   const run = async () => {
-    await write('AddEvidence', { id, evidence: await picker.encode() }, { client });
+    await picker.send((evidence) => write('AddEvidence', { id, evidence }, { client }));
     await redraw(t('evidence.added'));
   };
   return form(picker.element, { label: t('evidence.send'), run });

@@ -64,7 +64,7 @@ async function found(search) {
 /** @returns {Promise<Child>} */
 export async function drawPaperApplication() {
   const schemes = (await listSchemes()).filter(({ hasEnded }) => !hasEnded);
-  const picker = evidencePicker();
+  const picker = evidencePicker({ required: false });
   const fields = [
     inputField(t('paper.bsn'), 'bsn', { inputmode: 'numeric' }),
     el(
@@ -85,9 +85,10 @@ export async function drawPaperApplication() {
       iban: values.iban,
       remark: values.remark,
       wantsPaper: true,
-      evidence: await picker.encode(),
     };
-    const id = await write('EnterApplication', { bsn: values.bsn, form: application });
+    const id = await picker.send((evidence) =>
+      write('EnterApplication', { bsn: values.bsn, form: { ...application, evidence } }),
+    );
     await redraw(t('paper.entered'), pathTo('office/application', { id }));
   };
   return card(null, el('p', t('paper.intro')), form(fields, { label: t('paper.enter'), run }));

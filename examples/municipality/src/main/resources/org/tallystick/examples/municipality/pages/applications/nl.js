@@ -24,9 +24,10 @@ export default {
   'apply.truthful': 'Ik heb dit naar waarheid ingevuld',
   'apply.send': 'Verstuur mijn aanvraag',
   'apply.received': 'Uw aanvraag is verstuurd.',
-  'income.partner': 'Woont samen met een partner',
+  'income.partner': 'Met een partner op hetzelfde adres',
   'income.monthly': 'Netto inkomen per maand, in euro’s',
   'income.hint': 'Met dat van een partner, en met vakantiegeld. Zonder toeslagen en kinderbijslag.',
+  'income.edited': 'De gegevens hierboven zijn gewijzigd. Reken opnieuw met de knop hierboven om verder te gaan.',
   'evidence.title': 'Bewijsstukken',
   'evidence.choose': 'Maak een foto of kies een bestand',
   'evidence.limits': 'Foto of pdf, hoogstens 5 tegelijk',
@@ -89,6 +90,8 @@ export default {
   'own.received': 'Wij hebben uw aanvraag',
   'own.summary': 'U vroeg {schemes} aan, met {count} bewijsstukken.',
   'own.summary.one': 'U vroeg {schemes} aan, met 1 bewijsstuk.',
+  'own.income': 'U gaf een netto inkomen op van {cents:money} per maand, zonder partner.',
+  'own.incomeOfCouple': 'U gaf een netto inkomen op van {cents:money} per maand, samen met uw partner.',
   'own.next': 'Het besluit komt op deze pagina. U hoort het per e-mail, of per post als wij geen e-mailadres hebben.',
   'own.replaced': 'Er is een nieuwer besluit. Lees het oude.',
   'own.see': 'Bekijk mijn aanvraag',
@@ -117,6 +120,9 @@ export default {
   'status.UNDER_REVIEW': 'Te beslissen',
   'status.OBJECTED': 'Bezwaar te beantwoorden',
   'status.DECIDED': 'Besloten',
+  'status.granted': 'Toegekend',
+  'status.rejected': 'Afgewezen',
+  'status.awaitsApproval': 'Wacht op goedkeuring',
   'status.WITHDRAWN': 'Ingetrokken',
   'paper.title': 'Papieren aanvraag invoeren',
   'paper.intro':
@@ -215,6 +221,12 @@ export default {
   'reason.BadEvidence':
     'Bestand {number} kunnen wij niet gebruiken. Het is beschadigd, of een pdf met een wachtwoord, script of ' +
     'bijlage. Stuur er een foto of schermafbeelding van.',
+  'reason.UnusableEvidence':
+    '{name} kunnen wij niet gebruiken. Het is beschadigd, of een pdf met een wachtwoord, script of bijlage. ' +
+    'Verwijder het, en voeg er een foto of schermafbeelding van toe.',
+  'reason.NotPhotoOrPdf':
+    '{name} is geen foto of pdf die wij kunnen lezen. Verwijder het, en voeg een foto, schermafbeelding of pdf toe.',
+  'reason.EditedMeanwhile': 'U wijzigde een veld tijdens het rekenen. Druk nog eens op de knop.',
   'reason.EvidenceTooLarge': 'Stuur hoogstens 5 bestanden en 3 MB tegelijk. Daarna kunt u meer toevoegen.',
   'reason.TooMuchEvidence': 'Een aanvraag kan hoogstens {max} bestanden hebben. Breng de rest naar de balie.',
   'reason.ApplicationClosed': 'Deze aanvraag is al besloten of ingetrokken. Laad de pagina opnieuw.',

@@ -27,7 +27,7 @@ export async function loadApplications(client) {
  * @param {BenefitApplication} application
  * @param {Client} client
  */
-function receipt({ id, status, schemes, evidence, decisions }, client) {
+function receipt({ id, status, schemes, income, evidence, decisions }, client) {
   const isUndecided = status === 'UNDER_REVIEW' && decisions.length === 0;
   const withdraw = async () => {
     await write('WithdrawApplication', { id }, { client });
@@ -35,6 +35,7 @@ function receipt({ id, status, schemes, evidence, decisions }, client) {
   };
   return [
     el('p', t('own.summary', { schemes: formatList(schemes), count: evidence.length })),
+    el('p', t(income.hasPartner ? 'own.incomeOfCouple' : 'own.income', { cents: income.monthlyCents })),
     status === 'WITHDRAWN' && el('p', t('own.withdrawn')),
     isUndecided && [
       el('p', t('own.next')),

@@ -29,7 +29,16 @@ import {
   textArea,
 } from '../kit/kit.js';
 import { answerBody, answerTitle, decisionBody, decisionTitle, schemeSections } from './decision.js';
-import { MAX_TEXT_LENGTH, incomeFields, moreEvidenceForm, optionalText, ticked, typedIncome } from './fields.js';
+import {
+  MAX_TEXT_LENGTH,
+  incomeFields,
+  invalidateOnEdit,
+  moreEvidenceForm,
+  optionalText,
+  ticked,
+  typedIncome,
+  unlessEdited,
+} from './fields.js';
 import { t } from './texts.js';
 
 const ISO_DAY_LENGTH = 10;
@@ -56,12 +65,21 @@ export async function drawApplication({ id }) {
 }
 
 /** @param {ApplicationFile} file */
-function submissionCard({ application, name, bsn, isFromPaper, household }) {
-  const { at, status, schemes, income, iban, remark } = application;
+function statusText({ application: { status, decisions }, order }) {
+  if (status === 'DECIDED') {
+    return t(decisions[0].isGranted ? 'status.granted' : 'status.rejected');
+  }
+  return order ? t('status.awaitsApproval') : t(`status.${status}`);
+}
+
+/** @param {ApplicationFile} file */
+function submissionCard(file) {
+  const { application, name, bsn, isFromPaper, household } = file;
+  const { at, schemes, income, iban, remark } = application;
   return card(
     household ? link(pathTo('office/family', { id: household }), name) : name,
     facts(
-      [t('list.status'), t(`status.${status}`)],
+      [t('list.status'), statusText(file)],
       [t('paper.bsn'), bsn],
       [t('review.received'), [formatMoment(at), isFromPaper && el('small', t('review.onPaper'))]],
       [t('review.schemes'), formatList(schemes)],
@@ -108,7 +126,7 @@ async function assessmentPart(file) {
   const { id } = application;
   const region = el('div.halves');
   const explanation = optionalText(t('review.explanation'), 'explanation', MAX_TEXT_LENGTH);
-  /** @param {Findings} findings */
+  /** @type {(findings: Findings) => Promise<HTMLElement[]>} */
   const cards = async (findings) => {
     /** @type {Assessment} */
     const assessment = await read('AssessApplication', { id, findings });
@@ -117,14 +135,17 @@ async function assessmentPart(file) {
       saveAndRedraw(operation, { id, version, findings, explanation: values.explanation }, t('review.rejected'));
     /** @param {Record<string, string>} values */
     const recalculate = async (values) => {
-      showStep(region, await cards({ income: typedIncome(values), exceptions: ticked(values, 'exception') }));
+      const corrected = { income: typedIncome(values), exceptions: ticked(values, 'exception') };
+      showStep(region, await unlessEdited(correction, cards(corrected)));
     };
     const decision = form(
       [explanation, confirmation(t('review.impartial'))],
       { label: t('review.grant'), run: decide('GrantApplication') },
       { label: t('review.reject'), run: decide('RejectApplication') },
     );
+    /** @type {HTMLElement} */
     const correction = form(findingFields(assessment, findings), { label: t('review.recalculate'), run: recalculate });
+    invalidateOnEdit(correction, decision);
     return [
       registerCard(assessment),
       outcomeCard(assessment, findings, !order && !recusal && [disclosure(t('review.correct'), correction), decision]),

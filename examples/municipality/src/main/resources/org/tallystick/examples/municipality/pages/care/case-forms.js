@@ -97,7 +97,7 @@ export function indicationForms(care) {
  * @returns {Child}
  */
 export function visitFields({ day, from, until } = { day: today() }) {
-  const time = { type: 'time', step: QUARTER_IN_SECONDS };
+  const time = { type: 'time', step: QUARTER_IN_SECONDS, title: t('form.quarters') };
   return [
     inputField(t('form.day'), 'day', { type: 'date', value: day }),
     el(
@@ -105,6 +105,7 @@ export function visitFields({ day, from, until } = { day: today() }) {
       inputField(t('form.from'), 'from', { ...time, value: from }),
       inputField(t('form.until'), 'until', { ...time, value: until }),
     ),
+    el('p.soft', t('form.quarters')),
   ];
 }
 

@@ -62,6 +62,7 @@ export default {
   'form.day': 'Day',
   'form.from': 'From',
   'form.until': 'Until',
+  'form.quarters': 'Round the times to a quarter of an hour, such as 09:00, 09:15, 09:30 or 09:45.',
   'form.language': 'Language of the letter',
   'form.delivery': 'How the code reaches her',
   'form.byPost': 'By post, from the print service',

@@ -3,7 +3,7 @@
 export default {
   'office.name': 'Kantoor kraamzorg',
   'carer.name': 'Voor kraamverzorgenden',
-  'mother.name': 'Mijn zorglog',
+  'mother.name': 'Mijn logboek',
   'staff.title': 'Medewerkers',
 
   'hours.whole': '{count} uur',
@@ -62,6 +62,7 @@ export default {
   'form.day': 'Dag',
   'form.from': 'Van',
   'form.until': 'Tot',
+  'form.quarters': 'Rond de tijden af op een kwartier, zoals 09:00, 09:15, 09:30 of 09:45.',
   'form.language': 'Taal van de brief',
   'form.delivery': 'Hoe zij de code krijgt',
   'form.byPost': 'Per post, van de printdienst',

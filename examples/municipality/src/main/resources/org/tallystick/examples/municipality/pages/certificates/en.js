@@ -184,6 +184,7 @@ export default {
   'ask.done': 'Your request has arrived.',
   'ask.signInFirst': 'Sign in, and you have the certificate on this phone at once.',
   'ask.fromRegister': 'It has your details from the population register.',
+  'ask.ownPhone': 'This is my own phone. The certificate stays readable on it after I sign out.',
   'ask.getNow': 'Put it on this phone',
   'ask.received': 'The certificate is on this phone.',
   'show.title': 'Show a certificate',

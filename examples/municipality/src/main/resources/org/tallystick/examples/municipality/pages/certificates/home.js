@@ -22,7 +22,8 @@ import { allEntries, update } from './wallet.js';
 
 /** @returns {Promise<HTMLElement>} a card, also for a visitor who is not signed in */
 export async function certificatesSection() {
-  const [entries, resident] = await Promise.all([allEntries().catch(() => []), residentClient()]);
+  const resident = await residentClient(); // first, since the entries depend on who is signed in
+  const entries = await allEntries().catch(() => []);
   const held = entries.flatMap(({ id, certificate }) =>
     certificate && isGood(certificate.line.standing) && Date.parse(certificate.line.validUntil) > Date.now()
       ? row(linkButton(`papers/show?id=${id}`, t('home.show', { title: worded(certificate.line.title) })))

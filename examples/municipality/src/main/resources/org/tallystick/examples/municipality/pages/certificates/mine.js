@@ -136,7 +136,8 @@ function signedInForm(kinds, resident) {
     await getSignedIn(kinds[Number(wanted)], resident, await newHolderKey());
     await redraw(t('ask.received'), 'papers');
   };
-  return form([kindField(kinds, 'wanted'), el('p.soft', t('ask.fromRegister'))], { label: t('ask.getNow'), run });
+  const fields = [kindField(kinds, 'wanted'), el('p.soft', t('ask.fromRegister')), confirmation(t('ask.ownPhone'))];
+  return form(fields, { label: t('ask.getNow'), run });
 }
 
 /** @param {Kind[]} kinds */

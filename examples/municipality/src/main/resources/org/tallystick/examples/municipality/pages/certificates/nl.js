@@ -185,6 +185,7 @@ export default {
   'ask.done': 'Uw aanvraag is ontvangen.',
   'ask.signInFirst': 'Log in, dan staat de verklaring direct op deze telefoon.',
   'ask.fromRegister': 'Er staan uw gegevens uit de basisregistratie personen in.',
+  'ask.ownPhone': 'Dit is mijn eigen telefoon. De verklaring blijft erop leesbaar nadat ik uitlog.',
   'ask.getNow': 'Op deze telefoon zetten',
   'ask.received': 'De verklaring staat op deze telefoon.',
   'show.title': 'Verklaring laten zien',

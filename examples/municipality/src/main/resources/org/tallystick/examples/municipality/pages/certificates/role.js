@@ -5,7 +5,7 @@ import { drawAsk, drawMine } from './mine.js';
 import { drawShow } from './show.js';
 import { t } from './texts.js';
 
-export { bar } from '../kit/resident.js';
+export { bar } from '../common/resident-bar.js';
 
 export const narrow = true;
 

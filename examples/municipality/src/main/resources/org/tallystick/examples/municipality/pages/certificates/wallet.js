@@ -1,6 +1,7 @@
 // The resident's browser wallet: requests, certificates and keys. Presenting a certificate works offline.
 /** @import { Certificate, Wording } from './parts.js' */
 import { clientFor, installForOfflineUse, ownKey, read, refuse, storageKey, write } from '../kit/kit.js';
+import { residentSubject } from '../kit/resident.js';
 import { latestKinds } from './parts.js';
 
 /**
@@ -12,6 +13,7 @@ import { latestKinds } from './parts.js';
  * @property {CryptoKey} [privateKey] no script can read its secret; absent for paper
  * @property {'WAITING' | 'PRINTED' | 'DELIVERED' | 'ENDED'} outcome
  * @property {Certificate} [certificate]
+ * @property {string} [owner] the `residentSubject` of the resident who got it by signing in
  */
 
 const STORE = 'entries';
@@ -44,11 +46,14 @@ async function inStore(mode, work) {
   return isComplete ? request.result : refuse('NoStorage');
 }
 
-/** @returns {Promise<Entry[]>} the newest first */
+/** @returns {Promise<Entry[]>} the newest first; a signed-in resident does not get those of others */
 export async function allEntries() {
   /** @type {Entry[]} */
   const entries = await inStore('readonly', (store) => store.getAll());
-  return entries.sort((left, right) => right.askedAt - left.askedAt);
+  const subject = residentSubject();
+  return entries
+    .filter(({ owner }) => !subject || !owner || owner === subject)
+    .sort((left, right) => right.askedAt - left.askedAt);
 }
 
 /**
@@ -95,7 +100,8 @@ export async function getSignedIn({ name: kind, title }, client, { point, privat
   const fields = { kind, holderKey: point, collector: (await townClient()).account };
   const { request, certificate } = await write('IssueMyCertificate', fields, { client });
   installForOfflineUse().catch(() => undefined);
-  return keep({ id: request, title, askedAt: Date.now(), privateKey, outcome: 'DELIVERED', certificate });
+  const owner = residentSubject();
+  return keep({ id: request, title, askedAt: Date.now(), privateKey, outcome: 'DELIVERED', certificate, owner });
 }
 
 /**

@@ -49,7 +49,7 @@ export default {
   'form.ON_REQUEST': 'School costs, with spot checks',
   'quantity.uses': '{count} visits',
   'quantity.uses.one': '1 visit',
-  'frame.trial': 'This is a trial. The organisations, their people and the sign-in for staff are fictitious.',
+  'frame.trial': 'This is a trial. The organisations, the people and every sign-in are fictitious.',
   'trial.title': 'Trial: continue as another person',
   'trial.here': 'Here',
   'trial.elsewhere': 'At',

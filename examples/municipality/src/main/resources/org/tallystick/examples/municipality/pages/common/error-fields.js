@@ -2,6 +2,7 @@
 import { defineErrorFields } from '../kit/kit.js';
 
 defineErrorFields({
+  ApplicantIbanInvalid: 'iban',
   BadBirthDate: 'born',
   BadBirthDay: ['born', 'day'],
   BadBudget: 'budget',
@@ -24,6 +25,7 @@ defineErrorFields({
   BadValidity: 'days',
   BelowAccepted: 'maximum',
   EndsSooner: 'lastDay',
+  EvidenceTooLarge: 'evidence',
   FamilyIbanMistyped: 'iban',
   FamilyIbanOutsideSepa: 'iban',
   NoMandates: 'clientBudgetHolder',

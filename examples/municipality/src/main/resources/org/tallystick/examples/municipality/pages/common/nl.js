@@ -50,7 +50,7 @@ export default {
   'form.ON_REQUEST': 'Schoolkosten, met steekproef',
   'quantity.uses': '{count} keer',
   'quantity.uses.one': '1 keer',
-  'frame.trial': 'Dit is een proef. De organisaties, de mensen en het inloggen van medewerkers zijn verzonnen.',
+  'frame.trial': 'Dit is een proef. De organisaties, de mensen en al het inloggen zijn verzonnen.',
   'trial.title': 'Proef: ga verder als iemand anders',
   'trial.here': 'Hier',
   'trial.elsewhere': 'Bij',

@@ -22,7 +22,7 @@ import {
   write,
 } from '../kit/kit.js';
 import { offersPasskeys, sealCode, unsealCode, usePasskey } from './passkeys.js';
-import { connectAsPhone, describePhone, isOnThisPhone, keepPhone, keptPhone, newPhone } from './phone.js';
+import { connectAsPhone, describePhone, holdsCredit, isOnThisPhone, keepPhone, keptPhone, newPhone } from './phone.js';
 import { drawNewRecoveryCode } from './recovery.js';
 import { t } from './texts.js';
 import { t as common } from '../common/texts.js';
@@ -57,12 +57,13 @@ function forgetCode() {
  * @returns {Screen | undefined} undefined if neither is due
  */
 export function phoneStep() {
-  if (!isOnThisPhone()) {
+  if (!holdsCredit()) {
     const hasCode = sessionStorage.getItem(storageKey('letter'));
     return hasCode ? { title: common('welcome.title'), draw: drawActivation } : undefined;
   }
   forgetCode();
-  return keptPhone()?.isNoted ? undefined : { title: t('recovery.title'), draw: drawNewRecoveryCode };
+  const isDue = isOnThisPhone() && !keptPhone()?.isNoted;
+  return isDue ? { title: t('recovery.title'), draw: drawNewRecoveryCode } : undefined;
 }
 
 /** @returns {Promise<Child>} */
@@ -87,7 +88,7 @@ export async function drawActivation() {
 
 /** @returns {Promise<Child>} why a previously active phone no longer works, with the form to contest its successor */
 export async function endedNotice() {
-  const phone = keptPhone();
+  const phone = holdsCredit() ? null : keptPhone();
   const standing = phone && (await standingOf(phone.code).catch(() => null));
   return phone && standing && card(null, elsewhere(phone.code, standing));
 }

@@ -62,6 +62,9 @@ let family = null;
 /** Whether the town has rejected the kept phone. A resident who signs in then uses her session instead. */
 let isRejected = false;
 
+/** @type {string | undefined} the parent whose credit is on this phone, while another resident is signed in */
+let otherParent;
+
 /** @returns {KeptPhone | null} */
 export function keptPhone() {
   return JSON.parse(localStorage.getItem(storageKey('phone')) ?? 'null');
@@ -71,6 +74,7 @@ export function keptPhone() {
 export function keepPhone(phone) {
   localStorage.setItem(storageKey('phone'), JSON.stringify(phone));
   isRejected = false;
+  otherParent = undefined;
 }
 
 /** @returns {KeptPhone} with a new secret and a new recovery code */
@@ -100,7 +104,31 @@ async function signWithCode(code, deed) {
 
 /** @returns {boolean} whether the last `loadFamily` has found the credit on this phone, and not through a sign-in */
 export function isOnThisPhone() {
-  return family !== null && keptPhone() !== null && !isRejected;
+  return family !== null && keptPhone() !== null && !isRejected && otherParent === undefined;
+}
+
+/** @returns {string | undefined} the name of the parent whose credit is hidden, because another resident is signed in */
+export function otherParentOnPhone() {
+  return otherParent;
+}
+
+/** @returns {boolean} whether this phone has anybody's credit, which an activation would overwrite */
+export function holdsCredit() {
+  return isOnThisPhone() || otherParent !== undefined;
+}
+
+/**
+ * Hides the phone's credit for the rest of a session, unless it is the signed-in resident's. Call it after `loadFamily`.
+ * @param {Client} client of the signed-in resident
+ * @returns {Promise<OwnFamily | null>} the family to show
+ */
+export async function keepToSignedIn(client) {
+  if (!isOnThisPhone() || (await read('IsMyPhone', { key: session.client.account }, client))) {
+    return family;
+  }
+  otherParent = currentFamily().name;
+  family = null;
+  return loadFamily();
 }
 
 /**
@@ -118,6 +146,14 @@ export async function connectAsPhone() {
  * @returns {Promise<OwnFamily | null>} null without either, and for a resident who has no household
  */
 export async function loadFamily() {
+  if (otherParent !== undefined) {
+    const client = await residentClient();
+    if (client) {
+      return loadReadOnly(client);
+    }
+    otherParent = undefined;
+    await connectAsPhone();
+  }
   const onPhone = keptPhone() && !isRejected ? await askFamily() : null;
   if (!onPhone) {
     isRejected = true;
@@ -146,12 +182,19 @@ function noneUnlessAllowed(error) {
   return error.reason === 'NotAllowed' ? null : Promise.reject(error);
 }
 
-/** Caches nothing, since the computer may be shared. */
 async function loadSignedIn() {
   const client = await residentClient();
   if (client && (await activateRequestedPhone(client))) {
     return loadFamily();
   }
+  return loadReadOnly(client);
+}
+
+/**
+ * Caches nothing, since the computer may be shared.
+ * @param {Client} [client] of the signed-in resident
+ */
+async function loadReadOnly(client) {
   /** @type {OwnFamily | null} */
   const own = client ? await read('MyFamily', {}, client).catch(noneUnlessAllowed) : null;
   own?.members.flatMap((member) => member.rights).forEach((right) => delete right.card);
@@ -172,7 +215,7 @@ function keptRequest() {
  */
 export async function requestPhone() {
   const client = (await residentClient()) ?? refuse('NotAllowed');
-  if (!isOnThisPhone() && (await phoneRequestState(client)) !== 'WAITING') {
+  if (!holdsCredit() && (await phoneRequestState(client)) !== 'WAITING') {
     const letter = newCode('A');
     localStorage.setItem(storageKey('phone request'), JSON.stringify({ letter, phone: newPhone() }));
     await write('RequestPhone', { code: (await keyOfCode(letter)).account }, { client });

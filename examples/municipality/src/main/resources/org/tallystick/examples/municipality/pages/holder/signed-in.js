@@ -4,17 +4,17 @@
 import { deviceLines } from '../kit/devices.js';
 import { card, confirmation, el, form, link, note, read, redraw, write } from '../kit/kit.js';
 import { residentClient } from '../kit/resident.js';
-import { isOnThisPhone, phoneRequestState, requestPhone } from './phone.js';
+import { holdsCredit, isOnThisPhone, phoneRequestState, requestPhone } from './phone.js';
 import { t } from './texts.js';
 
 /** @typedef {{household: string, name: string, isBlocked: boolean, phones: DeviceView[]}} ParentPhones */
 
 /**
  * Offers a resident who sees her credit by signing in to put it on this device.
- * @returns {Promise<Child>} nothing on the phone that has the credit
+ * @returns {Promise<Child>} nothing on a phone that has credit
  */
 export async function phoneRequestCard() {
-  const client = !isOnThisPhone() && (await residentClient());
+  const client = !holdsCredit() && (await residentClient());
   if (!client) {
     return null;
   }

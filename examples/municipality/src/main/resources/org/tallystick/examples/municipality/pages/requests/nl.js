@@ -1,6 +1,6 @@
 export default {
-  'task.CostClaims': 'Beslis over {count:number} aanvragen voor schoolkosten',
-  'task.CostClaims.one': 'Beslis over {count:number} aanvraag voor schoolkosten',
+  'task.CostClaims': 'Beslis over {count:number} declaraties van schoolkosten',
+  'task.CostClaims.one': 'Beslis over {count:number} declaratie van schoolkosten',
   'task.Complaints': 'Behandel {count:number} klachten',
   'task.Complaints.one': 'Behandel {count:number} klacht',
   'task.Questions': 'Beantwoord {count:number} vragen',
@@ -57,7 +57,7 @@ export default {
   'complaints.trail': 'Wie deed wat',
   'complaints.journal': 'Logboek van het gezin',
   'complaints.older': 'Oudere klachten',
-  'inbox.title': 'Aanvragen',
+  'inbox.title': 'Verzoeken',
   'inbox.empty': 'Er wacht niets op u.',
   'inbox.showBill': 'Toon de rekening',
   'inbox.adviceApprove': 'Het programma adviseert: goedkeuren. Het heeft de rekening niet gelezen.',

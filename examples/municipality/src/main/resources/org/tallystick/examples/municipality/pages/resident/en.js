@@ -6,6 +6,7 @@ export default {
   'home.title': 'Your overview',
   'home.budgets': 'What you have left',
   'home.noBudgets': 'You have no credit from us yet.',
+  'home.otherParent': 'This phone holds the credit of {name}. Sign out to see and use it.',
   'home.apply': 'Help with costs',
   'home.applyIntro': 'With a low income you may get credit for yourself or your children.',
   'home.underReview': 'We are looking at your application.',
@@ -22,6 +23,9 @@ export default {
   'messages.title': 'Messages',
   'messages.none': 'You have no messages.',
   'messages.signIn': 'Did you apply? Sign in to read the decision.',
+  'messages.phoneEmail':
+    'Did you give an address while signed in? We still use it; sign in to see or change it. Below, you can add ' +
+    'an address for news about the credit on this phone.',
   'messages.device': 'A device has access to your credit',
   'messages.notMe': 'Was that not you? Block it.',
   'messages.answer': 'An answer to your question or report',

@@ -5,9 +5,9 @@ import { certificatesSection } from '../certificates/home.js';
 import { town } from '../common/town.js';
 import { endedNotice } from '../holder/activation.js';
 import { drawCredit } from '../holder/credit.js';
-import { isOnThisPhone } from '../holder/phone.js';
-import { card, el, explain, fill, formatDay, lines, link, linkButton, row } from '../kit/kit.js';
-import { loadMessages } from './messages.js';
+import { otherParentOnPhone } from '../holder/phone.js';
+import { card, el, explain, fill, formatDay, lines, link, linkButton, note, row } from '../kit/kit.js';
+import { loadMessages, signInPrompt } from './messages.js';
 import { t } from './texts.js';
 import { unlessOffline, visitor } from './visitor.js';
 
@@ -25,21 +25,20 @@ export async function drawHome() {
       fill(rest, sections);
       rest.ariaBusy = null;
     });
+  const name = otherParentOnPhone();
+  const notice = name === undefined ? await endedNotice() : note('warn', t('home.otherParent', { name }));
   if (!visitor.hasFamily) {
     await loading;
-    return [
-      await endedNotice(),
-      el('p.lead', t('home.noBudgets')),
-      rest,
-      el('p', link('resident/code', t('home.haveCode'))),
-    ];
+    const haveCode = name === undefined && el('p', link('resident/code', t('home.haveCode')));
+    return [notice, el('p.lead', t('home.noBudgets')), rest, haveCode];
   }
-  return [!isOnThisPhone() && (await endedNotice()), el('h2.section', t('home.budgets')), await drawCredit(), rest];
+  return [notice, el('h2.section', t('home.budgets')), await drawCredit(), rest];
 }
 
 async function otherSections() {
-  const [{ isUnderReview, messages }, certificates] = await Promise.all([
+  const [{ isUnderReview, messages }, signIn, certificates] = await Promise.all([
     loadMessages(),
+    signInPrompt(),
     town.subjects.includes('PAPERS') && certificatesSection(),
   ]);
   const shops = card(
@@ -49,7 +48,7 @@ async function otherSections() {
   );
   const applying = applyCard(isUnderReview);
   return visitor.hasFamily
-    ? [messagesCard(messages), shops, certificates, applying]
+    ? [messagesCard(messages), signIn, shops, certificates, applying]
     : [applying, messagesCard(messages), shops, certificates];
 }
 

@@ -51,13 +51,19 @@ async function answerMessages() {
     .map((asked) => ({ at: asked.question.at, title: t('messages.answer'), draw: () => questionLine(asked) }));
 }
 
-/** @returns {Promise<Child>} */
+/** @returns {Promise<Child>} nothing for a resident who is signed in, or who cannot sign in here */
+export async function signInPrompt() {
+  return !visitor.client && (await offersSignIn()) && [el('p', t('messages.signIn')), residentSignInCard()];
+}
+
+/**
+ * A phone has an e-mail address of its own, so that a thief cannot read or change that of the signed-in resident.
+ * @returns {Promise<Child>}
+ */
 export async function drawMessages() {
-  const [{ messages }, email] = await Promise.all([loadMessages(), emailSettings(visitor.client)]);
+  const signIn = await signInPrompt();
+  const intro = signIn ? t('messages.phoneEmail') : undefined;
+  const [{ messages }, email] = await Promise.all([loadMessages(), emailSettings(visitor.client, intro)]);
   const cards = messages.map(({ at, title, draw }) => card(title, el('small.message-date', formatDay(at)), draw()));
-  return [
-    !visitor.client && (await offersSignIn()) && [el('p', t('messages.signIn')), residentSignInCard()],
-    cards.length > 0 ? cards : card(null, t('messages.none')),
-    email,
-  ];
+  return [signIn, cards.length > 0 ? cards : card(null, t('messages.none')), email];
 }

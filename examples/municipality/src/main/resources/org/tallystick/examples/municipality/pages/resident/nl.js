@@ -6,6 +6,7 @@ export default {
   'home.title': 'Uw overzicht',
   'home.budgets': 'Dit hebt u nog',
   'home.noBudgets': 'U hebt nog geen tegoed van ons.',
+  'home.otherParent': 'Op deze telefoon staat het tegoed van {name}. Log uit om het te zien en te gebruiken.',
   'home.apply': 'Hulp bij kosten',
   'home.applyIntro': 'Met een laag inkomen kunt u tegoed krijgen voor uzelf of uw kinderen.',
   'home.underReview': 'Wij bekijken uw aanvraag.',
@@ -22,6 +23,9 @@ export default {
   'messages.title': 'Berichten',
   'messages.none': 'U hebt geen berichten.',
   'messages.signIn': 'Hebt u iets aangevraagd? Log in om het besluit te lezen.',
+  'messages.phoneEmail':
+    'Gaf u een adres op toen u was ingelogd? Dat gebruiken wij nog steeds; log in om het te zien of te wijzigen. ' +
+    'Hieronder kunt u een extra adres opgeven voor nieuws over het tegoed op deze telefoon.',
   'messages.device': 'Een apparaat heeft toegang tot uw tegoed',
   'messages.notMe': 'Was u dat niet? Blokkeer het.',
   'messages.answer': 'Een antwoord op uw vraag of melding',

@@ -19,7 +19,7 @@ import { drawMessages } from './messages.js';
 import { t } from './texts.js';
 import { identify, visitor } from './visitor.js';
 
-export { bar } from '../kit/resident.js';
+export { bar } from '../common/resident-bar.js';
 
 export const narrow = true;
 

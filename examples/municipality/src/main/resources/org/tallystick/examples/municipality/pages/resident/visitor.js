@@ -1,6 +1,6 @@
-// Who is using the residents' pages: a parent with credit, a signed-in resident, or both.
+// Who is using the residents' pages: a parent with credit, a signed-in resident, or one person who is both.
 /** @import { Client } from '../../tallystick.js' */
-import { keptPhone, loadFamily } from '../holder/phone.js';
+import { keepToSignedIn, keptPhone, loadFamily } from '../holder/phone.js';
 import { isUnreachable, quickly } from '../kit/kit.js';
 import { residentClient } from '../kit/resident.js';
 
@@ -13,7 +13,8 @@ export const visitor = { hasFamily: false };
  */
 export async function identify() {
   const signedIn = keptPhone() ? unlessOffline(quickly(residentClient())) : residentClient();
-  const [family, client] = await Promise.all([loadFamily(), signedIn]);
+  const [loaded, client] = await Promise.all([loadFamily(), signedIn]);
+  const family = client ? await keepToSignedIn(client) : loaded;
   Object.assign(visitor, { hasFamily: family !== null, client });
 }
 

@@ -51,7 +51,7 @@ export default {
   'own.join': 'Take part',
   'own.leave': 'Stop taking part',
   'own.wishNoted': 'Your choice is saved.',
-  'places.timesEach': 'At most {count} times a person',
+  'places.timesEach': 'At most {count} times a person, and once a day',
   'places.timesEach.one': 'Once a person',
   'places.noOffers': 'No offers at the moment.',
   'places.none': 'No shop takes part yet.',

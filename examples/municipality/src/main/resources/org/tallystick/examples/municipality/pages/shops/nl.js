@@ -53,7 +53,7 @@ export default {
   'own.join': 'Meedoen',
   'own.leave': 'Niet meer meedoen',
   'own.wishNoted': 'Uw keuze is opgeslagen.',
-  'places.timesEach': 'Hoogstens {count} keer per persoon',
+  'places.timesEach': 'Hoogstens {count} keer per persoon, en één keer per dag',
   'places.timesEach.one': 'Eén keer per persoon',
   'places.noOffers': 'Op dit moment geen aanbod.',
   'places.none': 'Er doet nog geen winkel mee.',

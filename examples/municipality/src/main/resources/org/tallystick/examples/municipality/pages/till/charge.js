@@ -53,7 +53,7 @@ export function chargeCard(option, { autofocus, onEnd }) {
     }
     fill(hint, note('warn', t('charge.confirmOnPhone')));
     const outcome = await sell(chosen, amount).catch((error) => {
-      endCheckout(option);
+      endCheckout(option, error.reason);
       return hint.isConnected && explainAtTill(error);
     });
     return outcome && onEnd(outcome);

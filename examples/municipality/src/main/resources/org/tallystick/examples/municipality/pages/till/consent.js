@@ -7,6 +7,9 @@ import { DAY, MINUTE, SECOND, isUnreachable, ownAccount, pause, read, refuse, wr
 import { consentOfPinCard } from './paper-keys.js';
 import { signPass } from './passes.js';
 
+/** @type {Record<string, string | undefined>} the contract's reasons that the customer's phone explains */
+const OFFER_REFUSALS = { OncePerDay: 'ONCE_PER_DAY', LimitReached: 'LIMIT_REACHED' };
+
 const TIME_TO_CONFIRM = 2 * MINUTE;
 
 /** All passes of a coupon share this number, so entering it twice reports when it was paid. */
@@ -67,9 +70,10 @@ async function awaitHolder(code) {
 /**
  * Dismisses the payment request on the customer's phone. Best effort: the phone also notices a little later.
  * @param {PaymentOption} option
+ * @param {string} [reason] of the ledger's rejection
  */
-export function endCheckout({ phoneCode }) {
+export function endCheckout({ phoneCode }, reason = '') {
   if (phoneCode) {
-    write('EndCheckout', { code: phoneCode }).catch(() => undefined);
+    write('EndCheckout', { code: phoneCode, refusal: OFFER_REFUSALS[reason] }).catch(() => undefined);
   }
 }

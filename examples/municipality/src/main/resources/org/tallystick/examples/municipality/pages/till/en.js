@@ -20,6 +20,8 @@ export default {
   'pay.paid': 'Paid: {amount} to {shop}.',
   'pay.held': 'You paid twice in a few seconds. The town checks the {amount} to {shop}. Do not pay again.',
   'pay.notPaid': 'Nothing was paid. Here is a new code.',
+  'refused.ONCE_PER_DAY': 'You have already used this offer today. You can use it once a day.',
+  'refused.LIMIT_REACHED': 'You have used this offer as often as your pass allows.',
   'pay.lookFirst': 'We do not know whether you have paid. Look at what you have spent before you pay again.',
   'pay.unreachable': 'There is no connection. We keep trying. You can also pay without internet.',
   'pay.noConnection': 'No internet?',
@@ -150,7 +152,9 @@ export default {
   'operation.HeldPayments': 'Looked at the payments that are held',
 
   'refusal.NoRight': 'We do not know this code. Look for a typing error.',
-  'refusal.NotAdmitted': 'You do not take part in this scheme. Ask the town under Help.',
+  'refusal.NotAdmitted':
+    'This customer’s credit or pass is for a scheme in which your business does not take part. Ask for another ' +
+    'way to pay.',
   'refusal.Suspended': 'The town has stopped your sales. Ask why under Help.',
   'refusal.WrongState': 'This scheme is stopped or has ended. The customer must pay in another way.',
   'refusal.OutsideTerm': 'The scheme does not run on this day. The customer must pay in another way.',
@@ -197,6 +201,6 @@ export default {
   'charge.personal': 'For one person: the one named on the phone or card. Scan each visitor’s own code.',
   'pay.tooLittleForOffer': 'You have {left} left. That is not enough for this offer.',
   'reason.OneAtATime': 'A pass is personal. Charge one visit or one offer for each person.',
-  'reason.OncePerDay': 'This person has already used this offer that day. Another visitor needs their own pass.',
+  'reason.OncePerDay': 'Once a day: this person has already used this offer. Another visitor needs their own pass.',
   'reason.NoPassOffers': 'You have no offer on this pass. Ask the town to add one.',
 };

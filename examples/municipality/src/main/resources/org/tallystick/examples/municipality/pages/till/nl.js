@@ -21,6 +21,8 @@ export default {
   'pay.held':
     'U betaalde twee keer vlak na elkaar. De gemeente controleert de {amount} aan {shop}. Betaal niet opnieuw.',
   'pay.notPaid': 'Er is niets betaald. Hier is een nieuwe code.',
+  'refused.ONCE_PER_DAY': 'U hebt dit aanbod vandaag al gebruikt. Het kan één keer per dag.',
+  'refused.LIMIT_REACHED': 'U hebt dit aanbod al zo vaak gebruikt als met uw pas kan.',
   'pay.lookFirst': 'Wij weten niet of u hebt betaald. Kijk bij uw uitgaven voordat u opnieuw betaalt.',
   'pay.unreachable': 'Er is geen verbinding. Wij blijven het proberen. U kunt ook zonder internet betalen.',
   'pay.noConnection': 'Geen internet?',
@@ -154,7 +156,9 @@ export default {
   'operation.HeldPayments': 'Bekeek de betalingen in controle',
 
   'refusal.NoRight': 'Deze code kennen wij niet. Kijk of er een typfout in zit.',
-  'refusal.NotAdmitted': 'U doet niet mee aan deze regeling. Vraag het de gemeente bij Hulp.',
+  'refusal.NotAdmitted':
+    'Het tegoed of de pas van deze klant is van een regeling waaraan uw zaak niet meedoet. Vraag om een andere ' +
+    'betaling.',
   'refusal.Suspended': 'De gemeente heeft uw deelname gestopt. Vraag bij Hulp waarom.',
   'refusal.WrongState': 'Deze regeling is stilgezet of afgelopen. De klant moet op een andere manier betalen.',
   'refusal.OutsideTerm': 'De regeling geldt niet op deze dag. De klant moet op een andere manier betalen.',
@@ -206,6 +210,6 @@ export default {
   'pay.tooLittleForOffer': 'U hebt nog {left}. Dat is niet genoeg voor dit aanbod.',
   'reason.OneAtATime': 'Een pas is persoonlijk. Reken per persoon één bezoek of één aanbod af.',
   'reason.OncePerDay':
-    'Deze persoon heeft dit aanbod die dag al gebruikt. Een andere bezoeker heeft een eigen pas nodig.',
+    'Eén keer per dag: deze persoon heeft dit aanbod al gebruikt. Een andere bezoeker heeft een eigen pas nodig.',
   'reason.NoPassOffers': 'U hebt geen aanbod op deze pas. Vraag de gemeente om aanbod toe te voegen.',
 };

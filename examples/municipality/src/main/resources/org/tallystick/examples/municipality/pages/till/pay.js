@@ -54,6 +54,11 @@ export async function drawPay(parameters, signal) {
   ];
 }
 
+/** @param {PhoneView} view */
+function notPaid({ refusal }) {
+  return note('warn', refusal && [t(`refused.${refusal}`), ' '], t('pay.notPaid'));
+}
+
 /** One checkout session. */
 class Checkout {
   #payer;
@@ -106,7 +111,7 @@ class Checkout {
     } else if (view.stage === 'BOOKED') {
       await this.#showBooked(view, view.booking);
     } else if (view.stage === 'ENDED') {
-      fill(this.#news, note('warn', t('pay.notPaid')));
+      fill(this.#news, notPaid(view));
       this.#view = undefined;
     } else if (view.stage !== this.#view?.stage) {
       this.#view = view;
@@ -212,7 +217,7 @@ class Checkout {
     if (booking) {
       await this.#showBooked(view, booking);
     } else {
-      fill(this.#news, note('warn', t('pay.notPaid')));
+      fill(this.#news, notPaid(view));
     }
   }
 

@@ -31,7 +31,7 @@ export async function drawScan(_, signal) {
   }
 
   function giveUp() {
-    options.slice(0, 1).forEach(endCheckout);
+    options.slice(0, 1).forEach((option) => endCheckout(option));
     askForCode();
   }
 
@@ -44,7 +44,7 @@ export async function drawScan(_, signal) {
     showStep(step, cards, row(el('button', { onclick: giveUp }, t('scan.nextCustomer'))));
   }
 
-  signal.addEventListener('abort', () => options.slice(0, 1).forEach(endCheckout));
+  signal.addEventListener('abort', () => options.slice(0, 1).forEach((option) => endCheckout(option)));
   askForCode();
   const terms = t('scan.offlineTerms', { sale: MAX_OFFLINE_SALE_CENTS, total: MAX_OFFLINE_TOTAL_CENTS });
   return [lastSale, step, await unbookedCard(), el('small', terms)];

@@ -90,7 +90,7 @@ export default {
   'ballot.send': 'Send my vote',
   'ballot.stop': 'Stop without voting',
   'waiting.checking': 'Checking your code',
-  'waiting.sending': 'Locking and sending your vote',
+  'waiting.sending': 'Encrypting and sending your vote',
   'waiting.stay': 'This mostly takes a few seconds. Keep this page open.',
 
   'standing.received': 'Your vote is received',

@@ -94,7 +94,7 @@ export default {
   'ballot.send': 'Verstuur mijn stem',
   'ballot.stop': 'Stop zonder te stemmen',
   'waiting.checking': 'Uw code wordt gecontroleerd',
-  'waiting.sending': 'Uw stem gaat op slot en wordt verstuurd',
+  'waiting.sending': 'Uw stem wordt versleuteld en verstuurd',
   'waiting.stay': 'Dit duurt meestal een paar seconden. Laat deze pagina open.',
 
   'standing.received': 'Uw stem is ontvangen',

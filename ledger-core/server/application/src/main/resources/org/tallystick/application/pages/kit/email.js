@@ -11,9 +11,10 @@ import { t } from './texts.js';
 /**
  * A card that updates itself, so the rest of the screen keeps what the user has typed.
  * @param {import('../../tallystick.js').Client} [client] that of the page by default
+ * @param {string} [intro] shown above the address or its form
  * @returns {Promise<HTMLElement | null>} null if this node cannot send e-mail
  */
-export async function emailSettings(client) {
+export async function emailSettings(client, intro) {
   /** @type {EmailAddresses} */
   const addresses = await read('ShowEmailAddress', {}, client);
   if (!addresses.isAvailable) {
@@ -28,7 +29,7 @@ export async function emailSettings(client) {
     return null;
   };
   content.append(drawState(addresses, change));
-  return card(t('email.title'), content);
+  return card(t('email.title'), intro && el('p', intro), content);
 }
 
 /**

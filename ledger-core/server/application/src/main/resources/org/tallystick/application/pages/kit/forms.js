@@ -181,6 +181,7 @@ async function submit(element, run) {
       errors = actionErrors(element, thrown);
     }
   }
+  document.querySelector('main > [role=alert] > .note.good')?.remove(); // the success of an earlier step
   return showErrors(element, t('form.problem'), errors);
 }
 

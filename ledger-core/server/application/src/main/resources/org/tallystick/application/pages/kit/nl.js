@@ -25,7 +25,7 @@ export default {
   'email.remove': 'E-mails stoppen',
   'email.sendCode': 'Stuur mij een code',
   'email.title': 'E-mail',
-  'email.verified': 'Wij sturen nieuws naar {address}.',
+  'email.verified': 'Uw adres is bevestigd. Wij sturen nieuws naar {address}.',
   'reason.BadEmailAddress': 'Vul een adres in zoals naam@example.nl.',
   'reason.EmailUnavailable': 'Wij kunnen geen e-mail sturen. U krijgt brieven.',
   'reason.TooManyEmailCodes': 'U hebt te veel codes gevraagd. Probeer het morgen opnieuw.',
@@ -95,13 +95,14 @@ export default {
   'reason.MistypedCode': 'Deze code klopt niet. Vergelijk hem met het papier: hij heeft 20 letters en cijfers.',
   'reason.BadAmount': 'Vul een bedrag boven nul in, zoals 1.250,50.',
   'reason.UnreadableFile': 'Dit bestand is niet te tonen.',
-  'reason.NotANumber': 'Vul een getal in met cijfers, zoals 15 of 20.000.',
+  'reason.NotANumber': 'Vul een getal in met alleen cijfers, zonder woorden of eenheid.',
   'reason.AmbiguousNumber':
     'Dit getal is op twee manieren te lezen. Schrijf duizendtallen als 20.000 en decimalen als 12,50.',
   'reason.NotWhole': 'Vul een heel getal in.',
   'reason.TooManyDecimals': 'Gebruik hoogstens twee cijfers achter de komma.',
   'reason.UNREACHABLE': 'Er is geen verbinding. Probeer het zo opnieuw.',
   'reason.BUSY': 'Het is erg druk. Probeer het zo opnieuw.',
+  'reason.TIMEOUT': 'Het antwoord duurde te lang. Probeer het zo opnieuw.',
   'reason.TOO_LARGE': 'Dit bestand is te groot. Het mag hooguit 3 MB zijn.',
   'reason.OutcomeUnknown':
     'We kregen geen antwoord, dus misschien is het gelukt. ' +

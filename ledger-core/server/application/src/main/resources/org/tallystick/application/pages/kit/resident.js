@@ -24,10 +24,20 @@ export async function gate() {
 /**
  * The header's line with the button to sign out. It warns before the session ends, and then clears the screen.
  * It is empty unless `gate` or `residentClient` has found a session.
+ * @param {(client: Client) => Promise<string | undefined>} [loadName] tells who is signed in; a failure is ignored
  * @returns {Child}
  */
-export function bar() {
-  return lastSession()?.endsAt === undefined ? null : sessionBar();
+export function bar(loadName) {
+  const current = lastSession();
+  return current?.endsAt === undefined ? null : sessionBar(loadName?.(current.client));
+}
+
+/**
+ * Sends no request: it reports the session that `gate` or `residentClient` has last found.
+ * @returns {string | undefined} an identifier of the signed-in resident, to mark what the browser stores for her
+ */
+export function residentSubject() {
+  return lastSession()?.subject ?? undefined;
 }
 
 /**

@@ -65,7 +65,9 @@ function numberProblem(field) {
  */
 export function problemOf(field) {
   const { validity, type, min, max } = field;
-  if (validity.badInput) {
+  if (validity.customError) {
+    return field.validationMessage;
+  } else if (validity.badInput) {
     return t('form.incomplete');
   } else if (validity.valueMissing || (field.required && field.dataset.decimals && !field.value.trim())) {
     const isChoice = ['file', 'radio', 'select-one'].includes(type);

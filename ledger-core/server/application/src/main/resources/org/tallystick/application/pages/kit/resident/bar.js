@@ -56,8 +56,11 @@ async function check(place) {
   }
 }
 
-/** @returns {HTMLElement} */
-export function sessionBar() {
+/**
+ * @param {Promise<string | undefined>} [loadingName]
+ * @returns {HTMLElement}
+ */
+export function sessionBar(loadingName) {
   noteActivity();
   if (!notice) {
     const place = el('div', { role: 'alert' });
@@ -69,5 +72,7 @@ export function sessionBar() {
   }
   const demo = lastSession()?.demo && badge('warn', t('bar.demo'));
   const signOut = el('button', { onclick: leave }, t('signOut'));
-  return el('div', el('div.row.sign-in', el('span', t('bar.signedIn')), demo, signOut), notice);
+  const who = el('span', t('bar.signedIn'));
+  loadingName?.then((name) => name && fill(who, t('bar.signedInAs', { name }))).catch(() => undefined);
+  return el('div', el('div.row.sign-in', who, demo, signOut), notice);
 }

@@ -40,8 +40,8 @@ const PROBLEMS = /** @type {const} */ ({
 function showProblem(error) {
   const known = Object.entries(PROBLEMS).find(([reason]) => reason === /** @type {Problem} */ (error).reason);
   const again = el('button.primary', { onclick: () => begin().catch(showProblem) }, common('tryAgain'));
-  const back = el('a', { href: backAddress().href }, common('toApplication'));
-  show(common('failed'), known ? note('bad', t(known[1])) : explain(error), row(again, back));
+  const back = el('a', { href: backAddress().href }, t('back'));
+  show(t('failed'), known ? note('bad', t(known[1])) : explain(error), row(again, back));
 }
 
 async function begin() {
@@ -53,7 +53,7 @@ async function begin() {
 
 /** @param {{state: string, callback: object}} response */
 async function finish(response) {
-  show(t('signIn'), el('p.soft', common('checking')));
+  show(t('signIn'), el('p.soft', t('checking')));
   await finishResidentSignIn(response);
   location.replace(backAddress());
 }
@@ -111,4 +111,5 @@ async function start() {
 
 document.documentElement.lang = language;
 addBranding(main);
+addEventListener('hashchange', () => start().catch(showProblem)); // a retry at the demo picker changes only the fragment
 start().catch(showProblem);

@@ -17,6 +17,7 @@ import { SECOND } from '../time.js';
  * @property {number} maxIdle in milliseconds
  * @property {number} checkedAt when the server last restarted the idle time, by the browser's clock
  * @property {number} [endsAt] by the browser's clock; undefined while signed out
+ * @property {string} [subject] the same in all sessions of one resident
  */
 
 export const RESIDENT_SIGN_IN_PAGE = new URL('../resident-sign-in.html', import.meta.url);
@@ -39,9 +40,9 @@ export async function currentSession() {
   await learnChainId();
   const key = (await keptKey(KEY_NAME)) ?? (await Key.generate());
   const client = last?.client.account === key.account ? last.client : await clientFor(key);
-  const { isOffered, demo, now, endsAt, maxIdleSeconds } = await read('ShowResidentSession', {}, client);
+  const { isOffered, demo, now, endsAt, maxIdleSeconds, subject } = await read('ShowResidentSession', {}, client);
   const checkedAt = Date.now();
-  last = { client, isOffered, demo, checkedAt, maxIdle: Number(maxIdleSeconds) * SECOND };
+  last = { client, isOffered, demo, subject, checkedAt, maxIdle: Number(maxIdleSeconds) * SECOND };
   if (endsAt) {
     last.endsAt = checkedAt + Date.parse(endsAt) - Date.parse(now);
   }

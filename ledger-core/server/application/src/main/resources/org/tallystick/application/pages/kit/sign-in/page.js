@@ -135,4 +135,5 @@ async function start() {
 
 document.documentElement.lang = language;
 addBranding(main);
+addEventListener('hashchange', () => start().catch(showProblem)); // a retry at the demo picker changes only the fragment
 start().catch(showProblem);
