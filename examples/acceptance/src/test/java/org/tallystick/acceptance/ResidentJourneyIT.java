@@ -285,7 +285,7 @@ class ResidentJourneyIT extends TownBrowser {
         type(desk, "bsn", DemoResident.SINGLE_ADULT.bsn());
         desk.check("[value='" + schemes.get(1).name() + "']");
         type(desk, "income", "1400");
-        look(desk, "The decision is sent by post", "journey-10-paper-application");
+        look(desk, "the decision by post", "journey-10-paper-application");
         press(desk, "Enter the application", "Correct the income, or make an exception");
         type(desk, "income", "1820");
         read(desk, "Calculate again");
