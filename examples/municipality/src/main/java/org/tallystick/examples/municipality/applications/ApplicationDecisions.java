@@ -318,6 +318,12 @@ final class ApplicationDecisions {
                     proposal.incomePercent(),
                     "evidence",
                     evidence));
+            proposal.outcomes().forEach(outcome -> noteOf(outcome).ifPresent(notes::add));
+            application
+                    .objection()
+                    .flatMap(BenefitObjection::answer)
+                    .filter(ObjectionAnswer::isUpheld)
+                    .ifPresent(answer -> notes.add(Note.warning("applications.reopened", "text", answer.text())));
             if (!proposal.income().equals(submission.income())) {
                 notes.add(Note.warning(
                         "applications.otherIncome", "cents", submission.income().monthlyCents()));
@@ -331,5 +337,17 @@ final class ApplicationDecisions {
         });
         notes.addAll(grants.notes(order));
         return notes;
+    }
+
+    private Optional<Note> noteOf(PersonOutcome outcome) {
+        return outcome.amount()
+                .map(amount -> Note.of(
+                        "applications.entitled." + amount.measure(),
+                        "name",
+                        outcome.name(),
+                        "title",
+                        town.schemes().titleOf(outcome.scheme()),
+                        "units",
+                        amount.units().units()));
     }
 }

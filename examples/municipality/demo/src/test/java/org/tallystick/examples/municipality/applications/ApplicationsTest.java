@@ -143,7 +143,9 @@ class ApplicationsTest {
         Draft order = town.officer(grant(id));
         assertThat(sanne.latest().decisions()).isEmpty();
         town.rejects("GrantAwaitsApproval", rejection(id));
-        assertThat(town.notes(order)).extracting(Note::key).contains("applications.applicant", "families.grants");
+        assertThat(town.notes(order))
+                .extracting(Note::key)
+                .contains("applications.applicant", "applications.entitled.MONEY", "families.grants");
         assertThat(town.auditorsNotes(order).toString()).doesNotContain("Boer");
         town.approve(order);
         town.runTasks();
@@ -231,7 +233,10 @@ class ApplicationsTest {
         town.call(third, upheld);
 
         town.population().setAvailable(true);
-        town.carryOut(grant(id));
+        Draft order = town.officer(grant(id));
+        assertThat(town.notes(order)).contains(Note.warning("applications.reopened", "text", "You are right."));
+        town.approve(order);
+        town.runTasks();
         assertThat(people.left(household().value().rights().get(0))).isEqualTo(10_000);
         assertThat(sanne.latest().decisions())
                 .extracting(decision -> decision.objection().isPresent())

@@ -193,6 +193,9 @@ export default {
   'item.notOwnFamily': 'Do not approve for your own family.',
   'note.applications.otherIncome': 'The applicant declared another income: {cents:money} a month.',
   'note.applications.explanation': 'Your colleague explains: {text}',
+  'note.applications.entitled.MONEY': 'Is entitled to {units:money} in {title}.',
+  'note.applications.entitled.USES': 'Is entitled to visits in {title}: {units:number}.',
+  'note.applications.reopened': 'An earlier decision was reopened on objection. The answer was: {text}',
   'note.applications.fromPaper': 'An officer entered this application. Compare it with the paper, above all the IBAN.',
   'reason.ApplicationsClosed': 'Applying is not possible here yet. Call the town.',
   'reason.CannotApplyOnPaper':

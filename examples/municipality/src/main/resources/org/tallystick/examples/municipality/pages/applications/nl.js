@@ -196,6 +196,9 @@ export default {
   'item.notOwnFamily': 'Keur niet goed voor uw eigen familie.',
   'note.applications.otherIncome': 'De aanvrager gaf een ander inkomen op: {cents:money} per maand.',
   'note.applications.explanation': 'Uw collega licht toe: {text}',
+  'note.applications.entitled.MONEY': 'Heeft recht op {units:money} in {title}.',
+  'note.applications.entitled.USES': 'Heeft recht op {units:number} keer {title}.',
+  'note.applications.reopened': 'Een eerder besluit is na bezwaar heropend. Het antwoord was: {text}',
   'note.applications.fromPaper':
     'Een medewerker heeft deze aanvraag ingevoerd. Vergelijk met het papier, vooral het IBAN.',
   'reason.ApplicationsClosed': 'Aanvragen kan hier nog niet. Bel de gemeente.',

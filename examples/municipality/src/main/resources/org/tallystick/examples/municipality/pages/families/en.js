@@ -321,7 +321,7 @@ export default {
   'note.families.unblocks': 'The block ends.',
   'note.families.lettersEnd': 'Letters and phones that stop working, counted for each right: {count:number}.',
   'note.families.paperEnds': 'Cards and coupons that are blocked: {count:number}.',
-  'note.families.lettersBegin': 'Letters that get access, counted for each right: {count:number}.',
+  'note.families.lettersBegin': 'Rights that a parent gets access to, by letter or phone: {count:number}.',
   'note.families.callsOff': 'Erasures that are called off: {count:number}. The credit stays blocked.',
   'note.families.erases': 'Personal data is erased for good, three days after approval. Versions: {count:number}.',
   'note.families.erasedFamily': 'This family is erased.',

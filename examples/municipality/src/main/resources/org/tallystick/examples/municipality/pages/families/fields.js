@@ -23,5 +23,6 @@ defineOrderItems({
 
 defineFieldFormats({
   'Household.born': formatDay,
+  'Household.schemes.name': (name) => name.slice(name.indexOf('/') + 1),
   'Household.self': (place) => placeOptions()[place],
 });

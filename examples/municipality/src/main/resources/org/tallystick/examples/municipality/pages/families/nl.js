@@ -325,7 +325,8 @@ export default {
   'note.families.unblocks': 'De blokkade stopt.',
   'note.families.lettersEnd': 'Brieven en telefoons die niet meer werken, geteld per tegoed: {count:number}.',
   'note.families.paperEnds': 'Passen en bonnen die worden geblokkeerd: {count:number}.',
-  'note.families.lettersBegin': 'Brieven die toegang krijgen, geteld per tegoed: {count:number}.',
+  'note.families.lettersBegin':
+    'Tegoeden waar een ouder toegang toe krijgt, met een brief of telefoon: {count:number}.',
   'note.families.callsOff': 'Wisopdrachten die worden ingetrokken: {count:number}. Het tegoed blijft geblokkeerd.',
   'note.families.erases': 'Persoonsgegevens worden voorgoed gewist, drie dagen na akkoord. Versies: {count:number}.',
   'note.families.erasedFamily': 'Dit gezin wordt gewist.',

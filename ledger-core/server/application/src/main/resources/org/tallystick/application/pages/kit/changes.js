@@ -43,7 +43,7 @@ export function differences(before, after, path = []) {
 
 /**
  * Registers field formatters, such as `{ 'Family.income': formatMoney }`. Other fields are shown unformatted.
- * @param {Record<string, (value: any) => Child>} formats by the name of a field, with or without its kind of dossier
+ * @param {Record<string, (value: any) => Child>} formats by `field`, `Kind.field` or `Kind.parent.field`
  */
 export function defineFieldFormats(formats) {
   Object.entries(formats).forEach(([field, format]) => fieldFormats.set(field, format));
@@ -120,8 +120,10 @@ export function differenceTable(found, kind) {
  * @param {string} [kind]
  */
 function formatOf(path, kind) {
-  const field = String(path.findLast((step) => typeof step === 'string'));
-  return fieldFormats.get(`${kind}.${field}`) ?? fieldFormats.get(field);
+  const [field, parent] = path.filter((step) => typeof step === 'string').reverse();
+  return (
+    fieldFormats.get(`${kind}.${parent}.${field}`) ?? fieldFormats.get(`${kind}.${field}`) ?? fieldFormats.get(field)
+  );
 }
 
 /**
