@@ -190,9 +190,11 @@ public final class AddressCheck {
                 .anyMatch(person -> person.bsn().equals(member.bsn()));
     }
 
-    /** Rejects the operation with {@code NotCurrentInRegister} if a member has died or emigrated. */
+    /** Rejects the operation with {@code NotCurrentInRegister} if a member has died or emigrated, and with {@code UnknownToRegister} for an unknown BSN. */
     public void requireCurrent(Member member) {
         RegisteredPerson person = persons.get(member.bsn());
+        Operation.require(
+                person != null || town.register().acceptsUnknownPersons(), "UnknownToRegister", "name", member.name());
         Operation.require(
                 person == null || person.status() == RecordStatus.CURRENT,
                 "NotCurrentInRegister",

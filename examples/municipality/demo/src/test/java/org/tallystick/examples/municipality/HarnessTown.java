@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Clerk;
@@ -71,6 +72,11 @@ public final class HarnessTown {
 
     /** Creates the town. */
     public HarnessTown() {
+        this(FakePopulation::register);
+    }
+
+    /** Creates a town with another client for its population register. */
+    public HarnessTown(Function<FakePopulation, PopulationRegister> register) {
         ContractTestHarness harness = ledger.harness();
         harness.advanceTo(START);
         harness.timeZone(Town.ZONE);
@@ -81,7 +87,7 @@ public final class HarnessTown {
                 .office(Town.OFFICER, Entitlement.ISSUER, Entitlement.PAYER, MembersContract.GATEKEEPER)
                 .calls());
         ledger.appoint(HarnessKit.TOWN, Town.OFFICER, preparer, approver);
-        town = new Town(kit, SETTINGS, Optional.of(harness.signer(account("pin key"))), population.register());
+        town = new Town(kit, SETTINGS, Optional.of(harness.signer(account("pin key"))), register.apply(population));
         service.keep(Kind.of(StaffName.class).listed());
         TownApplication.installParts(town, service);
     }

@@ -43,6 +43,7 @@ public final class PopulationRegister {
     private final Optional<RegisterTransport> transport;
     private final String municipality;
     private final boolean offersAuthority;
+    private final boolean acceptsUnknown;
     private volatile Optional<String> lastFailure = Optional.empty();
 
     /**
@@ -52,10 +53,15 @@ public final class PopulationRegister {
      * @param offersAuthority whether the town is authorised for the field {@code gezag}
      */
     public PopulationRegister(RegisterTransport transport, String municipality, boolean offersAuthority) {
-        this(Optional.of(transport), municipality, offersAuthority);
+        this(Optional.of(transport), municipality, offersAuthority, /* acceptsUnknown= */ false);
     }
 
-    private PopulationRegister(Optional<RegisterTransport> transport, String municipality, boolean offersAuthority) {
+    private PopulationRegister(
+            Optional<RegisterTransport> transport,
+            String municipality,
+            boolean offersAuthority,
+            boolean acceptsUnknown) {
+        this.acceptsUnknown = acceptsUnknown;
         this.transport = transport;
         this.municipality = municipality;
         this.offersAuthority = offersAuthority;
@@ -63,7 +69,17 @@ public final class PopulationRegister {
 
     /** Returns the register of an organisation that has no access to it. */
     public static PopulationRegister notConnected() {
-        return new PopulationRegister(Optional.empty(), "", /* offersAuthority= */ false);
+        return new PopulationRegister(Optional.empty(), "", /* offersAuthority= */ false, /* acceptsUnknown= */ true);
+    }
+
+    /** Returns a copy with which the town also grants to persons whom the register does not know, as test data needs. */
+    public PopulationRegister acceptingUnknownPersons() {
+        return new PopulationRegister(transport, municipality, offersAuthority, /* acceptsUnknown= */ true);
+    }
+
+    /** Whether a person whom the register does not know can get an entitlement; always true if it is not connected. */
+    public boolean acceptsUnknownPersons() {
+        return acceptsUnknown;
     }
 
     /** Whether the node has the settings for the register. */

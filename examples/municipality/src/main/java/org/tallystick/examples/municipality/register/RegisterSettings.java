@@ -17,6 +17,7 @@ public final class RegisterSettings {
     private static final String TOKEN_URL = "register.token-url";
     private static final String CLIENT_ID = "register.client-id";
     private static final String SCOPE = "register.scope";
+    private static final String UNKNOWN = "register.unknown-persons";
     private static final String AUTHORITY = "register.parental-authority";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -31,7 +32,9 @@ public final class RegisterSettings {
             new Option(TOKEN_URL, "", "The OAuth token endpoint for the client credentials grant"),
             new Option(CLIENT_ID, "", "The OAuth client id"),
             new Option(SCOPE, "", "The OAuth scope, if the token endpoint requires one"),
-            new Option(AUTHORITY, "true", "Whether the town is authorised for the field gezag"));
+            new Option(AUTHORITY, "true", "Whether the town is authorised for the field gezag"),
+            new Option(
+                    UNKNOWN, "reject", "Whether to reject or accept a grant to a BSN that the register does not know"));
 
     private RegisterSettings() {}
 
@@ -52,10 +55,14 @@ public final class RegisterSettings {
         }
         Optional<Supplier<String>> secret =
                 values.text(SECRET_FILE).isEmpty() ? Optional.empty() : Optional.of(() -> values.secret(SECRET_FILE));
-        return new PopulationRegister(
+        PopulationRegister register = new PopulationRegister(
                 new HttpRegisterTransport(endpoint, secret, oauthClient, TIMEOUT),
                 matching(values, MUNICIPALITY, "[0-9]{4}", "write the town's code of four digits, such as 0014"),
                 matching(values, AUTHORITY, "true|false", "write true or false").equals("true"));
+        return matching(values, UNKNOWN, "reject|accept", "write reject or accept")
+                        .equals("accept")
+                ? register.acceptingUnknownPersons()
+                : register;
     }
 
     private static String matching(Values values, String key, String pattern, String remedy) {

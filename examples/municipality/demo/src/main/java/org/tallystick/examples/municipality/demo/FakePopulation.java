@@ -36,9 +36,9 @@ public final class FakePopulation implements RegisterTransport {
         this.clock = clock;
     }
 
-    /** Returns a client that queries this register without HTTP. */
+    /** Returns a client that queries this register without HTTP. It accepts unknown persons, as the demo does. */
     public PopulationRegister register() {
-        return new PopulationRegister(this, MUNICIPALITY, /* offersAuthority= */ true);
+        return new PopulationRegister(this, MUNICIPALITY, /* offersAuthority= */ true).acceptingUnknownPersons();
     }
 
     /**

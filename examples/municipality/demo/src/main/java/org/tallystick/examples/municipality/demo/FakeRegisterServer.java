@@ -50,6 +50,8 @@ public final class FakeRegisterServer implements AutoCloseable {
                         Map.of(
                                 "application.register.url",
                                 uri().toString(),
+                                "application.register.unknown-persons",
+                                "accept",
                                 "application.register.municipality",
                                 FakePopulation.MUNICIPALITY));
             }

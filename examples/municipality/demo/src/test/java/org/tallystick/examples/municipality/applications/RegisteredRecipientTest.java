@@ -21,6 +21,7 @@ import org.tallystick.examples.municipality.applications.ApplicationOperations.G
 import org.tallystick.examples.municipality.applications.ApplicationOperations.OfficerFindings;
 import org.tallystick.examples.municipality.applications.ApplicationOperations.ShowApplication;
 import org.tallystick.examples.municipality.demo.FakePerson;
+import org.tallystick.examples.municipality.demo.FakePopulation;
 import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.families.FamilyOperations.EditFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
@@ -35,6 +36,7 @@ import org.tallystick.examples.municipality.letters.PhoneRequestOperations.Grant
 import org.tallystick.examples.municipality.letters.PhoneRequestOperations.ListPhoneRequests;
 import org.tallystick.examples.municipality.letters.PhoneRequestOperations.RequestPhone;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
+import org.tallystick.examples.municipality.register.PopulationRegister;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -228,6 +230,17 @@ class RegisteredRecipientTest {
         assertThat(town.letters())
                 .singleElement()
                 .matches(letter -> letter.recipient().contains("Schuilweg 3"));
+    }
+
+    @Test
+    void anInventedChildGetsNoRight() {
+        HarnessTown strict =
+                new HarnessTown(population -> new PopulationRegister(population, FakePopulation.MUNICIPALITY, true));
+        Scheme offered = new HarnessPeople(strict).scheme("Kindpakket");
+
+        strict.rejects(
+                "UnknownToRegister",
+                new NewFamily(form("B1", THIEFS_HOME, List.of(parent(thief)), sam), "", List.of(offered)));
     }
 
     @Test

@@ -22,6 +22,8 @@ class RegisterSettingsTest {
     void aRemoteRegisterNeedsTlsCredentialsAndTheTownsCode() {
         String url = "https://127.0.0.2/brp";
         assertThat(read().isConnected()).isFalse();
+        assertThat(read("url", url, "municipality", "0014").acceptsUnknownPersons())
+                .isFalse();
         assertThatThrownBy(() -> read("url", "http://brp.example")).hasMessageContaining("register.url");
         assertThatThrownBy(() -> read("url", "https://brp.example")).hasMessageContaining("register.secret-file");
         assertThatThrownBy(() -> read("url", url, "token-url", url)).hasMessageContaining("register.client-id");

@@ -107,6 +107,7 @@ export default {
     'add the parent’s BSN, or replace the letter, if need be at the desk. ' +
     'If the register does not know the person, a changed address ' +
     'counts after 14 days without a complaint.',
+  'reason.UnknownToRegister': 'The population register does not know the BSN of {name}. Check the number.',
   'reason.NotCurrentInRegister':
     'According to the population register, {name} has died or emigrated, and gets no new credit.',
   'reason.NotParentInRegister':

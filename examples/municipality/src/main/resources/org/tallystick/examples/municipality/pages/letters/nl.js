@@ -111,6 +111,7 @@ export default {
     'Verbeter het adres, vul het BSN van de ouder in, of vervang de brief, zo nodig aan de balie. ' +
     'Kent de basisregistratie de persoon niet, ' +
     'dan telt een gewijzigd adres na 14 dagen zonder klacht.',
+  'reason.UnknownToRegister': 'De basisregistratie kent het BSN van {name} niet. Controleer het nummer.',
   'reason.NotCurrentInRegister':
     'Volgens de basisregistratie is {name} overleden of geëmigreerd. Er komt geen nieuw tegoed.',
   'reason.NotParentInRegister':
