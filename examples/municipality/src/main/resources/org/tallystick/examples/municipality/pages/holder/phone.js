@@ -3,7 +3,7 @@
 // keys, and can replace the phone.
 /** @import { Client, SignedStatement } from '../../tallystick.js' */
 /** @import { Offer, Quantity, SchemeName } from '../common/town.js' */
-import { town } from '../common/town.js';
+import { loadTown, town } from '../common/town.js';
 import { TILL_FORMS } from '../common/words.js';
 import { Key } from '../../tallystick.js';
 import {
@@ -89,6 +89,7 @@ export function newPhone() {
  */
 export async function describePhone({ secret, code }, replaced) {
   const [key, recovery] = await Promise.all([keyOfCode(secret), keyOfCode(code)]);
+  await loadTown(); // a requested phone is activated in the gate, before the router has loaded the town
   const deed = { _type: 'SetRecoveryKey', town: { name: town.organisation }, next: recovery.account };
   return { key: key.account, handover: await signWithCode(replaced, deed) };
 }
