@@ -158,6 +158,10 @@ class FamiliesIT {
     void aSecondParentGetsALetterAndLosesItAgainAndTheHistorySaysWhoDidIt() {
         ParentForm first = new ParentForm("J. Jansen", "", false);
         ParentForm second = new ParentForm("P. de Wit", "Kade 3, 9999 AC Kerfstede", false);
+        // Without the register's confirmation, a letter to a new address would wait for the notice period.
+        TOWN.population()
+                .add(child.bsn(), child.name(), TOWN.today().minusYears(8))
+                .livesAt("Kade", 3, "9999 AC");
         EditFamily addition = edit("Dorpsstraat 1, 9999 AB Kerfstede", sameChild(), first, second);
         assertThat(notes(TOWN.carryOut(addition))).contains("families.parents", "families.addresses");
         Postroom.print(TOWN, family.id());
