@@ -38,7 +38,7 @@ export async function passOfferCards(scheme) {
  * @param {PassProvider} provider
  * @param {PassOffer} offer
  */
-function offerLine({ scheme, name }, { product, title, cents, timesEach, timesLeft }) {
+function offerLine({ scheme, name }, { product, title, cents, timesEach, timesLeft = 0 }) {
   const withdraw = () => saveAndRedraw('WithdrawPassOffer', { scheme, product });
   return [
     el('b', `${title}, ${name}`),
