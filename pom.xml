@@ -5,7 +5,7 @@
 
   <groupId>org.tallystick</groupId>
   <artifactId>tallystick-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
 
   <name>Tallystick</name>

@@ -2,5 +2,5 @@ apiVersion: v2
 name: tallystick
 description: A Tallystick blockchain node, a test network, or the multi-tenant hosts of one organisation
 type: application
-version: 0.1.0
-appVersion: 0.1.0
+version: 0.9.0
+appVersion: 0.9.0

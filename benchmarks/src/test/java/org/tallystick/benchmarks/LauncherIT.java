@@ -23,9 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class LauncherIT {
     private static final String WORKING_MAVEN = """
-            echo '[INFO] Building Tallystick: core 0.1.0-SNAPSHOT        [1/2]'
+            echo '[INFO] Building Tallystick: core 0.9.0        [1/2]'
             echo '[INFO] Building jar: /somewhere/core.jar'
-            echo '[INFO] Building Tallystick: program 0.1.0-SNAPSHOT     [2/2]'
+            echo '[INFO] Building Tallystick: program 0.9.0     [2/2]'
             mkdir -p program/target/lib && touch program/target/program.jar
             """;
     private static final String FAILING_MAVEN = """

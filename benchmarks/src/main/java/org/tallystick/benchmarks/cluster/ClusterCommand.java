@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code examples/cluster.sh}; see {@code --help} for usage. */
 @Command(
         name = "cluster",
-        version = "Tallystick cluster 0.1.0-SNAPSHOT",
+        version = "Tallystick cluster 0.9.0",
         sortOptions = false,
         description = {
             "Runs a cluster of real nodes under load, and checks the result.",

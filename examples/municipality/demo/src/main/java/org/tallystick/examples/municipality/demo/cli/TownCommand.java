@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "municipality.sh",
         mixinStandardHelpOptions = true,
-        version = "Tallystick municipality 0.1.0-SNAPSHOT",
+        version = "Tallystick municipality 0.9.0",
         description = "Starts a demo town and its region with five nodes, and prints the address of its welcome page.")
 public final class TownCommand implements Callable<Integer> {
     private static final String LOG = "town.log";
