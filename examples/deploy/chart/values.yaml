@@ -1,6 +1,7 @@
 # ledger-core/docs/run/deploy.md has an example for each mode. No value is a secret: keys and passwords come from existing Secrets.
 
 # node: one organisation's node. testnet: the network that "tallystick testnet --for helm" writes. tenants: multi-tenant hosts.
+# Hosting tenants that do not trust each other's contract code is experimental: they share a JVM without a sandbox.
 mode: node
 
 image:

@@ -28,6 +28,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.proof.Proof;
 import org.tallystick.schema.RecordType;
 import org.tallystick.spi.consensus.FinalityVerifier;
+import org.tallystick.support.Experimental;
 
 /**
  * The built-in contract {@code bridge}: an on-chain light client for each other ledger that the governors register. Other
@@ -38,6 +39,7 @@ import org.tallystick.spi.consensus.FinalityVerifier;
  * A fork freezes it. Only the governors can create a client, unfreeze it, or
  * move it past a recovery. Both ledgers must use the same consensus engine.
  */
+@Experimental
 public final class BridgeContract extends RecordContract {
     /** The contract id used in the genesis. */
     public static final ContractId ID = new ContractId("bridge");

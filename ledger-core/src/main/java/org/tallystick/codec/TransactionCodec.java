@@ -10,6 +10,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
+import org.tallystick.support.Experimental;
 
 /**
  * Canonical encoding of a transaction: the body, then the signatures. The id covers only the body; the Merkle leaf covers both.
@@ -65,6 +66,7 @@ public final class TransactionCodec {
     }
 
     /** Returns the message that a sponsor's keys sign. It differs from the sender's, so it cannot authorize a call. */
+    @Experimental
     public static byte[] sponsorMessage(Hash chainId, Hash id) {
         return SigningDomain.SPONSOR.message(chainId, id);
     }
@@ -74,6 +76,7 @@ public final class TransactionCodec {
      *
      * @throws IllegalArgumentException if the transaction has no sponsor, or for the same reasons as {@link #sign}
      */
+    @Experimental
     public static SignedTransaction sponsor(SignedTransaction transaction, List<? extends Signer> signers) {
         Transaction body = transaction.body();
         return new SignedTransaction(

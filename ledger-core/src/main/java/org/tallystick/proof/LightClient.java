@@ -346,10 +346,8 @@ public final class LightClient {
                 judge.isFinal(trusted.chainId(), validators, header, hash, certificate, signatures),
                 Reason.BAD_CERTIFICATE,
                 "the certificate does not show that block " + header.height() + ", " + hash
-                        + ", is final: the header or certificate was modified, or it was not signed by "
-                        + validators.quorum() + " of the " + validators.totalPower()
-                        + (validators.hasPowers() ? " units of voting power" : " validators") + " of epoch "
-                        + config.epoch());
+                        + ", is final: the header or certificate was modified, or too few validators of epoch "
+                        + config.epoch() + " have signed it");
         checkAgainstTrusted(header.height(), hash);
         return hash;
     }

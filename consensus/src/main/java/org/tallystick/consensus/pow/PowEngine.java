@@ -14,6 +14,7 @@ import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.HeaderRule;
+import org.tallystick.support.Experimental;
 
 /**
  * The proof-of-work engine, {@code pow}: double SHA-256 with aserti3-2d difficulty adjustment. The chain with the most work
@@ -23,6 +24,7 @@ import org.tallystick.spi.consensus.HeaderRule;
  *
  * <p>Stateless; several nodes may share an instance.
  */
+@Experimental
 public final class PowEngine implements ConsensusEngine {
     /** The name of this engine in a genesis. */
     public static final String NAME = "pow";

@@ -6,6 +6,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
+import org.tallystick.support.Experimental;
 
 /**
  * The settings of {@code pow} in the ledger's parameters.
@@ -15,6 +16,7 @@ import org.tallystick.model.Parameters;
  * @param halfLifeMs the lag that halves the difficulty; from the interval to 10⁹ ms
  * @param anchorTarget the target of a chain that is on time, in compact form; at most the easiest, {@code 0x207fffff}
  */
+@Experimental
 public record PowSettings(int depth, int intervalMs, int halfLifeMs, int anchorTarget) {
     private static final int VERSION = 1;
     private static final int MAX_DEPTH = 100;

@@ -18,11 +18,13 @@ import org.tallystick.spi.consensus.EngineInspector;
 import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.ViewId;
+import org.tallystick.support.Experimental;
 
 /**
  * The base class of an engine on the toolkit. A subclass declares its kinds of statement, its commit rule and its {@link
  * ProtocolRules}. The validator set is fixed, and each validator has one vote. Subclasses must be stateless.
  */
+@Experimental
 public abstract class AbstractEngine implements ConsensusEngine {
 
     private static final int MAX_KINDS = 256;

@@ -21,6 +21,7 @@ import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.consensus.ViewId;
 import org.tallystick.spi.storage.SigningPosition;
 import org.tallystick.spi.storage.VoteJournal;
+import org.tallystick.support.Experimental;
 
 /**
  * The statements that this validator has signed since the last final block. Each is on disk before it is sent, with its block and
@@ -30,6 +31,7 @@ import org.tallystick.spi.storage.VoteJournal;
  * <p>If the signing watermark shows that the journal has lost records, the validator signs nothing until a block at or beyond the
  * watermark is final.
  */
+@Experimental
 public final class DurableVoteState {
 
     /** A journal record, which is obsolete once its statements, or its block's height, are final. */

@@ -21,11 +21,13 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.consensus.ViewId;
+import org.tallystick.support.Experimental;
 
 /**
  * The encoding of a toolkit engine's messages, journal records and finality certificates. A signature is bound to the chain and to
  * the engine's name. Immutable and thread-safe.
  */
+@Experimental
 public final class MessageCodec {
 
     private static final int VOTES = 1;

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.ViewId;
+import org.tallystick.support.Experimental;
 
 /**
  * The current view and its timers. Not thread-safe.
@@ -15,6 +16,7 @@ import org.tallystick.spi.consensus.ViewId;
  * <p>A timer runs while the rules keep asking for it, and only while the ledger has work, so an idle ledger is silent. It lasts
  * {@link Parameters#viewTimeoutMs}, and half of that more for each failed view, up to {@link Parameters#maxViewTimeoutMs}.
  */
+@Experimental
 public final class Pacemaker {
 
     /** A chained protocol is this many views ahead of its last final block when nothing fails. */

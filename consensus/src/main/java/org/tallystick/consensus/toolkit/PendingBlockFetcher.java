@@ -9,11 +9,13 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.consensus.ViewId;
+import org.tallystick.support.Experimental;
 
 /**
  * Answers the rules' questions about blocks, and obtains the blocks: one that the rules ask about is requested from peers if it is
  * missing, and is executed after its ancestors. The rules run again when that is done. Not thread-safe.
  */
+@Experimental
 public final class PendingBlockFetcher {
 
     /** A missing block is usually in flight, so the first request waits this long. */

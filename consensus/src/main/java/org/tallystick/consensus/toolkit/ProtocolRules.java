@@ -1,5 +1,7 @@
 package org.tallystick.consensus.toolkit;
 
+import org.tallystick.support.Experimental;
+
 /**
  * The rules of a consensus protocol for one validator, in the "upon" style of the literature.
  *
@@ -7,6 +9,7 @@ package org.tallystick.consensus.toolkit;
  * condition on the current state, and must become false once it has fired, usually through {@link DurableVoteState#has}. One thread
  * calls it; it must not block, or use a clock or other randomness than {@link Replica#random}.
  */
+@Experimental
 public abstract class ProtocolRules {
 
     /** Signs and sends statements, and builds blocks. */

@@ -23,6 +23,7 @@ import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.consensus.ViewId;
+import org.tallystick.support.Experimental;
 
 /**
  * One validator, as its {@link ProtocolRules} see it: it signs and sends statements, and builds blocks. Not thread-safe.
@@ -30,6 +31,7 @@ import org.tallystick.spi.consensus.ViewId;
  * <p>A statement is on disk before it leaves the node, and is retransmitted if it is lost. Sending one that is already signed does
  * nothing. An observer, or a validator that has lost its journal, runs the same rules, but signs and sends nothing.
  */
+@Experimental
 public final class Replica {
 
     /** The kind of {@link #head}, which is never signed. */

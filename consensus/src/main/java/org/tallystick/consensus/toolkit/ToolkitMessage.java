@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.ProposedBlock;
+import org.tallystick.support.Experimental;
 
 /** A message between the validators of a toolkit engine; {@link MessageCodec} encodes it. */
+@Experimental
 public sealed interface ToolkitMessage {
 
     /**

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.ViewId;
+import org.tallystick.support.Experimental;
 
 /**
  * The verified votes of all views since the last final block, including this validator's own. Not thread-safe. A query for an
@@ -20,6 +21,7 @@ import org.tallystick.spi.consensus.ViewId;
  * <p>Byzantine validators cannot fill it. Unless more validators than can be Byzantine have signed a statement, it is kept only
  * within 64 views of the latest view that an honest validator has reached, and only two per validator, kind and view.
  */
+@Experimental
 public final class VoteCollector {
 
     private static final int VIEW_WINDOW = 64;

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.ViewId;
+import org.tallystick.support.Experimental;
 
 /**
  * The signatures of any number of validators on one statement. A set with enough of them is a certificate. Immutable.
@@ -15,6 +16,7 @@ import org.tallystick.spi.consensus.ViewId;
  * @param statement what they signed
  * @param signatures by validator index
  */
+@Experimental
 public record VoteSet(VoteStatement statement, SortedMap<Integer, Bytes> signatures) {
 
     /** Copies the map. */

@@ -4,6 +4,7 @@ import java.util.Objects;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.consensus.ViewId;
+import org.tallystick.support.Experimental;
 
 /**
  * What a validator signs: a proposal, a vote or a timeout. Votes count together if their statements are equal.
@@ -15,6 +16,7 @@ import org.tallystick.spi.consensus.ViewId;
  * @param parent the hash of the block's parent, or {@link Hash#ZERO} for none
  * @param reference a number whose meaning is the protocol's, such as the view of the parent; from −1
  */
+@Experimental
 public record VoteStatement(String kind, ViewId view, long height, Hash block, Hash parent, long reference) {
 
     /** The maximum of a view number, height or reference; sums of them do not overflow. */

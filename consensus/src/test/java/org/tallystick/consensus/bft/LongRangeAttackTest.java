@@ -203,7 +203,8 @@ class LongRangeAttackTest {
     void aCertificateNeedsMoreThanTwoThirdsOfThePower() {
         LightClient client = fromGenesis.at(day(1));
         assertThat(client.verify(early(0, 3))).isInstanceOf(Verified.class);
-        assertThat(rejected(client.verify(early(1, 2, 3))).message()).contains("7 of the 10 units of voting power");
+        assertThat(rejected(client.verify(early(1, 2, 3))).message())
+                .endsWith("or too few validators of epoch 0 have signed it");
     }
 
     /** The client in JavaScript is tested with that file. */

@@ -21,11 +21,13 @@ import org.tallystick.model.Economy;
 import org.tallystick.model.Economy.FeeTerms;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /**
  * The built-in fee contract of a ledger with an {@link Economy}. It stores the fee parameters and the load that sets the base
  * price. The ledger itself charges the fees, and credits them to {@link #ACCOUNT} at the end of each block.
  */
+@Experimental
 public final class FeesContract extends RecordContract {
     /** The contract's id in the genesis. */
     public static final ContractId ID = Genesis.FEES_CONTRACT;

@@ -54,6 +54,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.StakingTerms;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /**
  * The built-in proof-of-stake contract, which elects the validators of an open network. {@link StakingRecords} defines its
@@ -67,6 +68,7 @@ import org.tallystick.model.ValidatorSet;
  * <p>Stateless and thread-safe. Apart from the constructors, its methods are for use by nodes.
  */
 @RecordGroups(StakingRecords.class)
+@Experimental
 public final class StakingContract extends RecordContract {
     /** The contract's id in the genesis. */
     public static final ContractId ID = Genesis.STAKING_CONTRACT;

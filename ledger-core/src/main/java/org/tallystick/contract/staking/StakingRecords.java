@@ -22,6 +22,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.StakingTerms;
 import org.tallystick.model.Validator;
+import org.tallystick.support.Experimental;
 
 /**
  * The calls, queries, events and state of {@link StakingContract}.
@@ -29,6 +30,7 @@ import org.tallystick.model.Validator;
  * <p>A candidate is identified by its <em>operator</em>, the account that registered it. Amounts are in the smallest unit of
  * the ledger's token. Each bonded unit gives one <em>share</em>, which is worth one unit until the candidate is slashed.
  */
+@Experimental
 public final class StakingRecords {
     private StakingRecords() {}
 

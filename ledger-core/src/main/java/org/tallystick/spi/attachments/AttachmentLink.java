@@ -16,11 +16,13 @@ import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /**
  * The attachment subsystem's interface to its node. Thread-safe. Methods never wait for another thread, but some block on the
  * disk.
  */
+@Experimental
 public interface AttachmentLink {
 
     Hash chainId();

@@ -3,11 +3,13 @@ package org.tallystick.spi.attachments;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.support.Experimental;
 
 /**
  * Opens the attachment service of a custodian. A node that has an attachment store finds the provider with
  * {@link java.util.ServiceLoader}, in the core's class loader, and does not start without one.
  */
+@Experimental
 public interface AttachmentProvider {
     /**
      * Opens the store and the vault. Called once for each node, on the thread that opens it, after its other services have

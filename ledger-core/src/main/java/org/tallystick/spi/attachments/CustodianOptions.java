@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
+import org.tallystick.support.Experimental;
 
 /**
  * The host application's attachment options.
@@ -14,6 +15,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
  * @param declaredLosses the loss codes that the operator has declared
  * @param onErased the listeners that delete derived data
  */
+@Experimental
 public record CustodianOptions(
         Set<String> holdsFor,
         Duration auditInterval,

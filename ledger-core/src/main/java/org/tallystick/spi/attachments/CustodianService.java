@@ -2,11 +2,13 @@ package org.tallystick.spi.attachments;
 
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.model.NodeId;
+import org.tallystick.support.Experimental;
 
 /**
  * A custodian's attachment service: the application's API, and the notifications from the node. It starts after the node's other
  * services, and closes before them. Thread-safe. The notifications must not block or throw.
  */
+@Experimental
 public interface CustodianService extends LedgerAttachments {
     /** Called on any of the node's threads after one or more blocks have become final, and after the node has restarted. */
     void onFinalBlocks();

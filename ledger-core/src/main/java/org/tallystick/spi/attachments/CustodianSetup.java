@@ -3,6 +3,7 @@ package org.tallystick.spi.attachments;
 import org.tallystick.crypto.Signer;
 import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.spi.storage.KeyVault;
+import org.tallystick.support.Experimental;
 
 /**
  * The dependencies that a node needs to store attachments.
@@ -13,5 +14,6 @@ import org.tallystick.spi.storage.KeyVault;
  * @param salts {@link SaltSource#SECURE}, except in a simulation
  * @param options what the host has set
  */
+@Experimental
 public record CustodianSetup(
         AttachmentStore store, KeyVault vault, Signer nodeKey, SaltSource salts, CustodianOptions options) {}

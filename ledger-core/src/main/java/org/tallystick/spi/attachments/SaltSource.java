@@ -6,12 +6,14 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /**
  * Generates the random values that affect on-chain data: field salts and store ids. The simulator seeds it so that runs can be
  * replayed. Never used for keys or nonces.
  */
 @FunctionalInterface
+@Experimental
 public interface SaltSource {
 
     /** The only source suitable for production data. */

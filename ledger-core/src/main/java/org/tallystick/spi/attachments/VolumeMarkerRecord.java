@@ -2,8 +2,10 @@ package org.tallystick.spi.attachments;
 
 import java.io.IOException;
 import java.util.Optional;
+import org.tallystick.support.Experimental;
 
 /** A value in the block store with which a custodian detects a replaced store or vault. Thread-safe; both methods may block. */
+@Experimental
 public interface VolumeMarkerRecord {
 
     /** No-op implementation for a store that no node is using. */

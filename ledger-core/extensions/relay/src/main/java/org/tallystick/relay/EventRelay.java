@@ -14,6 +14,7 @@ import org.tallystick.api.Metrics;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Proven;
 import org.tallystick.model.ContractId;
+import org.tallystick.support.Experimental;
 
 /**
  * A cross-chain relayer: forwards events from a source ledger to the target, the ledger on which this service runs. It also
@@ -29,6 +30,7 @@ import org.tallystick.model.ContractId;
  *
  * <p>Configure it on one thread before it starts; afterwards it is thread-safe.
  */
+@Experimental
 public final class EventRelay implements LedgerService {
     private final String sourceName;
     private final Supplier<Optional<Ledger>> source;

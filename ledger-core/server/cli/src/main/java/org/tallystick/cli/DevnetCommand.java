@@ -57,7 +57,7 @@ final class DevnetCommand implements Local {
     @Option(
             names = "--engine",
             paramLabel = "NAME",
-            description = "bft, poa, pow or a plug-in, for a new network. Default: bft.")
+            description = "For a new network: bft, poa, pow (experimental) or a plug-in. Default: bft.")
     private String engine;
 
     @Mixin

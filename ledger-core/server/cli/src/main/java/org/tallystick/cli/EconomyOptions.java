@@ -18,52 +18,67 @@ final class EconomyOptions {
     private static final int DEFAULT_COMMISSION = 10;
     private static final StakingTerms DEFAULT = StakingTerms.DEFAULT;
 
-    @Option(names = "--token", paramLabel = "SYMBOL", description = "Create an open network with fees in this token.")
+    @Option(
+            names = "--token",
+            paramLabel = "SYMBOL",
+            description = "Create an open network with fees in this token (experimental).")
     private String symbol;
 
     @Option(
             names = "--balance",
             paramLabel = "AMOUNT",
-            description = "Initial balance per founding member. Default: 10^12.")
+            description = "Initial balance per founding member (experimental). Default: 10^12.")
     private Long balance;
 
     @Option(
             names = "--stake",
             paramLabel = "AMOUNT",
-            description = "Enable proof of stake, with this amount bonded per founding member.")
+            description = "Enable proof of stake, with this amount bonded per founding member (experimental).")
     private Long stake;
 
     @Option(
             names = "--commission",
             paramLabel = "PERCENT",
-            description = "Commission of each founding member. Default: 10.")
+            description = "Commission of each founding member (experimental). Default: 10.")
     private Integer commission;
 
-    @Option(names = "--min-stake", paramLabel = "AMOUNT", description = "Minimum self-stake. Default: 10^9.")
+    @Option(
+            names = "--min-stake",
+            paramLabel = "AMOUNT",
+            description = "Minimum self-stake (experimental). Default: 10^9.")
     private Long minStake;
 
-    @Option(names = "--max-validators", paramLabel = "N", description = "Maximum validator set size. Default: 31.")
+    @Option(
+            names = "--max-validators",
+            paramLabel = "N",
+            description = "Maximum validator set size (experimental). Default: 31.")
     private Integer maxValidators;
 
-    @Option(names = "--unbonding", paramLabel = "TIME", description = "Unbonding period. Default: 336h.")
+    @Option(names = "--unbonding", paramLabel = "TIME", description = "Unbonding period (experimental). Default: 336h.")
     private String unbonding;
 
     @Option(
             names = "--election-interval",
             paramLabel = "TIME",
-            description = "Minimum time between epochs. Default: 1h.")
+            description = "Minimum time between epochs (experimental). Default: 1h.")
     private String electionInterval;
 
-    @Option(names = "--round", paramLabel = "TIME", description = "Minimum time between reward payments. Default: 1m.")
+    @Option(
+            names = "--round",
+            paramLabel = "TIME",
+            description = "Minimum time between reward payments (experimental). Default: 1m.")
     private String round;
 
     @Option(
             names = "--missed-rounds",
             paramLabel = "N",
-            description = "Consecutive missed rounds before suspension. Default: 60.")
+            description = "Consecutive missed rounds before suspension (experimental). Default: 60.")
     private Integer missedRounds;
 
-    @Option(names = "--slash", paramLabel = "PERCENT", description = "Stake burned for equivocation. Default: 10.")
+    @Option(
+            names = "--slash",
+            paramLabel = "PERCENT",
+            description = "Stake burned for equivocation (experimental). Default: 10.")
     private Integer slashPercent;
 
     /** Builds the economy for the founding members; empty without {@code --token}. Throws for incompatible options. */

@@ -12,7 +12,10 @@ import picocli.CommandLine.Option;
 final class EnginePluginOption {
     static final String NAME = "--engine-jar";
 
-    @Option(names = NAME, paramLabel = "JAR", description = "A jar with further consensus engines. Repeatable.")
+    @Option(
+            names = NAME,
+            paramLabel = "JAR",
+            description = "A jar with further consensus engines (experimental). Repeatable.")
     private List<Path> jars = new ArrayList<>();
 
     private EngineRegistry registry;

@@ -209,7 +209,8 @@ final class NetworkSetupCommands {
         @Option(
                 names = "--engine",
                 paramLabel = "NAME",
-                description = "bft, poa, pow or a plug-in. One with fixed validators gets no governors. Default: bft.")
+                description = "bft, poa, pow (experimental) or a plug-in. One with fixed validators gets no governors."
+                        + " Default: bft.")
         private String engine = BftEngine.NAME;
 
         @CommandLine.Mixin

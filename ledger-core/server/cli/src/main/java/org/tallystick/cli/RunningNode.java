@@ -52,10 +52,13 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
         @Option(
                 names = "--fee-limit",
                 paramLabel = "AMOUNT",
-                description = "Maximum fee per call, on a ledger with fees.")
+                description = "Maximum fee per call, on a ledger with fees (experimental).")
         private Long feeLimit;
 
-        @Option(names = "--tip", paramLabel = "PRICE", description = "Priority tip per unit, on a ledger with fees.")
+        @Option(
+                names = "--tip",
+                paramLabel = "PRICE",
+                description = "Priority tip per unit, on a ledger with fees (experimental).")
         private long tip;
 
         /** Returns the signing client for a node; throws if calls cannot currently be finalised there. */

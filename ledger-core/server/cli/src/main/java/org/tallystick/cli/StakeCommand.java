@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows staking status and submits operator and delegator calls, resolving validators by name. */
-@Command(name = "stake", description = "Show stake, register as a validator, or delegate.")
+@Command(name = "stake", description = "Show stake, register as a validator, or delegate (experimental).")
 final class StakeCommand implements Remote {
     private static final String ACTIONS =
             "register AMOUNT, bond NAME AMOUNT, unbond NAME AMOUNT, withdraw NAME, claim NAME, or resume";
@@ -51,7 +51,7 @@ final class StakeCommand implements Remote {
     @Option(
             names = "--commission",
             paramLabel = "PERCENT",
-            description = "For register; it never changes. Default: 10.")
+            description = "For register; it never changes (experimental). Default: 10.")
     private int commission = 10;
 
     @Option(names = "--name", paramLabel = "NAME", description = "For register. Default: that of the node's card.")

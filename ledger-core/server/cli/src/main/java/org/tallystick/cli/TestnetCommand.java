@@ -43,7 +43,10 @@ final class TestnetCommand implements Local {
     @Option(names = "--observers", paramLabel = "N", description = "Nodes that do not vote. Default: 0.")
     private int observers;
 
-    @Option(names = "--engine", paramLabel = "NAME", description = "bft, poa, pow or a plug-in. Default: bft.")
+    @Option(
+            names = "--engine",
+            paramLabel = "NAME",
+            description = "bft, poa, pow (experimental) or a plug-in. Default: bft.")
     private String engine = BftEngine.NAME;
 
     @Mixin

@@ -50,7 +50,7 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
     public static final Setting ENGINE_JARS = builtIn(
             "engine-jars",
             "",
-            "Comma-separated jars with further consensus engines; the genesis selects the engine",
+            "Comma-separated jars with further consensus engines; the genesis selects the engine (experimental)",
             Trait.LIST,
             Trait.HOST_LEVEL,
             Trait.CLI_ONLY);
@@ -133,7 +133,9 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
     public static final Setting KEEPER = builtIn(
             "keeper", "true", "Whether the account submits due calls of all contracts and executes delayed proposals");
     public static final Setting FEE_LIMIT = builtIn(
-            "fee-limit", "", "Maximum fee that the account offers per transaction; the ledger's default if empty");
+            "fee-limit",
+            "",
+            "Maximum fee that the account offers per transaction; the ledger's default if empty (experimental)");
     public static final Setting PROJECTION =
             builtIn("projection", "true", "Whether to write tables and events into the database");
     public static final Setting DATABASE_URL = builtIn(

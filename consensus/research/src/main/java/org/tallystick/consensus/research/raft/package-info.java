@@ -1,2 +1,5 @@
 /** Raft, as a baseline for research. Not for production. */
+@Experimental
 package org.tallystick.consensus.research.raft;
+
+import org.tallystick.support.Experimental;

@@ -13,17 +13,19 @@ import org.tallystick.node.NodeExtension;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.relay.EventRelay;
+import org.tallystick.support.Experimental;
 
 /**
  * Runs the {@link EventRelay}s that a tenant's {@code bridges} setting describes, with the tenant's account. The governors
  * register each source under its local tenant name.
  */
 @SuppressWarnings("exports") // the node is an optional dependency
+@Experimental
 public final class RelayExtension implements NodeExtension {
     public static final Setting BRIDGES = Setting.of(
             "bridges",
             "",
-            "Other tenants whose events the account relays to this one, each TENANT/CONTRACT:CONTRACT/CALL",
+            "Other tenants whose events the account relays to this one, each TENANT/CONTRACT:CONTRACT/CALL (experimental)",
             Setting.Trait.LIST,
             Setting.Trait.NOT_INHERITED);
 

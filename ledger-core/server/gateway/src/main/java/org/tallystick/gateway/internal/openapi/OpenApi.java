@@ -4,17 +4,25 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.tallystick.bridge.BridgeContract;
+import org.tallystick.contract.fees.FeesContract;
+import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.gateway.internal.openapi.OpenApiPaths.TypedOperation;
 import org.tallystick.gateway.internal.response.Documents;
 import org.tallystick.gateway.internal.response.Documents.RowDocument;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteDescription;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.SafeText;
 import org.tallystick.schema.ContractSchema;
 
 /** Generates an OpenAPI 3.1 document from the routes, the records in {@link Documents} and the contract schemas. */
 final class OpenApi {
+    private static final Set<ContractId> EXPERIMENTAL_CONTRACTS =
+            Set.of(FeesContract.ID, StakingContract.ID, BridgeContract.ID);
+
     private final SchemaComponents components = new SchemaComponents();
     private final OpenApiPaths paths = new OpenApiPaths(components);
     private final GeneratedNames typeNames = GeneratedNames.ofTypes();
@@ -45,7 +53,7 @@ final class OpenApi {
                         description.requestBody().map(components::schemaOf);
                 Map<String, Object> response =
                         components.schemaOf(description.response().body());
-                paths.add(route, new TypedOperation(route.path(), route.id(), request, response));
+                paths.add(route, new TypedOperation(route.path(), route.id(), request, response), "");
             }
         }
         components.byName().keySet().forEach(typeNames::tryReserve);
@@ -53,10 +61,11 @@ final class OpenApi {
 
     private void addRoutesOf(ContractSchema contract, List<Route> routes) {
         ContractOperations operations = new ContractOperations(contract, components, typeNames);
+        String remark = EXPERIMENTAL_CONTRACTS.contains(contract.contract()) ? " (experimental)" : "";
         for (Route route : routes) {
             Optional<ContractMember> member = route.description().expansion();
             if (member.isPresent()) {
-                operations.expand(route, member.get()).forEach(operation -> paths.add(route, operation));
+                operations.expand(route, member.get()).forEach(operation -> paths.add(route, operation, remark));
             }
         }
     }

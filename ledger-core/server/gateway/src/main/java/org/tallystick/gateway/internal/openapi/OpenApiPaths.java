@@ -63,10 +63,11 @@ final class OpenApiPaths {
         return Collections.unmodifiableMap(operationsByPathAndMethod);
     }
 
-    void add(Route route, TypedOperation typed) {
+    /** Adds an operation, whose summary is the route's followed by the remark. */
+    void add(Route route, TypedOperation typed, String remark) {
         List<Object> security = route.servesAll() ? List.of() : List.of(Map.of(SECURITY_SCHEME, List.of()));
         JsonMembers operation = JsonMembers.of("operationId", operationNames.reserve(typed.preferredId(), ""))
-                .and("summary", route.description().summary())
+                .and("summary", route.description().summary() + remark)
                 .and("security", security)
                 .and("parameters", parameters(typed.path(), route));
         boolean takesForm = route.description().requestBody().equals(Optional.of(JarForm.class));

@@ -80,7 +80,7 @@ public final class EncodedRoutes {
                         .respondAsync(ResponseFormat.BINARY, this::lane),
                 get("transactions/{id}", "getEncodedStatus", "the status of a transaction")
                         .respondBytes(this::status),
-                post("quotes", "quoteEncoded", "estimates the fee of a call")
+                post("quotes", "quoteEncoded", "estimates the fee of a call (experimental)")
                         .on(RouteWorker.QUERIES)
                         .respondBytes(this::quote),
                 post("queries/{contract}/{name}", "queryEncoded", "queries a smart contract")

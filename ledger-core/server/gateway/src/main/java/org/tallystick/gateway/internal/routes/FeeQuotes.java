@@ -40,7 +40,7 @@ final class FeeQuotes {
     Route route() {
         return Route.post("/v1/quotes")
                 .id("quote")
-                .summary("Estimates the fee of an encoded call; empty on a ledger without fees")
+                .summary("Estimates the fee of an encoded call; empty on a ledger without fees (experimental)")
                 .accepts(QuoteRequest.class)
                 .access(RouteAccess.CLIENT)
                 .on(RouteWorker.QUERIES)

@@ -153,7 +153,7 @@ public record Route(
         }
 
         /** Sets {@link RouteDescription#expansion}. */
-        RouteBuilder describedForEach(ContractMember member) {
+        public RouteBuilder describedForEach(ContractMember member) {
             this.expansion = Optional.of(member);
             return this;
         }

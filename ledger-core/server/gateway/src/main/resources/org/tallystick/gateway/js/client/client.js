@@ -32,7 +32,7 @@ import { encodeCall } from './values.js';
  * @property {Key | KeyData} [key] to sign in and to make calls
  * @property {readonly (Key | KeyData)[]} [keys] in place of `key`, for an account that needs several signatures
  * @property {string} [account] the account that the keys sign for; by default that of the first key
- * @property {Payment} [payment] how calls pay on a ledger with fees
+ * @property {Payment} [payment] how calls pay on a ledger with fees (experimental)
  * @property {() => number} [now] a clock in Unix milliseconds
  * @property {boolean} [takesGatewayTime] adopts the gateway's clock if a token is rejected for clock skew. The gateway can
  *   then get signatures that are valid much later, so this is for pages that it has served itself.

@@ -10,7 +10,7 @@ import { Key, signWithAll } from './keys.js';
 /** @import { SignedTransaction, TransactionBody } from './signing.js' */
 
 /**
- * How a client pays. Amounts are in the token's smallest units.
+ * How a client pays. Amounts are in the token's smallest units. Fees are experimental.
  * @typedef {object} Payment
  * @property {number | bigint | string} [limit] the maximum fee per transaction; by default ten million units at the minimum
  *   price of the genesis
@@ -83,7 +83,7 @@ export async function agreeOnFee(connection, economy, payment, { sender, contrac
 }
 
 /**
- * Signs as a transaction's sponsor, agreeing to pay once, up to its `fee.max`.
+ * Signs as a transaction's sponsor, agreeing to pay once, up to its `fee.max`. Fees are experimental.
  * @param {Pick<SignedTransaction, 'body'>} transaction
  * @param {readonly (Key | KeyData)[]} keys of the sponsor
  * @param {(body: Awaited<ReturnType<typeof readTransaction>>) => boolean | Promise<boolean>} accepts decides by what
