@@ -1,0 +1,87 @@
+package org.tallystick.examples.tiers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code .ci/qualify} in a repository whose checks are stubs. */
+@Tag("slow")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no sh")
+class QualificationScriptTest {
+    private record Outcome(int status, String output) {}
+
+    @TempDir
+    private Path checkout;
+
+    @BeforeEach
+    void createRepository() throws Exception {
+        Files.createDirectory(checkout.resolve(".ci"));
+        Files.copy(Path.of("../.ci/qualify"), checkout.resolve(".ci/qualify"));
+        Files.writeString(checkout.resolve(".gitignore"), "target/\n");
+        shell("git init -q");
+    }
+
+    @Test
+    void eachRowHasTheCommitAndOutcomeOfItsLatestRun() throws Exception {
+        stub("release-check", """
+                echo '[INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s -- in ATest'
+                echo '[INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: 0'
+                echo '[WARNING] Tests run: 5, Failures: 0, Errors: 0, Skipped: 1'
+                """);
+        stub("fuzz", "echo 'one finding'; exit 1");
+        String first = commit();
+        Outcome failed = shell("sh .ci/qualify release fuzzing");
+
+        stub("fuzz", "echo 'no findings'");
+        String second = commit();
+        Outcome repeated = shell("sh .ci/qualify fuzzing");
+
+        assertThat(failed.status()).isEqualTo(1);
+        assertThat(failed.output()).contains(first + " | FAILED | one finding |");
+        assertThat(repeated.status()).isZero();
+        assertThat(repeated.output())
+                .contains(first + " | passed | 7 tests, 0 failed, 1 skipped |")
+                .contains(second + " | passed | no findings |")
+                .contains("| kills | | | not run |");
+    }
+
+    @Test
+    void rejectsUncommittedChangesAndUnknownParts() throws Exception {
+        commit();
+        stub("fuzz", "exit 0");
+
+        assertThat(shell("sh .ci/qualify fuzzing").output()).contains("commit or remove the changes");
+        assertThat(shell("sh .ci/qualify fuzz").output()).contains("No part is named fuzz");
+        assertThat(checkout.resolve("target")).doesNotExist();
+    }
+
+    private void stub(String script, String commands) throws IOException {
+        Files.writeString(checkout.resolve(".ci").resolve(script), commands);
+    }
+
+    private String commit() throws Exception {
+        return shell(
+                        "git add . && git -c user.name=A -c user.email=a@example.org -c commit.gpgsign=false commit -qm Change"
+                                + " && git rev-parse --short=9 HEAD")
+                .output()
+                .strip();
+    }
+
+    private Outcome shell(String command) throws Exception {
+        Process process = new ProcessBuilder("sh", "-c", command)
+                .directory(checkout.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Outcome(process.waitFor(), output);
+    }
+}
