@@ -72,9 +72,10 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-02T00:00:00Z</project.build.outputTimestamp>
 
     <maven.deploy.skip>false</maven.deploy.skip>
+    <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
 
     <!-- Add JVM flags for the tests on the command line with -Dtest.jvm.args="..." -->
     <test.jvm.args />
@@ -161,6 +162,8 @@
     <plexus-compiler.version>2.15.0</plexus-compiler.version>
 
     <!-- plugins -->
+    <antrun.plugin.version>3.1.0</antrun.plugin.version>
+    <assembly.plugin.version>3.7.1</assembly.plugin.version>
     <checkstyle.plugin.version>3.6.0</checkstyle.plugin.version>
     <clean.plugin.version>3.5.0</clean.plugin.version>
     <compiler.plugin.version>3.15.0</compiler.plugin.version>
@@ -1051,7 +1054,14 @@
       </properties>
     </profile>
     <profile>
-      <!-- Makes the bundle for Maven Central; see ledger-core/docs/reference/compatibility.md. -->
+      <!-- Makes the archives of the CLI and of the Helm chart. .ci/release uses it. -->
+      <id>archive</id>
+      <modules>
+        <module>ledger-core/server/cli/archive</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- Adds sources, Javadoc and SBOMs, and makes the bundle for Maven Central. .ci/release uses it. -->
       <id>release</id>
       <modules>
         <module>ledger-core/bundle</module>
@@ -1082,7 +1092,6 @@
                   <goal>jar</goal>
                 </goals>
                 <configuration>
-                  <skip>${maven.deploy.skip}</skip>
                   <doclint>all,-missing</doclint>
                   <failOnWarnings>true</failOnWarnings>
                   <notimestamp>true</notimestamp>

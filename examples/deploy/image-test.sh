@@ -5,17 +5,19 @@ set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/../.." && pwd)
 . "$root/.ci/tools.sh"
 tools buildah:buildah mmdebstrap:mmdebstrap ip:iproute2
-"$root/ledger-core/server/cli/tallystick" --help >/dev/null
+sh "$root/.ci/release" cli >/dev/null
 work=$(mktemp -d)
 trap 'rm -rf --one-file-system "$work"' EXIT
 b() { buildah --root "$work/store" --runroot "$work/run" --storage-driver vfs "$@"; }
 
+mkdir "$work/cli"
+tar -xzf "$root"/target/release/tallystick-cli-*.tar.gz -C "$work/cli" --strip-components=1
 mmdebstrap --quiet --variant=apt bookworm "$work/base.tar"
 base=$(b from scratch)
 b add -q "$base" "$work/base.tar" /
 b commit -q --rm "$base" base
 b build -q --isolation chroot --pull-never --build-arg BASE=localhost/base -t tallystick \
-    -f "$root/examples/deploy/Containerfile" "$root/ledger-core/server/cli" >"$work/log" 2>&1 || { tail -20 "$work/log"; exit 1; }
+    -f "$work/cli/deploy/Containerfile" "$work/cli" >"$work/log" 2>&1 || { tail -20 "$work/log"; exit 1; }
 IMAGE=$(b mount "$(b from --pull-never tallystick)")
 ACCOUNT=$(b inspect -t image -f '{{.OCIv1.Config.User}}' tallystick)
 SETTINGS=$(b inspect -t image -f '{{range .OCIv1.Config.Env}}{{.}} {{end}}' tallystick)

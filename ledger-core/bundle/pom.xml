@@ -16,6 +16,7 @@
   <description>Collects the published artifacts in one file for Maven Central.</description>
 
   <properties>
+    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -59,7 +60,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
+        <version>${antrun.plugin.version}</version>
         <executions>
           <execution>
             <phase>verify</phase>
@@ -83,6 +84,18 @@
                     </copy>
                   </sequential>
                 </macrodef>
+                <!-- Central requires a Javadoc jar even of a module without a Java API. -->
+                <macrodef name="placeholder">
+                  <attribute name="as" />
+                  <sequential>
+                    <exec executable="${java.home}/bin/jar" dir="target/all/org/tallystick/tallystick-@{as}/${project.version}" failonerror="true">
+                      <arg line="--create --no-manifest --date ${project.build.outputTimestamp} --file tallystick-@{as}-${project.version}-javadoc.jar -C" />
+                      <arg file="target/placeholder" />
+                      <arg value="README.txt" />
+                    </exec>
+                  </sequential>
+                </macrodef>
+                <echo file="target/placeholder/README.txt">This module has no Java API.</echo>
                 <delete dir="target/all" />
                 <collect from="." as="parent" />
                 <collect from="ledger-core" as="ledger-core" />
@@ -110,6 +123,15 @@
                 <collect from="ledger-core/server/application" as="application" />
                 <collect from="ledger-core/server/office-files" as="office-files" />
                 <collect from="consensus" as="consensus" />
+                <placeholder as="attachments" />
+                <placeholder as="processor" />
+                <placeholder as="cli" />
+                <!-- A published pom names no test dependency, and no module that is not published. -->
+                <property name="unpublished" value="tallystick-(fixtures|research-engines|simulations|benchmarks|municipality)" />
+                <replaceregexp encoding="UTF-8" flags="gs" replace=""
+                               match="\s*&lt;dependency>(?=((?!&lt;/dependency>).)*?(>test&lt;|>test-jar&lt;|>${unpublished})).*?&lt;/dependency>">
+                  <fileset dir="target/all" includes="**/*.pom" />
+                </replaceregexp>
                 <fileset id="artifacts" dir="target/all" includes="**/*.pom **/*.jar **/*.json" />
                 <checksum algorithm="MD5" fileext=".md5"><fileset refid="artifacts" /></checksum>
                 <checksum algorithm="SHA-1" fileext=".sha1"><fileset refid="artifacts" /></checksum>

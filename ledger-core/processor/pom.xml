@@ -14,6 +14,11 @@
   <name>Tallystick: annotation processor</name>
   <description>Checks smart contracts during compilation.</description>
 
+  <properties>
+    <!-- It has no Java API. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

@@ -4,3 +4,8 @@ description: A Tallystick blockchain node, a test network, or the multi-tenant h
 type: application
 version: 0.9.0
 appVersion: 0.9.0
+keywords: [blockchain, ledger, bft]
+maintainers:
+  - name: The Tallystick authors
+annotations:
+  artifacthub.io/license: Apache-2.0

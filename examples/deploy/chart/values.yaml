@@ -1,11 +1,11 @@
-# ledger-core/docs/run/deploy.md has an example for each mode. No value is a secret: keys and passwords come from existing Secrets.
+# The deployment guide has an example for each mode. No value is a secret: keys and passwords come from existing Secrets.
 
 # node: one organisation's node. testnet: the network that "tallystick testnet --for helm" writes. tenants: multi-tenant hosts.
 # Hosting tenants that do not trust each other's contract code is experimental: they share a JVM without a sandbox.
 mode: node
 
 image:
-  # Where you have pushed the image of examples/deploy/Containerfile. Required.
+  # Where you have pushed the image of the CLI archive's deploy/Containerfile. Required.
   repository: ""
   # The chart's appVersion if empty.
   tag: ""

@@ -14,6 +14,11 @@
   <name>Tallystick: attachments</name>
   <description>Stores, replicates and erases the off-chain attachments of a custodian node.</description>
 
+  <properties>
+    <!-- It has no Java API. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

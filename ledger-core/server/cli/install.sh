@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs the built CLI in a new directory, optimised for fast startup. Run it as DIRECTORY/tallystick.
+# Installs the CLI of an unpacked archive or of a checkout in a new directory, optimised for fast startup. Run it as DIRECTORY/tallystick.
 #   sh install.sh DIRECTORY    needs Linux, zip and unzip; JAVA_HOME chooses the Java that the CLI will use
 set -eu
 umask 022
@@ -13,7 +13,7 @@ module=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 case $#:${1:-} in 1:[!-]*) ;; *) fail 'Usage: sh install.sh DIRECTORY' ;; esac
 java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java") || fail 'There is no java command; install Java 17 or later.'
 { command -v zip && command -v unzip; } >/dev/null || fail 'Install zip and unzip first.'
-[ -f "$module/target/cli.jar" ] || fail "The CLI is not built yet. Run: $module/tallystick --help"
+[ -d "$module/lib" ] || [ -f "$module/target/cli.jar" ] || fail "The CLI is not built yet. Run: $module/tallystick --help"
 home=$(realpath -m -s -- "$1")
 java=$(realpath -s -- "$java")
 case $home$java in *[!A-Za-z0-9/._+-]*) fail "Use only letters, digits and ._+- in $home and $java" ;; esac
@@ -113,8 +113,15 @@ create_archive() {
     return 1
 }
 
-install -D -m 644 -t "$home/lib" "$module/target/cli.jar" "$module"/target/lib/*
-install -m 644 "$module/launch.sh" "$home"
+if [ -d "$module/lib" ]; then
+    install -D -m 644 -t "$home/lib" "$module"/lib/*.jar
+    for_platform=$module/lib/$(uname -s)-$(uname -m)
+    [ ! -d "$for_platform" ] || install -m 644 -t "$home/lib" "$for_platform"/*.jar
+    install -m 644 "$module/lib/launch.sh" "$home"
+else
+    install -D -m 644 -t "$home/lib" "$module/target/cli.jar" "$module"/target/lib/*
+    install -m 644 "$module/launch.sh" "$home"
+fi
 for jar in "$home"/lib/*; do remove_signature "$jar"; done
 unpack_native_libraries
 

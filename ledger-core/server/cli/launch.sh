@@ -1,9 +1,9 @@
 # Starts the CLI, given java and classpath. JAVA_OPTS adds JVM options.
-# TALLYSTICK_CLASSPATH adds the jars of an application, as in /opt/town/*.
-# shellcheck shell=sh disable=SC2086,SC2154
+# TALLYSTICK_CLASSPATH adds the jars of an application, as in /opt/town/*. tallystick.cmd has the same options for Windows.
+# shellcheck shell=sh disable=SC2086,SC2154,SC3028
 
 # Java decodes arguments and file names by the locale, and cron and systemd give it none.
-export LC_ALL=C.UTF-8
+case ${OSTYPE:-} in darwin*) export LC_ALL=en_US.UTF-8 ;; *) export LC_ALL=C.UTF-8 ;; esac
 umask 077
 
 # Java would give the number of a closed stream to one of its own files. Writing to a closed standard output still fails.

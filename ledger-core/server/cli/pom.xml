@@ -14,6 +14,11 @@
   <name>Tallystick: CLI</name>
   <description>The standalone node and its command line, with all extensions.</description>
 
+  <properties>
+    <!-- It has no Java API. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>
