@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import org.tallystick.api.BuildInfo;
 import org.tallystick.benchmarks.EngineJarOption;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
@@ -24,6 +25,7 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -32,7 +34,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code examples/cluster.sh}; see {@code --help} for usage. */
 @Command(
         name = "cluster",
-        version = "Tallystick cluster 0.9.0",
+        versionProvider = ClusterCommand.ClusterVersion.class,
         sortOptions = false,
         description = {
             "Runs a cluster of real nodes under load, and checks the result.",
@@ -324,5 +326,12 @@ public final class ClusterCommand implements Callable<Integer> {
         }
         out.println("Look at it: " + setup.explorerUrl());
         new CountDownLatch(1).await();
+    }
+
+    static final class ClusterVersion implements IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] {"Tallystick cluster " + BuildInfo.current().version()};
+        }
     }
 }

@@ -57,7 +57,7 @@ public final class DirectoryLock implements AutoCloseable {
      * @throws StorageException of kind LOCKED when it has an owner, in this process or another
      */
     public static DirectoryLock acquire(Path directory) throws IOException {
-        if (directory.toString().getBytes(UTF_8).length <= MAX_PATH) {
+        if (!NEEDS_SOCKET || directory.toString().getBytes(UTF_8).length <= MAX_PATH) {
             return acquire(directory, directory.resolve(SOCKET));
         }
         Path temporary = Files.createTempDirectory("tallystick");

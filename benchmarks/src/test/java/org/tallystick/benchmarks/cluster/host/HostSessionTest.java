@@ -15,10 +15,13 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The host is this machine, and its java a script. */
 @Timeout(120)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no sh")
 class HostSessionTest {
     @TempDir
     private Path directory;

@@ -19,7 +19,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,8 +90,7 @@ final class ControlSocket {
     /** Replaces any stale socket file. Call only while the store is open, which guarantees that no other node uses the file. */
     static ServerSocketChannel listen(NodeSettings settings) throws IOException {
         Path file = address(settings).getPath();
-        Files.setPosixFilePermissions(
-                Files.createDirectories(file.getParent()), PosixFilePermissions.fromString("rwx------"));
+        FileModes.set(Files.createDirectories(file.getParent()), "rwx------");
         Files.deleteIfExists(file);
         try (ShortSocketAddress address = ShortSocketAddress.of(address(settings))) {
             return ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address.get());

@@ -5,7 +5,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -79,8 +78,7 @@ final class DevnetDirectory implements AutoCloseable {
         Path path =
                 given.orElseGet(DevnetDirectory::temporaryPath).toAbsolutePath().normalize();
         if (given.isEmpty()) { // fails if another user has taken the name
-            Files.createDirectory(
-                    path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectory(path);
         } else if (Files.exists(path)
                 && !isDevnet(path)
                 && !(Files.isDirectory(path) && AtomicFiles.namesIn(path).isEmpty())) {
@@ -369,7 +367,7 @@ final class DevnetDirectory implements AutoCloseable {
 
     private void writeLauncher() throws IOException {
         writeText(path.resolve(LAUNCHER), DevnetJvm.launcherScript(path));
-        Files.setPosixFilePermissions(path.resolve(LAUNCHER), PosixFilePermissions.fromString("rwx------"));
+        FileModes.set(path.resolve(LAUNCHER), "rwx------");
     }
 
     private static void writeText(Path file, String text) throws IOException {

@@ -40,12 +40,13 @@ final class DirectoryOwner {
             throw Exit.USAGE.because(directory + " belongs to "
                     + Files.getOwner(directory).getName() + ", who could replace its files; name a new directory");
         }
-        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(directory);
-        boolean wasShared = permissions.contains(PosixFilePermission.GROUP_WRITE)
-                || permissions.contains(PosixFilePermission.OTHERS_WRITE);
+        Set<PosixFilePermission> exposure = AtomicFiles.exposure(directory);
+        boolean wasShared = exposure.contains(PosixFilePermission.GROUP_WRITE)
+                || exposure.contains(PosixFilePermission.OTHERS_WRITE);
         AtomicFiles.restrictToOwner(directory);
         if (wasShared && !AtomicFiles.namesIn(directory).isEmpty()) {
-            Files.setPosixFilePermissions(directory, permissions); // so that a second attempt fails too
+            exposure.addAll(Files.getPosixFilePermissions(directory));
+            Files.setPosixFilePermissions(directory, exposure); // so that a second attempt fails too
             throw Exit.USAGE.because("other users can write to " + directory
                     + ", and may have changed its files; name a new directory, or check them and run chmod 700 on it");
         }

@@ -4,7 +4,9 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.InvocationTargetException;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /** Signal handling for a node process. The JDK's only signal API is in the optional module jdk.unsupported. */
@@ -51,8 +53,21 @@ final class Signals {
     private static void install(List<String> names, Object handler) throws ReflectiveOperationException {
         Class<?> signal = Class.forName("sun.misc.Signal");
         for (String name : names) {
-            signal.getMethod("handle", signal, handlerType())
-                    .invoke(null, signal.getConstructor(String.class).newInstance(name), handler);
+            Optional<Object> known = named(name);
+            if (known.isPresent()) {
+                signal.getMethod("handle", signal, handlerType()).invoke(null, known.get(), handler);
+            }
+        }
+    }
+
+    /** Returns a signal; empty if the platform lacks it, as Windows lacks SIGHUP. */
+    static Optional<Object> named(String name) throws ReflectiveOperationException {
+        try {
+            return Optional.of(Class.forName("sun.misc.Signal")
+                    .getConstructor(String.class)
+                    .newInstance(name));
+        } catch (InvocationTargetException unknownSignal) {
+            return Optional.empty();
         }
     }
 }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.Base64;
@@ -102,7 +101,7 @@ final class TestnetFiles {
         writeMonitoring("127.0.0.1");
         String hasHosts = Boolean.toString(!layout.hosts().isEmpty());
         writePrivate("testnet.sh", render("testnet.sh", Map.of("hasHosts", hasHosts)));
-        Files.setPosixFilePermissions(directory.resolve("testnet.sh"), PosixFilePermissions.fromString("rwx------"));
+        FileModes.set(directory.resolve("testnet.sh"), "rwx------");
     }
 
     private void writeComposeFile() throws IOException {
@@ -203,9 +202,9 @@ final class TestnetFiles {
         Path file = directory.resolve(name);
         Files.createDirectories(file.getParent());
         writePrivate(name, text);
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        FileModes.set(file, "rw-r--r--");
         for (Path folder = Path.of(name).getParent(); folder != null; folder = folder.getParent()) {
-            Files.setPosixFilePermissions(directory.resolve(folder), PosixFilePermissions.fromString("rwxr-xr-x"));
+            FileModes.set(directory.resolve(folder), "rwxr-xr-x");
         }
     }
 }

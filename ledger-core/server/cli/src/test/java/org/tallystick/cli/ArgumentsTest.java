@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** What is rejected before a command does anything. */
 class ArgumentsTest extends Terminal {
@@ -45,6 +47,7 @@ class ArgumentsTest extends Terminal {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no /dev")
     void aPassphraseThatCanBeReadOnlyOnceMakesNoKeys() {
         environment.put("TALLYSTICK_PASSPHRASE_FILE", "/dev/null");
         isRejected(type("a", "init a"), "must be a regular file");
@@ -52,6 +55,7 @@ class ArgumentsTest extends Terminal {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no /dev")
     void aFileIsReplacedWholeThroughItsLinkAndADeviceNever() throws Exception {
         Path file = Files.writeString(directory.resolve("signatures"), "old");
         Path seenByAReader = Files.createLink(directory.resolve("open"), file);

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.tallystick.cli.DevnetInstructions.Step;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.Sha256;
@@ -46,6 +48,7 @@ class DevnetCommandTest extends Terminal {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX permissions")
     void aDirectoryThatOthersCanWriteIsRestrictedIfEmptyAndOtherwiseRejected() throws IOException {
         Path net = Files.createDirectory(directory.resolve("net"));
         Files.setPosixFilePermissions(net, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -60,6 +63,7 @@ class DevnetCommandTest extends Terminal {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX permissions")
     void theDirectoryOfAnotherUserIsRejected() throws IOException {
         assumeTrue(System.getProperty("user.name").equals("root"), "only root can give a directory away");
         Path net = Files.createDirectory(directory.resolve("net"));

@@ -42,8 +42,7 @@ abstract class Terminal {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int code = new TallystickCli(CallerFiles.in(directory), environment, out, err, Optional.empty()).execute(words);
-        return new Typed(
-                Exit.values()[code], out.toString().strip(), err.toString().strip());
+        return new Typed(Exit.values()[code], withUnixLineEnds(out), withUnixLineEnds(err));
     }
 
     String ok(String node, String command) {
@@ -132,5 +131,9 @@ abstract class Terminal {
                 + " --peers " + peers;
         Stream.of(names).forEach(name -> assertThat(ok(name, join)).contains("Your card is in it"));
         return join;
+    }
+
+    private static String withUnixLineEnds(StringWriter output) {
+        return output.toString().replace(System.lineSeparator(), "\n").strip();
     }
 }

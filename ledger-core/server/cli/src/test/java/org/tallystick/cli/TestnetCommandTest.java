@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.SettingsFile;
@@ -34,6 +36,7 @@ class TestnetCommandTest extends Terminal {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX permissions")
     void onlyFilesWithoutSecretsCanBeReadByOtherUsers() throws Exception {
         for (String platform : new String[] {"processes", "compose", "helm"}) {
             ok("unused", "testnet " + platform + " --validators 1 --for " + platform);

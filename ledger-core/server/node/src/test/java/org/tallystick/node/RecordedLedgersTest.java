@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tallystick.api.BuildInfo;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
@@ -46,10 +48,11 @@ import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
  * Every later version must open what an earlier one wrote. Each file in {@code kept} has the genesis, store, backup and a proof
- * of one version. They never change; {@link #main} adds one for a release.
+ * of one version. They never change; {@code -Dbaseline.record} writes that of the current version.
  */
 @Tag("slow")
 class RecordedLedgersTest {
+    private static final Path KEPT = Path.of("src/test/resources/kept");
     private static final Identity IDENTITY = Identity.of(key(1), Optional.of(key(2)));
     private static final PrivateKey OWNER = key(3);
     private static final TokenContract.Issue ISSUE =
@@ -70,9 +73,26 @@ class RecordedLedgersTest {
                 .engine(new BftEngine());
     }
 
-    /** Writes a ledger with two epochs and the code of a contract into the new directory that is given; zip its content, without RocksDB's LOG and OPTIONS files. */
-    public static void main(String[] words) throws IOException {
-        Path directory = Files.createDirectory(Path.of(words[0]));
+    @BeforeAll
+    static void recordIfRequested(@TempDir Path directory) throws IOException {
+        if (!Boolean.getBoolean("baseline.record")) {
+            return;
+        }
+        writeLedger(directory);
+        Path file = KEPT.resolve(BuildInfo.current().version() + ".zip");
+        Files.deleteIfExists(file);
+        try (var zip = FileSystems.newFileSystem(file, Map.of("create", true));
+                Stream<Path> all = Files.walk(directory)) {
+            for (Path path : all.skip(1).sorted().toList()) {
+                if (!path.getFileName().toString().matches("(LOG|OPTIONS).*")) { // RocksDB writes local paths there
+                    Files.copy(path, zip.getPath(directory.relativize(path).toString()));
+                }
+            }
+        }
+    }
+
+    /** Writes a ledger with two epochs and the code of a contract. */
+    private static void writeLedger(Path directory) throws IOException {
         Genesis genesis = NodeSettings.genesisBuilder("kept", List.of(new Notebook()))
                 .openNetwork()
                 .validator(IDENTITY.validator("first"))
@@ -96,7 +116,7 @@ class RecordedLedgersTest {
     }
 
     static File[] kept() {
-        return new File("src/test/resources/kept").listFiles();
+        return KEPT.toFile().listFiles();
     }
 
     @ParameterizedTest

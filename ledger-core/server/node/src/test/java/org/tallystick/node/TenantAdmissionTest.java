@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.GenesisCodec;
@@ -134,6 +136,7 @@ class TenantAdmissionTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void otherFilesOrABrokenLinkInTheTenantsPlaceAreLeftAlone() throws IOException {
         GenesisFile.save(Files.createDirectory(us.directoryOf("goes")).resolve("genesis.json"), genesis("other"));
         Files.createSymbolicLink(us.directoryOf("hoorn"), directory.resolve("unmounted"));

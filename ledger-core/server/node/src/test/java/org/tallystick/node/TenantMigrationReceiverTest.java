@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
@@ -139,6 +141,7 @@ class TenantMigrationReceiverTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void aBrokenLinkInTheTenantsPlaceIsAnObstacle() throws IOException {
         Files.createSymbolicLink(us.directoryOf("goes"), directory.resolve("unmounted"));
 

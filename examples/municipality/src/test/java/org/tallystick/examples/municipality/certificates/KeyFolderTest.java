@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.certificates.P256Key;
 import org.tallystick.internal.crypto.RandomPassphrases;
@@ -36,6 +38,7 @@ class KeyFolderTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX permissions")
     void aKeyIsFoundAgainAndOnlyItsOwnerCanReadIt() throws IOException {
         assertThat(folder(passphrase).all()).isEmpty();
 

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.model.Hash;
 
@@ -17,6 +19,7 @@ class CodeSeedsTest {
     private Path folder;
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX permissions")
     void eachPollHasOneSeedOfItsOwnThatOthersCannotRead() throws IOException {
         CodeSeeds seeds = new CodeSeeds(folder);
         seeds.generate("first");

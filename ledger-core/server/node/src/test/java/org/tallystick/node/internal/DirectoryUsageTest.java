@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.internal.DirectoryUsage.Sizes;
 
@@ -28,6 +30,7 @@ class DirectoryUsageTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void everyFileCountsOnceButForTheAttachmentsAlsoThroughALink() throws IOException {
         write("store/db/1.sst", 1);
         write("store/votes/1", 2);

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -177,6 +178,7 @@ class FolderFinanceLinkTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void aFileThatMayStillGrowWaitsAndLinksAreNotFollowed() throws Exception {
         report("young.json", BOOKED.substring(0, 20), 59);
         report("old.json", BOOKED.substring(0, 20), 60);

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class TenantArchiveTest {
@@ -57,6 +59,7 @@ class TenantArchiveTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void aLinkIsNotLeftBehindUnseen() throws IOException {
         Files.createSymbolicLink(directory.resolve("store"), Path.of("/elsewhere"));
         assertThatThrownBy(() -> TenantArchive.of(directory)).hasMessageContaining("store is a link");

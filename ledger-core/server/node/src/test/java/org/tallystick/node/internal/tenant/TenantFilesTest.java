@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +77,7 @@ class TenantFilesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void aTenantWhoseDirectoryIsALinkDoesNotCountAsRemoved() throws IOException {
         Files.createSymbolicLink(files.of("delft"), otherVolume);
 
@@ -85,6 +88,7 @@ class TenantFilesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void aRootKeyOnAVolumeThatIsAwayDoesNotCountAsOverwritten() throws IOException {
         Path vault = otherVolume.resolve("vault");
         Files.createSymbolicLink(Files.createDirectory(files.of("delft")).resolve(TenantFiles.VAULT), vault);
@@ -97,6 +101,7 @@ class TenantFilesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void aLinkedStoreHoldsUpTheRemovalUntilItIsGoneButTheRootKeyIsOverwrittenImmediately() throws IOException {
         Path store = Files.createDirectories(files.of("delft").resolve(TenantFiles.STORE));
         Path link = Files.createSymbolicLink(store.resolve("db"), otherVolume);

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import org.tallystick.api.BuildInfo;
 import org.tallystick.examples.municipality.demo.BenefitsDemoData;
 import org.tallystick.examples.municipality.demo.DemoGovernors;
 import org.tallystick.examples.municipality.demo.DemoTopology;
@@ -37,13 +38,14 @@ import org.tallystick.examples.municipality.demo.story.SchoolYear;
 import org.tallystick.examples.municipality.demo.story.SchoolYearResults;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 
 /** The CLI behind {@code examples/municipality.sh}. */
 @Command(
         name = "municipality.sh",
         mixinStandardHelpOptions = true,
-        version = "Tallystick municipality 0.9.0",
+        versionProvider = TownCommand.TownVersion.class,
         description = "Starts a demo town and its region with five nodes, and prints the address of its welcome page.")
 public final class TownCommand implements Callable<Integer> {
     private static final String LOG = "town.log";
@@ -246,6 +248,15 @@ public final class TownCommand implements Callable<Integer> {
             System.out.println("The neighbour runs the service now, at the same addresses.");
         } catch (IOException e) {
             terminal.println("municipality.sh: " + messageOf(e));
+        }
+    }
+
+    static final class TownVersion implements IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] {
+                "Tallystick municipality " + BuildInfo.current().version()
+            };
         }
     }
 }

@@ -1,0 +1,143 @@
+package org.tallystick.examples.documents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.tallystick.api.BuildInfo;
+import org.tallystick.examples.modules.MavenModule;
+
+/**
+ * The API keeps every stable declaration of a release. Each file in {@code src/test/resources/api} has the listings of one release;
+ * {@code -Dbaseline.record} writes that of the current version. {@link PublicApiTest} compares the listings with the sources.
+ */
+@Tag("architecture")
+class ReleasedApiTest {
+    private static final Path RELEASES = Path.of("src/test/resources/api");
+    private static final String LISTING = """
+            module m: stable
+
+            package p
+
+            sealed interface A extends B permits C
+              void run(int count, String name)
+              @Experimental void trial()
+              @Experimental record D()
+                int size()
+            """;
+
+    @BeforeAll
+    static void recordIfRequested() throws IOException {
+        if (Boolean.getBoolean("baseline.record")) {
+            Files.writeString(
+                    Files.createDirectories(RELEASES)
+                            .resolve(BuildInfo.current().version() + ".txt"),
+                    currentListings());
+        }
+    }
+
+    static File[] releases() {
+        return RELEASES.toFile().listFiles();
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void noStableDeclarationIsRemovedOrChanged(File release) throws IOException {
+        assertThat(lostDeclarations(Files.readString(release.toPath()), currentListings()))
+                .as(
+                        "lost since %s. A version that may break the API deletes that file, and has migration notes in the changelog",
+                        release)
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "int count, int limit, 0",
+        "void run, @Deprecated void run, 0",
+        "permits C, 'permits C, E', 0",
+        "extends B, 'extends B, E', 0",
+        "void trial, int trial, 0",
+        "int size, long size, 0",
+        "int count, long count, 1",
+        "void run, @Experimental void run, 1",
+        "extends B, extends Bb, 1",
+        "interface A, interface E, 2",
+        "package p, package q, 3",
+        "stable, experimental, 4"
+    })
+    void onlyAnIncompatibleChangeCounts(String before, String after, int lost) {
+        assertThat(lostDeclarations(LISTING, LISTING.replace(before, after))).hasSize(lost);
+    }
+
+    @Test
+    void theListingsHaveTheEntryPoint() throws IOException {
+        assertThat(stableDeclarations(currentListings()))
+                .anyMatch(line -> line.endsWith("Tallystick: static Tallystick open(Path, Contract<?>...)"));
+    }
+
+    private static String currentListings() throws IOException {
+        List<String> listings = new ArrayList<>();
+        for (String module : new TreeSet<>(PublicApiTest.publishedModules())) {
+            listings.add(Files.readString(MavenModule.ROOT.resolve(module).resolve("api.txt")));
+        }
+        return String.join("\n", listings);
+    }
+
+    private static List<String> lostDeclarations(String released, String current) {
+        NavigableSet<String> present = stableDeclarations(current);
+        return stableDeclarations(released).stream()
+                .filter(declaration -> !isKept(declaration, present))
+                .toList();
+    }
+
+    /** A type may gain supertypes at the end of its declaration. */
+    private static boolean isKept(String declaration, NavigableSet<String> present) {
+        return present.subSet(declaration, declaration + Character.MAX_VALUE).stream()
+                .anyMatch(
+                        found -> found.substring(declaration.length()).matches("|( extends| implements)[^:]*|, [^:]*"));
+    }
+
+    /** Returns each declaration after the names of those that enclose it, without what may change. */
+    private static NavigableSet<String> stableDeclarations(String listings) {
+        NavigableSet<String> declarations = new TreeSet<>();
+        List<String> enclosing = new ArrayList<>();
+        for (String line : listings.lines().filter(text -> !text.isEmpty()).toList()) {
+            int depth = line.startsWith("module ")
+                    ? 0
+                    : line.startsWith("package ") || line.matches("@\\w+ package .*")
+                            ? 1
+                            : 2 + line.indexOf(line.strip()) / 2;
+            enclosing.subList(depth, enclosing.size()).clear();
+            String declaration = line.strip().replace("@Deprecated ", "").replaceFirst(" permits .*", "");
+            boolean isExperimental = declaration.contains("@Experimental ") || declaration.endsWith(": experimental");
+            if (!isExperimental && !enclosing.contains("")) {
+                declarations.add(String.join(" ", enclosing) + ": " + withoutParameterNames(declaration));
+            }
+            enclosing.add(
+                    isExperimental
+                            ? ""
+                            : declaration.replaceFirst(
+                                    ".*?\\b(module|package|class|interface|enum|record) ([\\w.]+).*", "$2"));
+        }
+        return declarations;
+    }
+
+    /** The names of a record's components are those of its accessors, and so are part of the API. */
+    private static String withoutParameterNames(String declaration) {
+        return declaration.matches("(.* )?record \\w+[<(].*")
+                ? declaration
+                : declaration.replaceAll(" [a-z]\\w*(?=[,)])", "");
+    }
+}
