@@ -43,7 +43,8 @@ final class CommandSyntax {
     private static final Pattern PLACEHOLDER = Pattern.compile("[A-Z][A-Z_:,]*|.*[…$].*");
 
     /** The contracts of the guides' examples, whose schemas this module lacks. */
-    private static final Pattern EXAMPLES = Pattern.compile("(guestbook|garage|school-costs|poll Vote choice=).*");
+    private static final Pattern EXAMPLES =
+            Pattern.compile("(guestbook|garage|transports|school-costs|poll Vote choice=).*");
 
     private final CommandLine parser = new TallystickCli(
                     CallerFiles.in(Path.of("")), Map.of(), Writer.nullWriter(), Writer.nullWriter(), Optional.empty())

@@ -40,7 +40,7 @@ record DocumentedCommand(
 
     /** Languages of code blocks that have no shell commands. */
     private static final Set<String> OTHER_LANGUAGES =
-            Set.of("java", "js", "json", "kotlin", "sql", "xml", "yaml", "properties", "nginx");
+            Set.of("diff", "text", "java", "js", "json", "kotlin", "sql", "xml", "yaml", "properties", "nginx");
 
     /**
      * Returns the commands of a document, in their order.
