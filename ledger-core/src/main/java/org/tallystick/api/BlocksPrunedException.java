@@ -2,7 +2,13 @@ package org.tallystick.api;
 
 import org.tallystick.model.LedgerException;
 
-/** Thrown when a subscription starts at a block that this node has pruned, or skipped during snapshot sync. */
+/**
+ * Thrown when a subscription starts at a block that this node has pruned, or skipped during snapshot sync.
+ *
+ * <p>Retry: no.
+ *
+ * <p>Remedy: Start at a retained block, or use a node that retains all blocks.
+ */
 public final class BlocksPrunedException extends LedgerException {
     private static final long serialVersionUID = 1L;
 

@@ -70,7 +70,10 @@ public record Diagnosis(Optional<String> leader, List<ValidatorState> validators
     }
 
     /**
-     * One problem. It is also a warning of a running node, if it reduces fault tolerance or throughput.
+     * A problem that the diagnosis has found. It is also a warning of a running node, if it reduces fault tolerance or
+     * throughput.
+     *
+     * <p>Remedy: Follow the runbook entry of its cause.
      *
      * @param validator the name of the validator concerned; empty for an observer, or an address of an unidentified node
      * @param cause the stable code, under which the operations runbook has an entry

@@ -16,14 +16,24 @@ import org.tallystick.proof.RecoveryNotice;
 
 /** The health status of a node. */
 public sealed interface Health {
-    /** The node is starting. */
+    /**
+     * The node is opening, or has just connected to the other founding members.
+     *
+     * <p>Remedy: Wait.
+     */
     record Starting() implements Health {}
 
-    /** The node is syncing blocks from its peers. */
+    /**
+     * The node is syncing blocks from its peers.
+     *
+     * <p>Remedy: Wait.
+     */
     record CatchingUp(long height, long target) implements Health {}
 
     /**
      * The node is downloading a recent state snapshot, because it is new or its peers have pruned the next block it needs.
+     *
+     * <p>Remedy: Wait.
      *
      * @param height the snapshot height; 0 during snapshot discovery
      * @param percent the percentage of the state downloaded so far, 0 to 100
@@ -33,6 +43,8 @@ public sealed interface Health {
 
     /**
      * The node is synchronized, and a quorum of validators is participating.
+     *
+     * <p>Remedy: Follow its warnings, if it has any.
      *
      * @param role the node's consensus role
      * @param warnings non-fatal problems that need an operator's attention
@@ -70,8 +82,11 @@ public sealed interface Health {
     }
 
     /**
-     * Two different blocks are proven final at one height. It is a warning while this node's branch continues, the cause of a stall
-     * while it does not, and a failure once the node has downloaded a later block of the other branch.
+     * Two different blocks are proven final at one height. It is a warning while this node's branch continues, the cause of a
+     * stall while it does not, and a failure once the node has downloaded a later block of the other branch.
+     *
+     * <p>Remedy: Agree on one branch with the other operators; see
+     * {@code ledger-core/docs/run/operating.md#the-ledger-has-forked}.
      *
      * @param epoch the epoch of the conflicting blocks
      * @param height their height; the branches may have separated below it
@@ -89,6 +104,8 @@ public sealed interface Health {
     /**
      * Some validators do not vote. The ledger continues with reduced fault tolerance. The {@link Diagnosis.Finding} warnings
      * that follow give the causes and remedies.
+     *
+     * <p>Remedy: Postpone all maintenance, and follow the findings.
      *
      * @param names the names of those validators; never empty
      */
@@ -108,12 +125,16 @@ public sealed interface Health {
      * A text-only warning. It concerns a recovery that the node does not follow, calls recently rejected for lack of capacity,
      * its validator's suspension or conviction, a subscription, or {@linkplain LedgerService#warnings() a service} such as the
      * gateway.
+     *
+     * <p>Remedy: Follow its text. If it says that a task is not retried, report it with the log, and restart the node.
      */
     record Notice(String suggestion) implements Warning {}
 
     /**
-     * A transaction that this node has dropped and rejects, because it would prevent blocks from becoming final. A node reports
-     * the latest eight, each for ten minutes.
+     * A transaction that this node has dropped and rejects, because it would prevent blocks from becoming final. A node
+     * reports the latest eight, each for ten minutes.
+     *
+     * <p>Remedy: Fix the contract; see {@code ledger-core/docs/run/quarantine.md}.
      *
      * @param transaction the transaction id
      * @param sender its sender
@@ -157,8 +178,12 @@ public sealed interface Health {
     }
 
     /**
-     * A final block that this validator could not reproduce, and {@linkplain org.tallystick.api.bootstrap.LedgerBuilder#autoRejoin skipped by snapshot sync}.
-     * The first and the latest three are reported until the ledger is closed.
+     * A final block that this validator could not reproduce, and
+     * {@linkplain org.tallystick.api.bootstrap.LedgerBuilder#autoRejoin skipped by snapshot sync}. The first and the latest
+     * three are reported until the ledger is closed.
+     *
+     * <p>Remedy: Pause and fix the contract, then restart the node; see
+     * {@code ledger-core/docs/run/quarantine.md#rejoin-after-divergence}.
      *
      * @param height the block height
      * @param difference how the local execution differed
@@ -176,6 +201,8 @@ public sealed interface Health {
 
     /**
      * An approved release is waiting for validators to announce that they can run it.
+     *
+     * <p>Remedy: Ask their operators to vote, or to accept the code.
      *
      * @param awaited the names of those validators; never empty
      * @param until the end of the grace period, in ledger time; empty once a quorum suffices
@@ -199,6 +226,9 @@ public sealed interface Health {
     /**
      * A released contract or protocol version that this node will not run. When the version takes effect, the node stops
      * executing blocks but continues to serve reads.
+     *
+     * <p>Remedy: Accept the code, or install a Tallystick version that runs it; see
+     * {@code ledger-core/docs/run/consent-to-code.md#when-your-node-has-not-consented}.
      *
      * @param name the contract id, or {@link Release#PROTOCOL}
      * @param version the version number
@@ -254,6 +284,8 @@ public sealed interface Health {
     /**
      * Clock skew of more than 5 s between the host's clock and ledger time, or the median of the validators' clocks.
      *
+     * <p>Remedy: Compare the clock with a time server; see {@code ledger-core/docs/run/operating.md#the-clock-is-wrong}.
+     *
      * @param ahead how far the host's clock is ahead, to the nearest 10 s; negative when it is behind
      */
     record ClockDifference(Duration ahead) implements Warning {
@@ -282,16 +314,26 @@ public sealed interface Health {
         OBSERVER
     }
 
-    /** The node is open but is not making progress. It resumes once the cause is resolved. */
+    /**
+     * The node is open but is not making progress. It resumes once the cause is resolved.
+     *
+     * <p>Remedy: Follow the remedy of its cause.
+     */
     record Stalled(StallReport report) implements Health {}
 
     /**
      * The node has stopped permanently and disconnected; the application decides how to react. No acknowledged data is lost. A
      * failing disk is reported as {@link StallReport.StorageUnavailable} instead.
+     *
+     * <p>Remedy: Follow the remedy of its cause. The node still serves reads.
      */
     record Failed(Failure failure) implements Health {}
 
-    /** The node has been closed. */
+    /**
+     * The node has been closed.
+     *
+     * <p>Remedy: Open it again.
+     */
     record Closed() implements Health {}
 
     /** Returns whether this is {@link Running}. */
@@ -373,6 +415,9 @@ public sealed interface Health {
         /**
          * Too few validators are participating to finalise a block.
          *
+         * <p>Remedy: Follow the findings about the missing validators; see
+         * {@code ledger-core/docs/run/operating.md#a-quorum-is-lost}.
+         *
          * @param present the number participating
          * @param needed the number required
          * @param missing names of unreachable, frozen or failed validators; if there are none, of validators whose voting is
@@ -397,6 +442,8 @@ public sealed interface Health {
         /**
          * No peers are connected.
          *
+         * <p>Remedy: Check the setting {@code peers} and the firewall. The report has the last attempt for each address.
+         *
          * @param attempts the result of the last connection attempt for each configured address; at most 32
          * @param findings the causes and remedies; at most eight, and none if all validators are merely unreachable
          */
@@ -419,7 +466,11 @@ public sealed interface Health {
             }
         }
 
-        /** Another process runs with this node's key, and this one is rejected by validators or does not vote. */
+        /**
+         * Another process runs with this node's key, and this one is rejected by validators or does not vote.
+         *
+         * <p>Remedy: Stop one of the two; see {@code ledger-core/docs/run/operating.md#two-processes-have-one-key}.
+         */
         record DuplicateKey(Diagnosis.Finding finding) implements StallReport {
             @Override
             public String suggestion() {
@@ -430,6 +481,8 @@ public sealed interface Health {
         /**
          * The next block needs a version that this node does not run. The node still serves reads. If the version only
          * {@linkplain MissingVersion#awaitsConsent awaits consent}, the node catches up automatically once consent is given.
+         *
+         * <p>Remedy: Accept its hash; see {@code ledger-core/docs/run/consent-to-code.md#when-your-node-has-not-consented}.
          */
         record VersionNeeded(MissingVersion missing) implements StallReport {
             @Override
@@ -438,7 +491,12 @@ public sealed interface Health {
             }
         }
 
-        /** The node is stalled, and a peer is offering a recovery that the operator has not accepted. */
+        /**
+         * The node is stalled, and a peer is offering a recovery that the operator has not accepted.
+         *
+         * <p>Remedy: Obtain its id from the current governors, and accept it; see
+         * {@code ledger-core/docs/run/operating.md#a-quorum-is-lost}.
+         */
         record RecoveryPending(RecoveryNotice recovery) implements StallReport {
             @Override
             public String suggestion() {
@@ -460,6 +518,9 @@ public sealed interface Health {
         /**
          * This validator is not voting, because it might contradict a signature that its store does not have.
          *
+         * <p>Remedy: Connect the other validators. If the state persists, see
+         * {@code ledger-core/docs/run/operating.md#a-validator-is-suspended}.
+         *
          * @param reason the cause, and when voting resumes
          * @param remedy sentences that say who must do what, with commands in backticks; empty if the validator only has to wait
          * @param lossCode for {@link org.tallystick.api.bootstrap.LedgerBuilder#declareLoss}; present if the remedy names it, with the
@@ -474,6 +535,8 @@ public sealed interface Health {
 
         /**
          * The disk is full, read-only or failing. The node neither votes nor finalizes blocks.
+         *
+         * <p>Remedy: Free space or restore write access; see {@code ledger-core/docs/run/operating.md#a-disk-is-full}.
          *
          * @param reason the last error of the store
          */
@@ -501,6 +564,9 @@ public sealed interface Health {
          * The voting key cannot sign, for example because its HSM is unreachable. The node serves reads, but neither votes nor
          * follows blocks.
          *
+         * <p>Remedy: Restore access to the key; see
+         * {@code ledger-core/docs/run/hsm-and-vault.md#when-the-hsm-or-vault-is-unavailable}.
+         *
          * @param reason the last error of the key
          */
         record KeyUnavailable(String reason) implements StallReport {
@@ -514,6 +580,8 @@ public sealed interface Health {
         /**
          * The heap was exhausted. The node is reopened from disk, with a backoff of up to 10 s.
          *
+         * <p>Remedy: If it recurs, increase the heap, and look for a contract whose allocation size the caller controls.
+         *
          * @param reason the error, and the contract if it occurred in one
          */
         record OutOfMemory(String reason) implements StallReport {
@@ -526,7 +594,10 @@ public sealed interface Health {
         }
 
         /**
-         * Snapshot sync has made no progress for 20 seconds. The node keeps trying.
+         * Snapshot sync has made no progress for 20 seconds: no peer offers a state that continues the checkpoint or this
+         * node's blocks, or the checkpoint has expired. The node keeps trying.
+         *
+         * <p>Remedy: Connect a peer that is in sync and has the history, or restart with a recent checkpoint.
          *
          * @param reason what the peers offer, or why it was rejected
          */
@@ -540,6 +611,8 @@ public sealed interface Health {
 
         /**
          * All peers have pruned the next block this node needs, and none offers a usable snapshot.
+         *
+         * <p>Remedy: Enable snapshot sync, connect a peer with all blocks, or restore a newer backup.
          *
          * @param height this node's block height
          * @param target the peers' block height
@@ -555,6 +628,9 @@ public sealed interface Health {
 
         /**
          * Validators have diverged: they compute different results for a proposed block, so it cannot reach a quorum.
+         *
+         * <p>Remedy: Start any offline validators, run the same Tallystick version on all nodes, and check that the contracts
+         * are deterministic.
          *
          * @param height the block height
          * @param validator the name of a validator whose result differs
@@ -575,6 +651,8 @@ public sealed interface Health {
 
         /**
          * Calls are pending and a quorum is participating, but no new block becomes final.
+         *
+         * <p>Remedy: Follow the findings. Without any, check the validators' load and latency.
          *
          * @param silent names of validators that have not voted on the pending block, if the engine knows them
          * @param detail the engine's state
@@ -608,6 +686,10 @@ public sealed interface Health {
         /**
          * Executing a certified block produced a different result from the one that the validators agreed on.
          *
+         * <p>Remedy: Install the Tallystick version that the other nodes run. If a transaction is named, see
+         * {@code ledger-core/docs/run/quarantine.md#rejoin-after-divergence}. Otherwise restore a backup or start with an
+         * empty store. If the history differs, a backup may contain the fork too: use an empty store and a checkpoint.
+         *
          * @param height the block height
          * @param what the value that differs, such as the state root
          * @param certified the value that the validators agreed on
@@ -632,7 +714,11 @@ public sealed interface Health {
             }
         }
 
-        /** The disk or the store failed: it could not be read or written. */
+        /**
+         * The disk or the store failed: it could not be read or written.
+         *
+         * <p>Remedy: Free space or repair the disk, and restart the node. If the store stays unreadable, restore a backup.
+         */
         record StorageFailed(String message) implements Failure {
             @Override
             public String suggestion() {
@@ -643,6 +729,8 @@ public sealed interface Health {
         /**
          * Signing with a voting key failed. A ledger that is already open waits for the key instead: see
          * {@link StallReport.KeyUnavailable}.
+         *
+         * <p>Remedy: Restore access to the key.
          */
         record KeyFailed(PublicKey key, String message) implements Failure {
             @Override
@@ -651,7 +739,11 @@ public sealed interface Health {
             }
         }
 
-        /** The stored data is inconsistent or unreadable. */
+        /**
+         * The stored data is inconsistent or unreadable.
+         *
+         * <p>Remedy: Check the disk, then restore a backup or start with an empty store.
+         */
         record StoreDamaged(String message) implements Failure {
             @Override
             public String suggestion() {
@@ -662,6 +754,8 @@ public sealed interface Health {
 
         /**
          * A contract threw an Error on a transaction that the ledger has accepted, and that other nodes can therefore execute.
+         *
+         * <p>Remedy: Compare the Java version, class path, heap and stack with those of the other nodes, then restart.
          *
          * @param message names the transaction, the contract and the Error
          */
@@ -677,6 +771,9 @@ public sealed interface Health {
         /**
          * This Tallystick version cannot run an active version. The node serves reads, and must be restarted with a library
          * version that can.
+         *
+         * <p>Remedy: Install the version that the other nodes run; see
+         * {@code ledger-core/docs/run/backup-and-upgrade.md#upgrade-the-library}.
          */
         record VersionMissing(MissingVersion missing) implements Failure {
             @Override
@@ -685,7 +782,11 @@ public sealed interface Health {
             }
         }
 
-        /** An internal error in the node. */
+        /**
+         * An internal error in the node.
+         *
+         * <p>Remedy: Restart the node, and report the error with the log.
+         */
         record Internal(String message) implements Failure {
             @Override
             public String suggestion() {

@@ -3,9 +3,12 @@ package org.tallystick.api;
 import org.tallystick.model.LedgerException;
 
 /**
- * Terminates a subscription that has processed a block which is not in this node's chain. This happens when a restore from
- * backup or a recovery has lost final blocks. Discard the data derived from the events, and resubscribe from the start.
- * A {@link HistoryQuery} with a cursor from a lost block fails in the same way.
+ * A subscription has processed a block that is not in this node's chain, because a restore or a recovery has lost final
+ * blocks. A {@link HistoryQuery} with a cursor from a lost block fails in the same way.
+ *
+ * <p>Retry: no.
+ *
+ * <p>Remedy: Discard the data derived from the events, and resubscribe from the start.
  */
 public final class HistoryMismatchException extends LedgerException {
     private static final long serialVersionUID = 1L;

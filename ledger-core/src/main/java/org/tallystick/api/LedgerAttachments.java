@@ -142,7 +142,13 @@ public interface LedgerAttachments extends LedgerService {
         }
     }
 
-    /** Thrown when this node is not a custodian of a deposit's retention class. Nothing is stored; use a custodian's node. */
+    /**
+     * Thrown when this node is not a custodian of a deposit's retention class. Nothing is stored.
+     *
+     * <p>Retry: no.
+     *
+     * <p>Remedy: Use a custodian's node.
+     */
     final class NotACustodianException extends LedgerException {
         private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,13 @@ package org.tallystick.api;
 
 import org.tallystick.model.LedgerException;
 
-/** Backpressure signal: a queue of the node is full, so the request was not executed. Retry later. */
+/**
+ * Backpressure signal: a queue of the node is full, so the request was not executed.
+ *
+ * <p>Retry: yes.
+ *
+ * <p>Remedy: Back off.
+ */
 public final class LedgerBusyException extends LedgerException {
     private static final long serialVersionUID = 1L;
 

@@ -1,12 +1,14 @@
 package org.tallystick.api;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 
 /**
@@ -91,123 +93,126 @@ public record Metrics(
 
     /** A metric sample; its Prometheus name is {@code family + suffix}. */
     public record Series(
-            String family, MetricType type, String help, String suffix, Map<String, String> labels, double value) {}
+            String family, MetricType type, String help, String suffix, Map<String, String> labels, double value) {
+        /**
+         * Returns a sample of a counter if the name ends with {@code _total}, as Prometheus requires, and otherwise of a gauge.
+         *
+         * @param help the description, on one line and without a full stop
+         * @param labels the name and the value of each label, alternately
+         * @throws IllegalArgumentException if the last label has no value
+         */
+        public static Series of(String family, String help, Number value, String... labels) {
+            if (labels.length % 2 != 0) {
+                throw new IllegalArgumentException("the label " + labels[labels.length - 1] + " has no value");
+            }
+            Map<String, String> byName = new TreeMap<>();
+            for (int i = 0; i < labels.length; i += 2) {
+                byName.put(labels[i], labels[i + 1]);
+            }
+            MetricType type = family.endsWith("_total") ? MetricType.COUNTER : MetricType.GAUGE;
+            return new Series(family, type, help, "", Collections.unmodifiableMap(byName), value.doubleValue());
+        }
+    }
 
     /** Returns all metrics as named series, grouped by family. */
     public List<Series> series() {
-        List<Series> all = new ArrayList<>();
-        all.add(seriesOf("ready", "1 when the node can finalize transactions", health.isRunning() ? 1 : 0));
-        all.add(seriesOf("health", "1 for the current health state", Map.of("state", health.code()), 1));
-        all.add(seriesOf(
-                "forked", "1 while the node reports a fork", health.fork().isPresent() ? 1 : 0));
-        all.add(seriesOf("block_height", "Height of the last final block", head.height()));
-        all.add(seriesOf(
-                "block_timestamp_seconds",
-                "Time of the last final block",
-                head.timestamp().getEpochSecond()));
-        all.add(seriesOf("epoch", "Current epoch", epoch));
-        all.add(seriesOf("round", "View or round of the consensus engine", round));
-        all.add(seriesOf("transactions_total", "Finalized transactions", transactions));
-        all.add(seriesOf("signatures_made_total", "Signatures with the validator keys", signaturesMade));
-        all.add(seriesOf("signatures_verified_total", "Signatures checked", signaturesVerified));
-        all.add(seriesOf("mempool_transactions", "Pending transactions in the mempool", pending));
-        all.add(seriesOf("peers", "Connected peers", peers));
-        all.add(seriesOf("quorum", "Validators that must be online", quorum));
-        all.add(seriesOf("store_bytes", "Size of the store", storeBytes));
-        all.add(seriesOf(
-                "store_damaged_records",
-                "Corrupt records that could not be repaired",
-                health.warningsOf(StoreCorruption.class).stream()
-                        .mapToLong(StoreCorruption::count)
-                        .sum()));
-        all.add(seriesOf(
-                "versions_missing",
-                "Released versions that this node lacks",
-                health.warningsOf(Health.MissingVersion.class).size()));
-        all.add(seriesOf(
-                "clock_ahead_seconds",
-                "Offset of the host clock from ledger time",
-                health.warningsOf(Health.ClockDifference.class).stream()
-                        .mapToLong(clock -> clock.ahead().toSeconds())
-                        .sum()));
-        eachValidator(
-                all,
-                "validator_online",
-                "1 when the validator is participating",
-                validator -> validator.online() ? 1 : 0);
-        eachValidator(
-                all, "validator_proposed_total", "Final blocks proposed by the validator", Participation::proposed);
-        eachValidator(all, "validator_signed_total", "Certificates that the validator signed", Participation::signed);
-        histogram(all, "verification", "Time to verify a batch of signatures", verification);
-        histogram(all, "execution", "Time to execute a block", execution);
-        histogram(all, "sync", "Time to commit final blocks to the disk", sync);
-        histogram(all, "finality", "Time from the submission of a transaction until it is final", finality);
-        addQuotaSeries(all);
-        attachments.ifPresent(usage -> attachments(all, usage));
-        projection.ifPresent(lag -> {
-            all.add(seriesOf("projection_lag_blocks", "Projection lag in final blocks", lag.blocks()));
-            all.add(seriesOf(
-                    "projection_lag_seconds",
-                    "Time for which the database has been behind",
-                    lag.time().toSeconds()));
-            all.add(seriesOf(
-                    "projection_failing",
-                    "1 when the last write to the database failed",
-                    lag.problem().isPresent() ? 1 : 0));
-            all.add(seriesOf(
-                    "projection_skipped_blocks", "Pruned blocks whose events the database lacks", lag.skippedBlocks()));
-        });
-        // Services of the same type, such as two relays, report the same metric families.
-        services.stream()
+        return Stream.of(
+                        healthSeries(),
+                        progressSeries(),
+                        validatorSeries(),
+                        latencySeries(),
+                        admissionSeries(),
+                        attachments.map(Metrics::attachmentSeries).orElse(List.of()),
+                        projection.map(Metrics::projectionSeries).orElse(List.of()),
+                        services)
+                .flatMap(List::stream)
                 .collect(Collectors.groupingBy(Series::family, LinkedHashMap::new, Collectors.toList()))
                 .values()
-                .forEach(all::addAll);
+                .stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<Series> healthSeries() {
+        long damaged = health.warningsOf(StoreCorruption.class).stream()
+                .mapToLong(StoreCorruption::count)
+                .sum();
+        long clockAhead = health.warningsOf(Health.ClockDifference.class).stream()
+                .mapToLong(clock -> clock.ahead().toSeconds())
+                .sum();
+        return List.of(
+                Series.of("tallystick_ready", "1 when the node can finalize transactions", health.isRunning() ? 1 : 0),
+                Series.of("tallystick_health", "1 for the current health state", 1, "state", health.code()),
+                Series.of(
+                        "tallystick_forked",
+                        "1 while the node reports a fork",
+                        health.fork().isPresent() ? 1 : 0),
+                Series.of("tallystick_store_bytes", "Size of the store", storeBytes),
+                Series.of("tallystick_store_damaged_records", "Corrupt records that could not be repaired", damaged),
+                Series.of(
+                        "tallystick_versions_missing",
+                        "Released versions that this node lacks",
+                        health.warningsOf(Health.MissingVersion.class).size()),
+                Series.of("tallystick_clock_ahead_seconds", "Offset of the host clock from ledger time", clockAhead));
+    }
+
+    private List<Series> progressSeries() {
+        return List.of(
+                Series.of("tallystick_block_height", "Height of the last final block", head.height()),
+                Series.of(
+                        "tallystick_block_timestamp_seconds",
+                        "Time of the last final block",
+                        head.timestamp().getEpochSecond()),
+                Series.of("tallystick_epoch", "Current epoch", epoch),
+                Series.of("tallystick_round", "View or round of the consensus engine", round),
+                Series.of("tallystick_transactions_total", "Finalized transactions", transactions),
+                Series.of("tallystick_signatures_made_total", "Signatures with the validator keys", signaturesMade),
+                Series.of("tallystick_signatures_verified_total", "Signatures checked", signaturesVerified),
+                Series.of("tallystick_mempool_transactions", "Pending transactions in the mempool", pending),
+                Series.of("tallystick_peers", "Connected peers", peers),
+                Series.of("tallystick_quorum", "Validators that must be online", quorum));
+    }
+
+    private List<Series> validatorSeries() {
+        List<Series> all = new ArrayList<>();
+        for (Participation validator : validators) {
+            String name = validator.name();
+            all.add(Series.of(
+                    "tallystick_validator_online",
+                    "1 when the validator is participating",
+                    validator.online() ? 1 : 0,
+                    "validator",
+                    name));
+            all.add(Series.of(
+                    "tallystick_validator_proposed_total",
+                    "Final blocks proposed by the validator",
+                    validator.proposed(),
+                    "validator",
+                    name));
+            all.add(Series.of(
+                    "tallystick_validator_signed_total",
+                    "Certificates that the validator signed",
+                    validator.signed(),
+                    "validator",
+                    name));
+        }
         return all;
     }
 
-    private void addQuotaSeries(List<Series> all) {
-        for (Rejection.Reason reason : Rejection.Reason.values()) {
-            all.add(seriesOf(
-                    "rejections_total",
-                    "Submissions that this node rejected",
-                    Map.of("reason", reason.name()),
-                    rejected.getOrDefault(reason, 0L)));
-        }
-        eachQuota(
-                all,
-                "quota_daily_bytes",
-                "Bytes that the organisation may use per day",
-                use -> use.quota().bytesPerDay());
-        eachQuota(all, "quota_daily_used_bytes", "Bytes used and not refilled yet", QuotaUse::bytesUsed);
-        eachQuota(
-                all,
-                "quota_state_bytes",
-                "Bytes of state that the organisation may use",
-                use -> use.quota().stateBytes());
-        eachQuota(all, "quota_state_used_bytes", "Bytes of state that its calls have added", QuotaUse::stateUsed);
+    private List<Series> latencySeries() {
+        List<Series> all = new ArrayList<>();
+        all.addAll(histogram("tallystick_verification_seconds", "Time to verify a batch of signatures", verification));
+        all.addAll(histogram("tallystick_execution_seconds", "Time to execute a block", execution));
+        all.addAll(histogram("tallystick_sync_seconds", "Time to commit final blocks to the disk", sync));
+        all.addAll(histogram(
+                "tallystick_finality_seconds",
+                "Time from the submission of a new transaction to this node until it is final",
+                finality));
+        return all;
     }
 
-    private void eachQuota(List<Series> all, String name, String help, ToLongFunction<QuotaUse> extractor) {
-        quotas.forEach(use ->
-                all.add(seriesOf(name, help, Map.of("organisation", use.organisation()), extractor.applyAsLong(use))));
-    }
-
-    private void eachValidator(List<Series> all, String name, String help, ToLongFunction<Participation> extractor) {
-        validators.forEach(
-                of -> all.add(seriesOf(name, help, Map.of("validator", of.name()), extractor.applyAsLong(of))));
-    }
-
-    private static Series seriesOf(String name, String help, long value) {
-        return seriesOf(name, help, Map.of(), value);
-    }
-
-    private static Series seriesOf(String name, String help, Map<String, String> labels, long value) {
-        MetricType type = name.endsWith("_total") ? MetricType.COUNTER : MetricType.GAUGE;
-        return new Series("tallystick_" + name, type, help, "", labels, (double) value);
-    }
-
-    private static void histogram(List<Series> all, String name, String help, Durations durations) {
-        String family = "tallystick_" + name + "_seconds";
+    private static List<Series> histogram(String family, String help, Durations durations) {
+        List<Series> all = new ArrayList<>();
         double count = 0;
         for (int i = 0; i < durations.counts().size(); i++) {
             String bound = i < Durations.BOUNDS.size() ? Durations.BOUNDS.get(i).toString() : "+Inf";
@@ -216,25 +221,87 @@ public record Metrics(
         }
         all.add(new Series(family, MetricType.HISTOGRAM, help, "_sum", Map.of(), durations.seconds()));
         all.add(new Series(family, MetricType.HISTOGRAM, help, "_count", Map.of(), count));
+        return all;
     }
 
-    private static void attachments(List<Series> all, LedgerAttachments.AttachmentUsage usage) {
-        all.add(seriesOf("attachments", "Attachments stored", usage.count()));
-        all.add(seriesOf("attachments_bytes", "Size of the attachments", usage.bytes()));
-        all.add(seriesOf("attachments_unnamed", "Attachments not referenced by a final call", usage.unnamed()));
-        all.add(seriesOf(
-                "attachments_unnamed_age_seconds",
-                "Age of the oldest unreferenced attachment",
-                usage.oldestUnnamed().toSeconds()));
-        all.add(seriesOf("attachments_missing", "Attachments still to be fetched", usage.missing()));
-        all.add(seriesOf(
-                "attachments_missing_elsewhere",
-                "Copies that other custodians failed to provide",
-                usage.missingElsewhere()));
-        all.add(seriesOf(
-                "attachments_failing",
-                "1 while the node cannot store, erase or confirm",
-                usage.problem().isPresent() ? 1 : 0));
-        all.add(seriesOf("attachments_open_orders", "Pending erasure orders", usage.openOrders()));
+    private List<Series> admissionSeries() {
+        List<Series> all = new ArrayList<>();
+        for (Rejection.Reason reason : Rejection.Reason.values()) {
+            all.add(Series.of(
+                    "tallystick_rejections_total",
+                    "Submissions that this node rejected",
+                    rejected.getOrDefault(reason, 0L),
+                    "reason",
+                    reason.name()));
+        }
+        for (QuotaUse use : quotas) {
+            String name = use.organisation();
+            all.add(Series.of(
+                    "tallystick_quota_daily_bytes",
+                    "Bytes that the organisation may use per day",
+                    use.quota().bytesPerDay(),
+                    "organisation",
+                    name));
+            all.add(Series.of(
+                    "tallystick_quota_daily_used_bytes",
+                    "Bytes of the daily quota that are used and not refilled yet",
+                    use.bytesUsed(),
+                    "organisation",
+                    name));
+            all.add(Series.of(
+                    "tallystick_quota_state_bytes",
+                    "Bytes of state that the organisation may use",
+                    use.quota().stateBytes(),
+                    "organisation",
+                    name));
+            all.add(Series.of(
+                    "tallystick_quota_state_used_bytes",
+                    "Bytes of state that the organisation's calls have added",
+                    use.stateUsed(),
+                    "organisation",
+                    name));
+        }
+        return all;
+    }
+
+    private static List<Series> attachmentSeries(LedgerAttachments.AttachmentUsage usage) {
+        return List.of(
+                Series.of("tallystick_attachments", "Attachments stored", usage.count()),
+                Series.of("tallystick_attachments_bytes", "Size of the attachments", usage.bytes()),
+                Series.of(
+                        "tallystick_attachments_unnamed",
+                        "Attachments not referenced by a final call",
+                        usage.unnamed()),
+                Series.of(
+                        "tallystick_attachments_unnamed_age_seconds",
+                        "Age of the oldest unreferenced attachment",
+                        usage.oldestUnnamed().toSeconds()),
+                Series.of("tallystick_attachments_missing", "Attachments still to be fetched", usage.missing()),
+                Series.of(
+                        "tallystick_attachments_missing_elsewhere",
+                        "Copies that other custodians failed to provide",
+                        usage.missingElsewhere()),
+                Series.of(
+                        "tallystick_attachments_failing",
+                        "1 while the node cannot store, erase or confirm",
+                        usage.problem().isPresent() ? 1 : 0),
+                Series.of("tallystick_attachments_open_orders", "Pending erasure orders", usage.openOrders()));
+    }
+
+    private static List<Series> projectionSeries(Projection.Lag lag) {
+        return List.of(
+                Series.of("tallystick_projection_lag_blocks", "Projection lag in final blocks", lag.blocks()),
+                Series.of(
+                        "tallystick_projection_lag_seconds",
+                        "Time for which the database has been behind",
+                        lag.time().toSeconds()),
+                Series.of(
+                        "tallystick_projection_failing",
+                        "1 when the last write to the database failed",
+                        lag.problem().isPresent() ? 1 : 0),
+                Series.of(
+                        "tallystick_projection_skipped_blocks",
+                        "Pruned blocks whose events the database lacks",
+                        lag.skippedBlocks()));
     }
 }

@@ -18,6 +18,8 @@ public interface Projection extends LedgerService {
     /**
      * The projection's lag behind the node.
      *
+     * <p>Remedy: Repair the database; see {@code ledger-core/docs/run/operating.md#the-database-is-behind}.
+     *
      * @param blocks final blocks whose rows or events are missing, or whose erased attachments still have derived rows; a
      *     projected block counts only if the node has a block with the same hash
      * @param time how long the first of these blocks has been missing, or the projection has been failing

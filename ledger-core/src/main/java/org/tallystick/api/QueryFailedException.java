@@ -6,6 +6,10 @@ import org.tallystick.model.Outcome;
 /**
  * A contract threw an exception in a query, which is a bug in the contract and not an answer. On a node, the cause is that
  * exception. A gateway logs it, and does not send its message to the client.
+ *
+ * <p>Retry: no.
+ *
+ * <p>Remedy: Fix the contract.
  */
 public final class QueryFailedException extends LedgerException {
     /** The code with which the gateway and the CLI report it; the same as for a call that throws. */

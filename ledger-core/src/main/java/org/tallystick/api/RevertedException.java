@@ -14,7 +14,13 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.SafeText;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
-/** A contract reverted or failed; the call had no effect. */
+/**
+ * A contract reverted or failed; the call had no effect.
+ *
+ * <p>Retry: no.
+ *
+ * <p>Remedy: Act on {@link #code()} or {@link #reason()}.
+ */
 public final class RevertedException extends LedgerException {
     private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,13 @@ package org.tallystick.api;
 
 import org.tallystick.model.LedgerException;
 
-/** Thrown when a transaction has no receipt or could not be signed; see {@link #result()} for the reason. */
+/**
+ * Thrown when a transaction has no receipt or could not be signed; see {@link #result()} for the reason.
+ *
+ * <p>Retry: the same signed transaction, if the result is indeterminate or the rejection is transient.
+ *
+ * <p>Remedy: Inspect the result. Do not sign the call again while its outcome is unknown.
+ */
 public final class SubmitException extends LedgerException {
     private static final long serialVersionUID = 1L;
 

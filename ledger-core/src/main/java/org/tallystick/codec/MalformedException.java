@@ -2,7 +2,13 @@ package org.tallystick.codec;
 
 import org.tallystick.model.SafeText;
 
-/** Thrown for input that is not a canonical encoding. The message says what is wrong, and where; it is safe to print. */
+/**
+ * Thrown for input that is not a canonical encoding. The message says what is wrong, and where; it is safe to print.
+ *
+ * <p>Retry: no.
+ *
+ * <p>Remedy: Obtain an intact copy of the input.
+ */
 public final class MalformedException extends Exception {
     private static final long serialVersionUID = 1L;
 

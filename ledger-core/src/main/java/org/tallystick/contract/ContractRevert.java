@@ -11,8 +11,12 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.SafeText;
 
 /**
- * Thrown by a contract to revert a call or reject a query; a regular outcome, not an error. The receipt records the contract, the
- * code, and either the reason's values or the message.
+ * Thrown by a contract to revert a call or reject a query; a regular outcome, not an error. The receipt records the contract,
+ * the code, and either the reason's values or the message.
+ *
+ * <p>Retry: no.
+ *
+ * <p>Remedy: Let it propagate from a handler. Callers get a {@code RevertedException}.
  */
 public final class ContractRevert extends Exception {
     private static final long serialVersionUID = 1L;

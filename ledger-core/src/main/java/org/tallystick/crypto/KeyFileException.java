@@ -2,7 +2,13 @@ package org.tallystick.crypto;
 
 import org.tallystick.model.LedgerException;
 
-/** Thrown when a key file cannot be created or opened. The message names the file and the remedy. */
+/**
+ * Thrown when a key file cannot be created or opened. The message names the file and the remedy.
+ *
+ * <p>Retry: no.
+ *
+ * <p>Remedy: Check the path, the passphrase and the file's permissions.
+ */
 public final class KeyFileException extends LedgerException {
     private static final long serialVersionUID = 1L;
 

@@ -17,7 +17,13 @@ public record Amount(long units) implements Comparable<Amount> {
 
     private static final BigDecimal MAX_UNITS = BigDecimal.valueOf(Long.MAX_VALUE);
 
-    /** Thrown when a result would be below 0 or above 2⁶³ − 1. In a contract, it reverts the call. */
+    /**
+     * Thrown when a result would be below 0 or above 2⁶³ − 1. In a contract, it reverts the call.
+     *
+     * <p>Retry: no.
+     *
+     * <p>Remedy: Compare the amounts before the operation.
+     */
     public static final class OutOfRangeException extends LedgerException {
         private static final long serialVersionUID = 1L;
 

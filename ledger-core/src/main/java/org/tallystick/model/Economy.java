@@ -40,10 +40,11 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
      * The parameters of the dynamic base price. Block usage adds to a backlog, which drains at the target rate in block time.
      * The price is {@code minPrice} without a backlog, and doubles with each {@code doublingMs} of backlog.
      *
-     * @param minPrice of one unit, in the token's smallest units; at least 1
-     * @param maxPrice the base price never exceeds it; from {@code minPrice} to {@link #MAX_PRICE}
+     * @param minPrice the base price of one unit without a backlog, in the token's smallest units; at least 1
+     * @param maxPrice the maximum base price, at which only tips determine priority; from {@code minPrice} to {@link #MAX_PRICE}
      * @param unitsPerByte the units that a byte of a signed transaction counts as; 1 to 1,000
-     * @param targetUnitsPerSecond the load under which the price stays as it is; 1 to 10¹²
+     * @param targetUnitsPerSecond the load under which the price stays as it is; 1 to 10¹². Set it below the
+     *     validators' execution capacity
      * @param doublingMs the time in which the price doubles under twice the target, and halves without load; 1 ms to a day
      */
     public record FeeTerms(long minPrice, long maxPrice, int unitsPerByte, long targetUnitsPerSecond, long doublingMs) {

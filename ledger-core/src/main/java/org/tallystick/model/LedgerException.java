@@ -4,6 +4,10 @@ package org.tallystick.model;
  * Base class of all unchecked exceptions that this library throws or completes futures with, except those for invalid
  * arguments. The message describes the problem and what was expected, in a single line that is {@linkplain SafeText safe} to
  * print.
+ *
+ * <p>Retry: depends on the subclass.
+ *
+ * <p>Remedy: Follow the message.
  */
 public class LedgerException extends RuntimeException {
     private static final long serialVersionUID = 1L;

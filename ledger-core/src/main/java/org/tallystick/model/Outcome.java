@@ -70,11 +70,24 @@ public sealed interface Outcome {
 
     /** Why an execution failed. */
     enum Cause {
-        /** The contract threw an exception. The message is only logged locally, as it may differ between nodes. */
+        /**
+         * The contract threw an exception. The message is only logged locally, as it may differ between nodes.
+         *
+         * <p>Remedy: Fix the contract. The logger {@code org.tallystick.internal.execution} shows the exception at the level
+         * {@code debug}.
+         */
         EXCEPTION,
-        /** The transaction exhausted its resource limit. */
+        /**
+         * The transaction exhausted its resource limit.
+         *
+         * <p>Remedy: Look for an endless loop, or do less work per call.
+         */
         OUT_OF_RESOURCES,
-        /** The contract does not exist on this ledger. */
+        /**
+         * The contract does not exist on this ledger.
+         *
+         * <p>Remedy: Check the name, and that its release is active.
+         */
         UNKNOWN_CONTRACT
     }
 

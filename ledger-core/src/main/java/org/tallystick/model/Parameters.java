@@ -9,19 +9,22 @@ import org.tallystick.internal.text.PosixTimeZonePrinter;
  * The parameters of a ledger. They are part of its state: identical on all nodes, and changed only by governance, never by
  * a file.
  *
- * @param protocol the version of the ledger's own rules: prices, limits, receipts; from 1. A node that does not know it does
- *     not open
+ * @param protocol the protocol version, which determines prices, limits and receipts; from 1. A node that does not
+ *     support it does not open
  * @param maxBlockBytes maximum encoded size of transactions in a block, from 1 KiB to 32 MiB
  * @param maxBlockTransactions maximum number of transactions in a block, from 1 to 100,000
- * @param maxTransactionBytes maximum encoded size of a transaction, from 256 to {@code maxBlockBytes}
- * @param maxTransactionLifetimeMs how far valid-until may lie ahead of the block, in ms; bounds what a node remembers
- * @param maxResourceLimit maximum resource units that a transaction may request
- * @param maxLanes lanes of an account, from 1 to 65,536
+ * @param maxTransactionBytes maximum encoded size of a transaction, from 256 to {@code maxBlockBytes}; with governors at
+ *     least 4 KiB
+ * @param maxTransactionLifetimeMs how far valid-until may lie ahead of the block, in ms, from 1 s to 366 days; bounds
+ *     what a node remembers
+ * @param maxResourceLimit maximum resource units that a transaction may request, from 1; with governors at least 100,000
+ * @param maxLanes lanes of an account, and so its concurrent calls, from 1 to 65,536
  * @param viewTimeoutMs how long the first view of an idle chain waits for its leader, in ms, from 10 to 10,000
  * @param maxViewTimeoutMs cap on that wait when it grows, in ms, from {@code viewTimeoutMs} to 60,000
- * @param heartbeatMs an empty block is due after this many ms without one; 0 means never
- * @param engineSettings settings of the consensus engine, in its own encoding; empty for its defaults
- * @param timeZone in which contracts compute dates: a POSIX TZ rule such as {@code CET-1CEST,M3.5.0,M10.5.0/3}, so that no
+ * @param heartbeatMs an empty block is due after this many ms without one, up to 24 hours; 0 means never
+ * @param engineSettings settings of the consensus engine, in its own encoding, such as that of {@code PoaSettings} or
+ *     {@code PowSettings}; at most 1,024 bytes, and empty for its defaults
+ * @param timeZone the zone in which contracts compute dates: a POSIX TZ rule such as {@code CET-1CEST,M3.5.0,M10.5.0/3}, so that no
  *     node needs its host's tables. {@link Builder#timeZone(ZoneId)} derives one
  */
 public record Parameters(

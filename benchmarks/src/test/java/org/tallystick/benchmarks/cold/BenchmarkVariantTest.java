@@ -41,7 +41,7 @@ class BenchmarkVariantTest {
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(Checkout.root().resolve("ledger-core/docs/run/configure.md"))
+        assertThat(Checkout.root().resolve("ledger-core/docs/reference/embedding.md"))
                 .content()
                 .contains("`" + settings + "`");
     }

@@ -84,7 +84,7 @@ class HostEnvironmentIT {
     @Test
     void aRuntimeWithOnlyTheDocumentedModulesIsEnough() throws Exception {
         String modules = "java.base,java.logging,jdk.crypto.ec";
-        assertThat(Files.readString(Path.of("../ledger-core/docs/run/configure.md")))
+        assertThat(Files.readString(Path.of("../ledger-core/docs/reference/embedding.md")))
                 .contains("`" + modules + "`");
         Path reduced = directory.resolve("runtime");
         ToolProvider jlink = ToolProvider.findFirst("jlink").orElseThrow();

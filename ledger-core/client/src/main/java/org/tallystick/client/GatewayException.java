@@ -5,6 +5,10 @@ import org.tallystick.model.LedgerException;
 /**
  * No gateway has served a request. The message names each gateway that was tried, and its last failure. A call fails with this
  * exception only if no gateway has accepted its transaction; otherwise its result is indeterminate.
+ *
+ * <p>Retry: yes.
+ *
+ * <p>Remedy: Check the addresses, and the failure of each gateway in the message.
  */
 public final class GatewayException extends LedgerException {
     private static final long serialVersionUID = 1L;

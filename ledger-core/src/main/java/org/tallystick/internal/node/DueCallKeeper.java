@@ -230,26 +230,19 @@ public final class DueCallKeeper implements LedgerService {
     @Override
     public List<Metrics.Series> metrics() {
         return List.of(
-                new Metrics.Series(
-                        "tallystick_keeper_due_calls",
-                        Metrics.MetricType.GAUGE,
-                        "Calls that were due in the keeper's last round",
-                        "",
-                        Map.of(),
-                        due),
+                Metrics.Series.of("tallystick_keeper_due_calls", "Calls that were due in the keeper's last round", due),
                 calls("succeeded", succeeded),
                 calls("overtaken", overtaken),
                 calls("failed", failed));
     }
 
     private static Metrics.Series calls(String outcome, AtomicLong count) {
-        return new Metrics.Series(
+        return Metrics.Series.of(
                 "tallystick_keeper_calls_total",
-                Metrics.MetricType.COUNTER,
-                "Calls that the keeper has sent",
-                "",
-                Map.of("outcome", outcome),
-                count.doubleValue());
+                "Calls that the keeper has sent: succeeded, overtaken by another keeper, or failed",
+                count.get(),
+                "outcome",
+                outcome);
     }
 
     @Override

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -136,35 +135,27 @@ final class NodeMeters {
     /** Returns one series for each cause of each validator. */
     static List<Metrics.Series> seriesOf(List<Diagnosis.Finding> findings) {
         return findings.stream()
-                .map(finding -> Map.of(
-                        "cause", finding.cause().name(),
-                        "validator", finding.validator().orElse("")))
-                .distinct()
-                .map(labels -> new Metrics.Series(
+                .map(finding -> Metrics.Series.of(
                         "tallystick_diagnosis",
-                        Metrics.MetricType.GAUGE,
-                        "1 for each cause that the diagnosis names",
-                        "",
-                        new TreeMap<>(labels),
-                        1))
+                        "1 for each cause that the diagnosis names; absent if there is none",
+                        1,
+                        "cause",
+                        finding.cause().name(),
+                        "validator",
+                        finding.validator().orElse("")))
+                .distinct()
                 .toList();
     }
 
     private List<Metrics.Series> withExecutionFaults(List<Metrics.Series> services) {
-        Metrics.Series counter = new Metrics.Series(
+        Metrics.Series counter = Metrics.Series.of(
                 "tallystick_quarantined_transactions_total",
-                Metrics.MetricType.COUNTER,
                 "Transactions quarantined as nondeterministic, too slow or failing with an Error",
-                "",
-                Map.of(),
-                quarantined.doubleValue());
-        Metrics.Series unreproduced = new Metrics.Series(
+                quarantined.get());
+        Metrics.Series unreproduced = Metrics.Series.of(
                 "tallystick_unreproduced_blocks_total",
-                Metrics.MetricType.COUNTER,
                 "Final blocks that this validator could not reproduce, and skips by snapshot sync",
-                "",
-                Map.of(),
-                (double) rejoins.count());
+                rejoins.count());
         return Stream.concat(services.stream(), Stream.of(counter, unreproduced))
                 .toList();
     }

@@ -3,7 +3,6 @@ package org.tallystick.internal.node;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import org.tallystick.api.Metrics;
 import org.tallystick.contract.attachments.AttachmentsContract;
@@ -35,7 +34,8 @@ final class PendingActionMetrics {
                 .filter(open -> open.runsFrom().isPresent())
                 .filter(open -> open.proposal().isValidAt(epoch, head.ref().timestamp()))
                 .count();
-        return List.of(gauge("decisions_waiting", "Approved proposals that have not run yet", Map.of(), waiting));
+        return List.of(
+                Metrics.Series.of("tallystick_decisions_waiting", "Approved proposals that have not run yet", waiting));
     }
 
     /** Reports pending orders and the last retention reduction per organisation with a class or quota, so that none masks another. */
@@ -43,23 +43,21 @@ final class PendingActionMetrics {
         SortedMap<String, Integer> counts = Register.TABLES.countPendingOrders(head.of(AttachmentsContract.ID));
         quotas.forEach(use -> counts.putIfAbsent(use.organisation(), 0));
         List<Metrics.Series> series = new ArrayList<>();
-        counts.forEach((organisation, count) -> series.add(gauge(
-                "attachments_pending_orders",
-                "Erasure orders that can still be cancelled",
-                Map.of("organisation", organisation),
-                count)));
+        counts.forEach((organisation, count) -> series.add(Metrics.Series.of(
+                "tallystick_attachments_pending_orders",
+                "Erasure orders that can still be cancelled, counted up to 100",
+                count,
+                "organisation",
+                organisation)));
         counts.keySet()
-                .forEach(organisation -> series.add(gauge(
-                        "attachments_shortened_timestamp_seconds",
+                .forEach(organisation -> series.add(Metrics.Series.of(
+                        "tallystick_attachments_shortened_timestamp_seconds",
                         "When a term or period was last shortened in a class with a cancellation period; 0 for never",
-                        Map.of("organisation", organisation),
                         ActionTracker.lastShortening(head.of(AttachmentsContract.ID), organisation)
                                 .orElse(Instant.EPOCH)
-                                .getEpochSecond())));
+                                .getEpochSecond(),
+                        "organisation",
+                        organisation)));
         return series;
-    }
-
-    private static Metrics.Series gauge(String name, String help, Map<String, String> labels, long value) {
-        return new Metrics.Series("tallystick_" + name, Metrics.MetricType.GAUGE, help, "", labels, (double) value);
     }
 }

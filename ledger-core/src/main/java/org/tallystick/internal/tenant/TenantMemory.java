@@ -2,7 +2,6 @@ package org.tallystick.internal.tenant;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.tallystick.api.Metrics;
@@ -85,23 +84,21 @@ public record TenantMemory(
     /** Returns a tenant's resource usage metrics. */
     public static List<Metrics.Series> metrics(Tenant tenant) {
         return List.of(
-                seconds("tallystick_tenant_processor_seconds_total", "CPU time used", tenant.cpuNanos()),
-                seconds(
+                Metrics.Series.of(
+                        "tallystick_tenant_processor_seconds_total",
+                        "CPU time that a tenant has used",
+                        tenant.cpuNanos() / 1e9),
+                Metrics.Series.of(
                         "tallystick_tenant_throttled_seconds_total",
-                        "Time throttled for exceeding the fair share",
-                        tenant.throttledNanos()),
-                bytes("tallystick_tenant_memory_bytes", "Heap for pending transactions and caches", tenant.heldBytes()),
-                bytes(
+                        "Time for which a tenant was throttled for exceeding its fair share",
+                        tenant.throttledNanos() / 1e9),
+                Metrics.Series.of(
+                        "tallystick_tenant_memory_bytes",
+                        "A tenant's heap for pending transactions and caches",
+                        tenant.heldBytes()),
+                Metrics.Series.of(
                         "tallystick_tenant_memory_limit_bytes",
                         "The tenant's share of the host's memory",
                         tenant.allowedBytes()));
-    }
-
-    private static Metrics.Series seconds(String name, String help, long nanos) {
-        return new Metrics.Series(name, Metrics.MetricType.COUNTER, help, "", Map.of(), nanos / 1e9);
-    }
-
-    private static Metrics.Series bytes(String name, String help, long value) {
-        return new Metrics.Series(name, Metrics.MetricType.GAUGE, help, "", Map.of(), (double) value);
     }
 }

@@ -8,6 +8,10 @@ import org.tallystick.model.LedgerException;
 /**
  * A storage operation failed. After a failed commit or append, only the guarantees of {@link LedgerStore#commit} and
  * {@link VoteJournal#append} apply. To recover, close and reopen the store.
+ *
+ * <p>Retry: depends on its kind.
+ *
+ * <p>Remedy: Follow the message.
  */
 public final class StorageException extends LedgerException {
     private static final long serialVersionUID = 1L;

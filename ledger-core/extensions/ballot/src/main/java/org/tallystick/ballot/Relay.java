@@ -4,7 +4,6 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -206,13 +205,12 @@ public final class Relay implements LedgerService {
     @Override
     public List<Metrics.Series> metrics() {
         return Stream.of(Verdict.values())
-                .map(verdict -> new Metrics.Series(
+                .map(verdict -> Metrics.Series.of(
                         "tallystick_relay_ballots_total",
-                        Metrics.MetricType.COUNTER,
                         "Ballots that the relay has responded to",
-                        "",
-                        Map.of("verdict", verdict.name().toLowerCase(Locale.ROOT)),
-                        (double) verdicts.get(verdict.ordinal())))
+                        verdicts.get(verdict.ordinal()),
+                        "verdict",
+                        verdict.name().toLowerCase(Locale.ROOT)))
                 .toList();
     }
 

@@ -44,6 +44,10 @@ public final class RelayVoter {
      * Thrown when a ballot is not recorded. {@link Verdict#NOT_OPEN_YET}, {@link Verdict#CLOSED} and
      * {@link Verdict#TOO_MANY_TRIES} are unproven claims of all responding relays; every other verdict is proven or checked
      * locally.
+     *
+     * <p>Retry: only at other relays, for the three unproven verdicts.
+     *
+     * <p>Remedy: Show the verdict to the voter.
      */
     public static final class BallotRejectedException extends LedgerException {
         private static final long serialVersionUID = 1L;

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.tallystick.api.Metrics.MetricType;
 import org.tallystick.api.Metrics.Series;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.ThrottledLogger;
@@ -83,16 +82,41 @@ final class RelayStatus {
 
     synchronized List<Series> series() {
         return List.of(
-                metric("stalled", "1 while the relay is stalled", warnings.containsKey(Concern.STALLED) ? 1 : 0),
-                metric("delivered_total", "Events that this relay has delivered", delivered),
-                metric("parked_events", "Events that have reverted, and are being retried", parked),
-                metric("given_up_total", "Events that were dropped and are not retried", dropped),
-                metric("lag_blocks", "Blocks of the source that the relay has not handled", lag),
-                metric("trusted_until_seconds", "When the light client of the source expires", trustedUntil));
-    }
-
-    private Series metric(String name, String help, long value) {
-        MetricType type = name.endsWith("_total") ? MetricType.COUNTER : MetricType.GAUGE;
-        return new Series("tallystick_bridge_" + name, type, help, "", Map.of("source", source), (double) value);
+                Series.of(
+                        "tallystick_bridge_stalled",
+                        "1 while the relay is stalled",
+                        warnings.containsKey(Concern.STALLED) ? 1 : 0,
+                        "source",
+                        source),
+                Series.of(
+                        "tallystick_bridge_delivered_total",
+                        "Events that this relay has delivered",
+                        delivered,
+                        "source",
+                        source),
+                Series.of(
+                        "tallystick_bridge_parked_events",
+                        "Events that have reverted, and are being retried",
+                        parked,
+                        "source",
+                        source),
+                Series.of(
+                        "tallystick_bridge_given_up_total",
+                        "Events that were dropped and are not retried",
+                        dropped,
+                        "source",
+                        source),
+                Series.of(
+                        "tallystick_bridge_lag_blocks",
+                        "Blocks of the source that the relay has not handled",
+                        lag,
+                        "source",
+                        source),
+                Series.of(
+                        "tallystick_bridge_trusted_until_seconds",
+                        "When the light client of the source expires",
+                        trustedUntil,
+                        "source",
+                        source));
     }
 }

@@ -2,7 +2,14 @@ package org.tallystick.signers;
 
 import org.tallystick.model.LedgerException;
 
-/** Thrown when an HSM or Vault is unavailable. The message gives the cause and remedy, and never contains a PIN or token. */
+/**
+ * Thrown when an HSM or Vault is unavailable. The message gives the cause and remedy, and never contains a PIN or token.
+ *
+ * <p>Retry: yes.
+ *
+ * <p>Remedy: Restore access to the device; see
+ * {@code ledger-core/docs/run/hsm-and-vault.md#when-the-hsm-or-vault-is-unavailable}.
+ */
 public final class DeviceException extends LedgerException {
     private static final long serialVersionUID = 1L;
 

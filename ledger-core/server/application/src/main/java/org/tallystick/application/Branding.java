@@ -32,7 +32,7 @@ public final class Branding {
     private static final Option COLOUR =
             new Option("brand.colour", "", "The colour of links, buttons and letterheads, such as #154273");
     private static final Option DARK_MODE_COLOUR =
-            new Option("brand.dark-mode-colour", "", "That colour on dark pages; a tint of it if empty");
+            new Option("brand.dark-mode-colour", "", "The brand colour on dark pages; a tint of it if empty");
     private static final Option PRIVACY =
             new Option("brand.privacy", "", "The privacy statement: an https:// address or an HTML file");
     private static final Option ACCESSIBILITY =

@@ -89,7 +89,8 @@ final class NetworkSetupCommands {
         @Option(
                 names = "--listen",
                 paramLabel = "HOST:PORT",
-                description = "Default: 0.0.0.0 and the port of --address, or else 127.0.0.1:30303.")
+                description =
+                        "The address for peers. Default: 0.0.0.0 and the port of --address, or else 127.0.0.1:30303.")
         private String listen;
 
         @Option(
@@ -223,7 +224,7 @@ final class NetworkSetupCommands {
                 names = "--out",
                 paramLabel = "FILE",
                 defaultValue = "genesis.json",
-                description = "Default: genesis.json.")
+                description = "The new genesis file. Default: genesis.json.")
         private Path out;
 
         @Override

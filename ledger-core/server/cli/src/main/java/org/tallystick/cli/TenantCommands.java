@@ -215,7 +215,7 @@ final class TenantCommands {
 
     @Command(name = "await-empty", description = "Wait until this host is drained of tenants, before removing it.")
     static final class AwaitNoTenants implements OnHost {
-        @Option(names = "--timeout", paramLabel = "SECONDS", description = "Default: 3600.")
+        @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait. Default: 3600.")
         private int timeout = 3_600;
 
         @Override

@@ -37,7 +37,7 @@ final class TestnetCommand implements Local {
     @Option(
             names = "--validators",
             paramLabel = "N",
-            description = "Default: 4, or as many as the engine needs to tolerate a fault.")
+            description = "Nodes that vote. Default: 4, or as many as the engine needs to tolerate a fault.")
     private Integer validators;
 
     @Option(names = "--observers", paramLabel = "N", description = "Nodes that do not vote. Default: 0.")

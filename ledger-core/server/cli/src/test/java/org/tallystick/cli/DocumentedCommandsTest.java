@@ -35,7 +35,9 @@ class DocumentedCommandsTest {
     void theCommandsInAllDocumentsAreValid() throws IOException {
         List<DocumentedCommand> commands = new ArrayList<>();
         for (Path document : files(".*\\.md(\\.txt)?")) {
-            commands.addAll(DocumentedCommand.allIn(document, shortForms()));
+            if (!document.endsWith("reference/cli.md")) { // its synopses are generated from the parser
+                commands.addAll(DocumentedCommand.allIn(document, shortForms()));
+            }
         }
 
         assertThat(commands).hasSizeGreaterThan(400);

@@ -2,13 +2,9 @@ package org.tallystick.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.tallystick.node.ExtensionRegistry;
 
 @Tag("slow")
 class HelpTest extends Terminal {
@@ -27,20 +23,12 @@ class HelpTest extends Terminal {
     }
 
     @Test
-    void helpFitsEightyColumnsAndTheGuideHasEachCodeAndSetting() throws Exception {
+    void helpFitsEightyColumns() {
         for (String command :
                 "devnet init found join run status call query history read prove check-proof verify-poll propose vote stake check-jar export-jar accept recover backup restore verify repair prune keys log kv"
                         .split(" ")) {
             assertThat(ok("a", command + " --help").lines()).allMatch(line -> line.length() <= 80);
         }
         assertThat(ok("a", "completion")).contains("ZSH_VERSION", "--dry-run");
-        assertThat(Files.readString(Path.of("../../docs/run/cli.md")))
-                .contains(Stream.of(Exit.values())
-                        .map(exit -> "| " + exit.ordinal() + " | " + exit.meaning + " |")
-                        .toList())
-                .contains(ExtensionRegistry.discover().settings().stream()
-                        .map(setting ->
-                                "| `" + setting.key() + "` | " + setting.preset() + " | " + setting.meaning() + " |")
-                        .toList());
     }
 }

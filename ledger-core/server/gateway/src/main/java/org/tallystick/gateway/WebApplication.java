@@ -70,7 +70,14 @@ public interface WebApplication {
      */
     record Document(String mediaType, Bytes content) {}
 
-    /** Thrown when the application rejects an operation. The message is a constant, which the client receives as {@code reason}. */
+    /**
+     * Thrown when the application rejects an operation. The message is a constant, which the client receives as
+     * {@code reason}.
+     *
+     * <p>Retry: depends on the reason.
+     *
+     * <p>Remedy: Show the text for that reason.
+     */
     final class OperationRejectedException extends RuntimeException {
         private final transient Map<String, Object> values;
 

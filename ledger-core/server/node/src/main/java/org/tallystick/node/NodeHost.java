@@ -464,16 +464,16 @@ public final class NodeHost implements AutoCloseable {
         List<Metrics.Series> series = new ArrayList<>();
         for (State state : State.values()) {
             long count = all.stream().filter(tenant -> tenant.state() == state).count();
-            Map<String, String> labels = Map.of("state", state.name().toLowerCase(Locale.ROOT));
-            series.add(gauge("tallystick_tenants", "Tenants of this host", labels, count));
+            series.add(Metrics.Series.of(
+                    "tallystick_tenants",
+                    "Tenants of this host",
+                    count,
+                    "state",
+                    state.name().toLowerCase(Locale.ROOT)));
         }
         long troubled = all.stream().filter(Tenant::needsAttention).count();
-        series.add(gauge("tallystick_tenants_troubled", "Tenants that need attention", Map.of(), troubled));
+        series.add(Metrics.Series.of("tallystick_tenants_troubled", "Tenants that need attention", troubled));
         return series;
-    }
-
-    private static Metrics.Series gauge(String family, String help, Map<String, String> labels, long value) {
-        return new Metrics.Series(family, Metrics.MetricType.GAUGE, help, "", labels, (double) value);
     }
 
     /** Returns the peer-to-peer HOST:PORT shared by all tenants. */

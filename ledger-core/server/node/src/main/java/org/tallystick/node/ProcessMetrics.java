@@ -13,12 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.api.BuildInfo;
@@ -68,42 +66,52 @@ public final class ProcessMetrics implements LedgerService {
     private List<Series> read() {
         List<Series> all = new ArrayList<>();
         BuildInfo build = BuildInfo.current();
-        Map<String, String> versions = new TreeMap<>(Map.of(
-                "version", build.version(),
-                "protocol", Integer.toString(build.protocol()),
-                "java_version", build.javaVersion()));
-        add(all, "tallystick_build_info", "The versions of Tallystick and Java; always 1", versions, 1);
+        all.add(Series.of(
+                "tallystick_build_info",
+                "The versions of Tallystick and Java; always 1",
+                1,
+                "version",
+                build.version(),
+                "protocol",
+                Integer.toString(build.protocol()),
+                "java_version",
+                build.javaVersion()));
         long diskBytes = directory.getTotalSpace();
         if (diskBytes > 0) {
-            add(all, "tallystick_disk_size_bytes", "Size of the file system of the node's directory", (double)
-                    diskBytes);
-            add(all, "tallystick_disk_free_bytes", "Space that the node can still use there", (double)
-                    directory.getUsableSpace());
+            all.add(Series.of(
+                    "tallystick_disk_size_bytes", "Size of the file system of the node's directory", diskBytes));
+            all.add(Series.of(
+                    "tallystick_disk_free_bytes",
+                    "Space that the node can still use in that file system",
+                    directory.getUsableSpace()));
         }
         addProcess(all);
         if (ModuleLayer.boot().findModule("java.management").isPresent()) {
             Jvm.addTo(all);
         }
-        return List.copyOf(all);
+        return all.stream()
+                .sorted(Comparator.comparing(Series::family))
+                .toList(); // Prometheus needs each family in one group
     }
 
     private static void addProcess(List<Series> all) {
         ProcessHandle.current()
                 .info()
                 .totalCpuDuration()
-                .ifPresent(time -> add(
-                        all,
+                .ifPresent(time -> all.add(Series.of(
                         "process_cpu_seconds_total",
                         "User and system CPU time",
-                        (double) time.toMillis() / MILLIS_PER_SECOND));
+                        (double) time.toMillis() / MILLIS_PER_SECOND)));
         readNumber("status", "VmRSS:")
-                .ifPresent(size -> add(all, "process_resident_memory_bytes", "Resident memory", size * KIBIBYTE));
+                .ifPresent(size ->
+                        all.add(Series.of("process_resident_memory_bytes", "Resident memory", size * KIBIBYTE)));
         readNumber("status", "VmSize:")
-                .ifPresent(size -> add(all, "process_virtual_memory_bytes", "Virtual memory", size * KIBIBYTE));
+                .ifPresent(
+                        size -> all.add(Series.of("process_virtual_memory_bytes", "Virtual memory", size * KIBIBYTE)));
         Optional.ofNullable(PROC.resolve("fd").toFile().list())
-                .ifPresent(open -> add(all, "process_open_fds", "Open file descriptors", open.length));
+                .ifPresent(open -> all.add(Series.of("process_open_fds", "Open file descriptors", open.length)));
         readNumber("limits", "Max open files")
-                .ifPresent(limit -> add(all, "process_max_fds", "The limit of open file descriptors", limit));
+                .ifPresent(limit -> all.add(Series.of("process_max_fds", "The limit of open file descriptors", limit)));
     }
 
     /** Returns the number after a label at the start of a line, in one of the kernel's files about this process. */
@@ -117,15 +125,6 @@ public final class ProcessMetrics implements LedgerService {
         }
     }
 
-    private static void add(List<Series> all, String name, String help, double value) {
-        add(all, name, help, Map.of(), value);
-    }
-
-    private static void add(List<Series> all, String name, String help, Map<String, String> labels, double value) {
-        all.add(new Series(
-                name, name.endsWith("_total") ? MetricType.COUNTER : MetricType.GAUGE, help, "", labels, value));
-    }
-
     @Override
     public void close() {}
 
@@ -135,49 +134,60 @@ public final class ProcessMetrics implements LedgerService {
 
         static void addTo(List<Series> all) {
             double startMillis = (double) ManagementFactory.getRuntimeMXBean().getStartTime();
-            add(all, "process_start_time_seconds", "When the process started", startMillis / MILLIS_PER_SECOND);
-            addAreas(all, "jvm_memory_used_bytes", "Used memory", MemoryUsage::getUsed);
-            addAreas(all, "jvm_memory_committed_bytes", "Committed memory", MemoryUsage::getCommitted);
-            addAreas(all, "jvm_memory_max_bytes", "Maximum memory; -1 if there is none", MemoryUsage::getMax);
-            addPools(all, "jvm_memory_pool_used_bytes", "Used memory of a pool", MemoryPoolMXBean::getUsage);
-            addPools(
-                    all,
-                    "jvm_memory_pool_collection_used_bytes",
-                    "Used memory of a pool after its last collection",
-                    MemoryPoolMXBean::getCollectionUsage);
-            ManagementFactory.getGarbageCollectorMXBeans().forEach(collector -> addCollector(all, collector));
-            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-            add(all, "jvm_threads_current", "Live threads", threads.getThreadCount());
-            add(all, "jvm_threads_daemon", "Live daemon threads", threads.getDaemonThreadCount());
-            add(all, "jvm_threads_peak", "The highest number of live threads", threads.getPeakThreadCount());
-            add(all, "jvm_threads_started_total", "Started threads", (double) threads.getTotalStartedThreadCount());
-            int classes = ManagementFactory.getClassLoadingMXBean().getLoadedClassCount();
-            add(all, "jvm_classes_currently_loaded", "Loaded classes", classes);
-        }
-
-        private static void addAreas(List<Series> all, String name, String help, ToDoubleFunction<MemoryUsage> value) {
+            all.add(Series.of(
+                    "process_start_time_seconds", "When the process started", startMillis / MILLIS_PER_SECOND));
             MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
-            add(all, name, help, Map.of("area", "heap"), value.applyAsDouble(memory.getHeapMemoryUsage()));
-            add(all, name, help, Map.of("area", "nonheap"), value.applyAsDouble(memory.getNonHeapMemoryUsage()));
+            addArea(all, "heap", memory.getHeapMemoryUsage());
+            addArea(all, "nonheap", memory.getNonHeapMemoryUsage());
+            ManagementFactory.getMemoryPoolMXBeans().forEach(pool -> addPool(all, pool));
+            ManagementFactory.getGarbageCollectorMXBeans()
+                    .forEach(collector -> all.addAll(summary(
+                            "jvm_gc_collection_seconds",
+                            "Time spent in a garbage collector",
+                            collector,
+                            "gc",
+                            collector.getName())));
+            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+            all.add(Series.of("jvm_threads_current", "Live threads", threads.getThreadCount()));
+            all.add(Series.of("jvm_threads_daemon", "Live daemon threads", threads.getDaemonThreadCount()));
+            all.add(Series.of("jvm_threads_peak", "The highest number of live threads", threads.getPeakThreadCount()));
+            all.add(Series.of("jvm_threads_started_total", "Started threads", threads.getTotalStartedThreadCount()));
+            int classes = ManagementFactory.getClassLoadingMXBean().getLoadedClassCount();
+            all.add(Series.of("jvm_classes_currently_loaded", "Loaded classes", classes));
         }
 
-        private static void addPools(
-                List<Series> all, String name, String help, Function<MemoryPoolMXBean, MemoryUsage> usageOf) {
-            for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-                Optional.ofNullable(usageOf.apply(pool))
-                        .ifPresent(usage ->
-                                add(all, name, help, Map.of("pool", pool.getName()), (double) usage.getUsed()));
-            }
+        private static void addArea(List<Series> all, String area, MemoryUsage usage) {
+            all.add(Series.of("jvm_memory_used_bytes", "Used memory", usage.getUsed(), "area", area));
+            all.add(Series.of("jvm_memory_committed_bytes", "Committed memory", usage.getCommitted(), "area", area));
+            all.add(Series.of(
+                    "jvm_memory_max_bytes", "Maximum memory; -1 if there is none", usage.getMax(), "area", area));
         }
 
-        private static void addCollector(List<Series> all, GarbageCollectorMXBean collector) {
-            String name = "jvm_gc_collection_seconds";
-            String help = "Time spent in a garbage collector";
-            Map<String, String> labels = Map.of("gc", collector.getName());
+        private static void addPool(List<Series> all, MemoryPoolMXBean pool) {
+            Optional.ofNullable(pool.getUsage())
+                    .ifPresent(usage -> all.add(Series.of(
+                            "jvm_memory_pool_used_bytes",
+                            "Used memory of a pool",
+                            usage.getUsed(),
+                            "pool",
+                            pool.getName())));
+            Optional.ofNullable(pool.getCollectionUsage())
+                    .ifPresent(usage -> all.add(Series.of(
+                            "jvm_memory_pool_collection_used_bytes",
+                            "Used memory of a pool after its last collection",
+                            usage.getUsed(),
+                            "pool",
+                            pool.getName())));
+        }
+
+        private static List<Series> summary(
+                String family, String help, GarbageCollectorMXBean collector, String label, String name) {
+            Map<String, String> labels = Map.of(label, name);
             double seconds = (double) collector.getCollectionTime() / MILLIS_PER_SECOND;
-            all.add(new Series(
-                    name, MetricType.SUMMARY, help, "_count", labels, (double) collector.getCollectionCount()));
-            all.add(new Series(name, MetricType.SUMMARY, help, "_sum", labels, seconds));
+            return List.of(
+                    new Series(family, MetricType.SUMMARY, help, "_count", labels, (double)
+                            collector.getCollectionCount()),
+                    new Series(family, MetricType.SUMMARY, help, "_sum", labels, seconds));
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 /**
  * The declaration of a setting. The constants are the node's own settings; a {@link NodeExtension} declares more with
  * {@link #of}. The settings file of a new node, IDE completion, the reference and error messages derive from declarations.
+ * The comment on each constant gives the type and bounds of its value.
  *
  * @param key the name in a settings file, such as {@code gateway.key-store}: lower-case words and numbers, separated by dots or
  *     dashes. Keys that start with {@code application.} are reserved for {@link NodeApplication}
@@ -37,16 +38,20 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
     /** Filled by the declarations below, during class initialisation only. */
     private static final List<Setting> BUILT_IN = new ArrayList<>();
 
+    /** A path. */
     public static final Setting DIRECTORY =
             builtIn("directory", "ledger", "The node's directory; other paths are relative to it", Trait.HOST_LEVEL);
+    /** A boolean. */
     public static final Setting DEVELOPMENT = builtIn(
             "development",
             "false",
             "Whether to create keys and a single-node network if they are missing",
             Trait.HOST_LEVEL,
             Trait.NOT_INHERITED);
+    /** A name. */
     public static final Setting APPLICATION = builtIn(
             "application", "", "The name of an application on the class path that runs in this node; none if empty");
+    /** A list of paths. */
     public static final Setting ENGINE_JARS = builtIn(
             "engine-jars",
             "",
@@ -54,186 +59,240 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
             Trait.LIST,
             Trait.HOST_LEVEL,
             Trait.CLI_ONLY);
+    /** A path. */
     public static final Setting GENESIS =
             builtIn("genesis", "genesis.json", "The genesis file", Trait.HOST_LEVEL, Trait.NOT_INHERITED);
+    /** A path. */
     public static final Setting KEYS =
             builtIn("keys", "node.p12", "The file with the node's keys", Trait.HOST_LEVEL, Trait.HOST_FILE);
+    /** A path. */
     public static final Setting WATERMARKS = builtIn(
             "watermarks",
             "watermarks",
             "The directory of the signing watermark; writable, and never restored with the store");
+    /** A key URI. */
     public static final Setting VALIDATOR_KEY = builtIn(
             "validator-key",
             "",
             "The pkcs11: or vault: URI of the voting key; the key in the node's file if empty",
             Trait.HOST_LEVEL);
+    /** A path or a key URI. */
     public static final Setting RECOVERY_KEY = builtIn(
             "recovery-key",
             "recovery.p12",
             "The key file or HSM or Vault URI of the governor's recovery key",
             Trait.HOST_LEVEL,
             Trait.CLI_ONLY);
+    /** A path or a key URI. */
     public static final Setting ACCOUNT = builtIn(
             "account",
             "account.p12",
             "The key file or HSM or Vault URI of the key that signs this organisation's calls",
             Trait.HOST_LEVEL);
+    /** An account id. */
     public static final Setting ACCOUNT_ID =
-            builtIn("account-id", "", "The id of that account, if its key has been rotated");
+            builtIn("account-id", "", "The id of the account, if its key has been rotated");
+    /** A path. */
     public static final Setting PASSPHRASE_FILE = builtIn(
             "passphrase-file",
             "passphrase",
             "The file with the passphrase of the key files",
             Trait.HOST_LEVEL,
             Trait.HOST_FILE);
+    /** An address. */
     public static final Setting LISTEN =
             builtIn("listen", "127.0.0.1:30303", "HOST:PORT on which other nodes connect", Trait.HOST_LEVEL);
+    /** An address. */
     public static final Setting ANNOUNCE = builtIn(
             "announce", "", "IP:PORT advertised to peers, if it differs from the listen address", Trait.HOST_LEVEL);
+    /** A list of addresses. */
     public static final Setting PEERS =
             builtIn("peers", "", "Comma-separated HOST:PORT addresses of bootstrap peers", Trait.LIST);
+    /** A path. */
     public static final Setting CHECKPOINT = builtIn(
             "checkpoint",
             "",
             "A checkpoint file that the node trusts instead of the genesis validators; none if empty",
             Trait.NOT_INHERITED);
+    /** An integer from 1 to 36,500. */
     public static final Setting TRUSTING_DAYS = builtIn(
             "trusting-days",
             "",
             "Trusting period in days, after which startup needs a newer checkpoint; derived from the genesis if empty");
+    /** A boolean. */
     public static final Setting AUTO_REJOIN = builtIn(
             "auto-rejoin", "true", "Whether a validator that cannot reproduce a contract call rejoins from a snapshot");
+    /** One of {@code auto}, {@code native} and {@code portable}. */
     public static final Setting SIGNATURES = builtIn(
             "signatures", "auto", "The Ed25519 implementation: native, portable, or auto for native where it loads");
+    /** A list of hashes. */
     public static final Setting RECOVERIES =
             builtIn("recoveries", "", "Ids of the recoveries that the node may follow", Trait.LIST);
+    /** An account id. */
     public static final Setting GOVERNOR = builtIn(
             "governor", "", "The id of the governor whose approval lets the node run code; the account if empty");
+    /** A list of hashes. */
     public static final Setting ACCEPTED_CODE =
             builtIn("accepted-code", "", "Hashes of other code that the node may run", Trait.LIST);
+    /** A boolean. */
     public static final Setting ACCEPT_DECIDED_CODE =
             builtIn("accept-decided-code", "false", "Whether the node runs all code approved by governance");
+    /** An integer: 0, or at least 256. */
     public static final Setting KEEP_BLOCKS =
             builtIn("keep-blocks", "0", "The number of blocks to retain, at least 256; 0 disables pruning");
+    /** An integer: 0, or at least 4. */
     public static final Setting QUOTA_MB =
             builtIn("quota-mb", "0", "Disk quota of a ledger's directory in megabytes, at least 4; 0 for no limit");
+    /** A list of names. */
     public static final Setting HOLD_FOR = builtIn(
             "hold-for",
             "",
             "Other organisations whose attachments this node consents to store, or * for all",
             Trait.LIST);
+    /** An integer from 1 to 8,784. */
     public static final Setting AUDIT_HOURS =
             builtIn("audit-hours", "24", "Interval in hours between audits of the attachments and their replicas");
+    /** A list of codes. */
     public static final Setting DECLARE_LOSS = builtIn(
             "declare-loss",
             "",
             "The code of a permanently lost store, from the startup error or the health",
             Trait.LIST,
             Trait.NOT_INHERITED);
+    /** A boolean. */
     public static final Setting KEEPER = builtIn(
             "keeper", "true", "Whether the account submits due calls of all contracts and executes delayed proposals");
+    /** An integer, at least 0. */
     public static final Setting FEE_LIMIT = builtIn(
             "fee-limit",
             "",
             "Maximum fee that the account offers per transaction; the ledger's default if empty (experimental)");
+    /** A boolean. */
     public static final Setting PROJECTION =
             builtIn("projection", "true", "Whether to write tables and events into the database");
+    /** A JDBC URL. */
     public static final Setting DATABASE_URL = builtIn(
             "database.url",
             "",
             "jdbc:postgresql://HOST/DATABASE?user=USER; H2 in the directory if empty",
             Trait.HOST_LEVEL,
             Trait.CLI_ONLY);
+    /** A path. */
     public static final Setting DATABASE_PASSWORD_FILE = builtIn(
             "database.password-file", "", "The file with the database's password", Trait.HOST_LEVEL, Trait.CLI_ONLY);
+    /** An address. */
     public static final Setting GATEWAY_LISTEN = builtIn(
             "gateway.listen", "", "HOST:PORT of the HTTP API and block explorer; disabled if empty", Trait.HOST_LEVEL);
+    /** A list of URLs. */
     public static final Setting GATEWAY_ADDRESSES = builtIn(
             "gateway.addresses",
             "",
             "https://HOST:PORT under which clients reach the gateway",
             Trait.LIST,
             Trait.NOT_INHERITED);
+    /** A path. */
     public static final Setting GATEWAY_KEY_STORE =
             builtIn("gateway.key-store", "", "The PKCS #12 file with the gateway's certificate", Trait.HOST_LEVEL);
+    /** A path. */
     public static final Setting GATEWAY_PASSWORD_FILE = builtIn(
-            "gateway.password-file", "passphrase", "The file with the password of that key store", Trait.HOST_LEVEL);
+            "gateway.password-file",
+            "passphrase",
+            "The file with the password of the gateway's key store",
+            Trait.HOST_LEVEL);
+    /** A list of names. */
     public static final Setting GATEWAY_PUBLIC =
             builtIn("gateway.public", "", "Scopes that need no sign-in, such as metrics, or all", Trait.LIST);
+    /** A list of account ids. */
     public static final Setting GATEWAY_READERS =
             builtIn("gateway.readers", "", "Ids of accounts that may read everything", Trait.LIST);
+    /** An integer, at least 2. */
     public static final Setting GATEWAY_CONNECTIONS = builtIn(
             "gateway.connections",
             "1000",
             "Maximum open gateway connections; half of them may be streams",
             Trait.HOST_LEVEL);
+    /** An integer, at least 1. */
     public static final Setting GATEWAY_WORK_MILLIS = builtIn(
             "gateway.work-millis",
             "100",
             "Rate limit per client, in milliseconds of gateway work per second",
             Trait.HOST_LEVEL);
+    /** A list of IP addresses or CIDR ranges. */
     public static final Setting GATEWAY_PROXIES = builtIn(
             "gateway.proxies",
             "",
             "IP addresses or ranges of reverse proxies whose X-Forwarded-For names the client",
             Trait.LIST,
             Trait.HOST_LEVEL);
+    /** A list of URLs. */
     public static final Setting GATEWAY_ORIGINS =
             builtIn("gateway.origins", "", "https://HOST origins that may call the gateway (CORS)", Trait.LIST);
+    /** A URL. */
     public static final Setting GATEWAY_SUBDOMAINS = builtIn(
             "gateway.subdomains",
             "",
             "https://DOMAIN under which each tenant has the host name NAME.DOMAIN; none if empty",
             Trait.HOST_LEVEL);
+    /** A path. */
     public static final Setting GATEWAY_TOKEN_FILE = builtIn(
             "gateway.token-file",
             "",
             "The file with the bearer token for the metrics of all tenants; none if empty",
             Trait.HOST_LEVEL);
+    /** A boolean. */
     public static final Setting TENANTS = builtIn(
             "tenants",
             "false",
             "Whether the node is a host of many ledgers, each in a directory under tenants",
             Trait.HOST_LEVEL,
             Trait.NOT_INHERITED);
+    /** An integer: 0, or from 64 to 32,768. */
     public static final Setting HOST_THREADS = builtIn(
             "host.threads", "0", "Maximum threads across all tenants, at least 64; 0 for 2048", Trait.HOST_LEVEL);
+    /** An integer: 0, or at least 16. */
     public static final Setting HOST_MEMORY_MB = builtIn(
             "host.memory-mb",
             "0",
             "Heap megabytes for the tenants' mempools and caches; 0 for a quarter of the heap",
             Trait.HOST_LEVEL);
+    /** An integer from 16 to 1,048,576. */
     public static final Setting HOST_CACHE_MB = builtIn(
             "host.cache-mb",
             "128",
             "Off-heap megabytes for the caches and buffers of the tenants' stores",
             Trait.HOST_LEVEL);
+    /** An address. */
     public static final Setting HOST_LISTEN = builtIn(
             "host.listen",
             "",
             "HOST:PORT for tenant migrations from the organisation's other hosts; disabled if empty",
             Trait.HOST_LEVEL);
+    /** A name. */
     public static final Setting HOST_POD = builtIn(
             "host.pod",
             "",
             "This host's pod name, ending in its ordinal; not part of a pod set if empty",
             Trait.HOST_LEVEL);
+    /** An address. */
     public static final Setting HOST_POD_ADDRESS = builtIn(
             "host.pod-address",
             "",
             "HOST:PORT at which each pod accepts tenant migrations, with {} for its ordinal",
             Trait.HOST_LEVEL);
+    /** A path. */
     public static final Setting HOST_PODS_FILE = builtIn(
             "host.pods-file",
             "pods",
             "The file with the number of pods that get tenants; read every second",
             Trait.HOST_LEVEL);
+    /** A level, followed by levels of packages. */
     public static final Setting LOG_LEVEL = builtIn(
             "log.level",
             "info",
             "trace, debug, info, warn, error or off; add NAME=LEVEL after a comma for one package",
             Trait.HOST_LEVEL,
             Trait.CLI_ONLY);
+    /** One of {@code text} and {@code json}. */
     public static final Setting LOG_FORMAT =
             builtIn("log.format", "text", "text, or json for one object per line", Trait.HOST_LEVEL, Trait.CLI_ONLY);
 

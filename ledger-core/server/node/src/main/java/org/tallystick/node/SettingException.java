@@ -6,7 +6,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.tallystick.model.LedgerException;
 
-/** Thrown for an invalid setting. The message is one sentence that identifies it. */
+/**
+ * Thrown for an invalid setting. The message is one sentence that identifies it.
+ *
+ * <p>Retry: no.
+ *
+ * <p>Remedy: Correct that setting.
+ */
 public final class SettingException extends LedgerException {
     private static final long serialVersionUID = 1L;
     private static final int WEIGHT_OF_SHARED_PAIR = 4;

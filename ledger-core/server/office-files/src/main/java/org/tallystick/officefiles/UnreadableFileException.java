@@ -1,6 +1,12 @@
 package org.tallystick.officefiles;
 
-/** Thrown when an uploaded file is rejected entirely. It reports the reason and location, and never includes the file's data. */
+/**
+ * Thrown when an uploaded file is rejected entirely. It reports the reason and location, and never includes the file's data.
+ *
+ * <p>Retry: no.
+ *
+ * <p>Remedy: Correct the file at that location, and upload it again.
+ */
 public final class UnreadableFileException extends Exception {
     private static final long serialVersionUID = 1L;
 

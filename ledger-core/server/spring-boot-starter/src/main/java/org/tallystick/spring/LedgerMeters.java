@@ -67,10 +67,9 @@ abstract class LedgerMeters implements SmartLifecycle {
         List<Metrics.Series> series() {
             List<Metrics.Series> all =
                     new ArrayList<>(ledger.operations().metrics().series());
-            all.add(gauge(
+            all.add(Metrics.Series.of(
                     "tallystick_listeners_failing",
                     "Listeners whose last attempt failed, or hangs",
-                    Map.of(),
                     listeners.failing().size()));
             return all;
         }
@@ -90,13 +89,22 @@ abstract class LedgerMeters implements SmartLifecycle {
         List<Metrics.Series> series() {
             List<Metrics.Series> all = new ArrayList<>(host.metrics());
             for (NodeHost.Tenant tenant : host.tenants()) {
-                Map<String, String> labels = Map.of("ledger", tenant.name());
+
                 boolean isReady = tenant.health().filter(Health::isRunning).isPresent();
-                all.add(gauge("tallystick_ready", "1 when calls can become final", labels, isReady ? 1 : 0));
+                all.add(Metrics.Series.of(
+                        "tallystick_ready",
+                        "1 when the node can finalize transactions",
+                        isReady ? 1 : 0,
+                        "ledger",
+                        tenant.name()));
                 host.ledger(tenant.name())
                         .map(ledger -> (double) ledger.head().height())
-                        .ifPresent(height -> all.add(
-                                gauge("tallystick_block_height", "Height of the last final block", labels, height)));
+                        .ifPresent(height -> all.add(Metrics.Series.of(
+                                "tallystick_block_height",
+                                "Height of the last final block",
+                                height,
+                                "ledger",
+                                tenant.name())));
             }
             return all;
         }
@@ -109,10 +117,6 @@ abstract class LedgerMeters implements SmartLifecycle {
 
     /** Returns the current metrics. */
     abstract List<Metrics.Series> series();
-
-    private static Metrics.Series gauge(String family, String help, Map<String, String> labels, double value) {
-        return new Metrics.Series(family, Metrics.MetricType.GAUGE, help, "", labels, value);
-    }
 
     @Override
     public void start() {

@@ -10,25 +10,32 @@ import org.tallystick.node.Setting;
 final class StarterProperties {
     static final String PREFIX = "tallystick.";
 
+    /** A boolean. */
     static final Setting ENABLED = Setting.of("enabled", "true", "Whether to open a node");
+    /** A boolean. */
     static final Setting PROPOSE_RELEASES = Setting.of(
             "propose-releases",
             "false",
             "Whether the account proposes or approves the release of contract beans that are newer than the ledger's");
+    /** A boolean. */
     static final Setting CLI =
             Setting.of("cli", "true", "Whether the CLI can reach the node, through a socket in its directory");
+    /** A name. */
     static final Setting SQL_SCHEMA = Setting.of(
             "sql.schema", "tallystick", "The schema of the projection's tables; the application's own if empty");
+    /** A list of names. */
     static final Setting SQL_CONTRACTS = Setting.of(
             "sql.contracts",
             "",
             "Contracts besides the beans, such as token, whose tables are created before they have rows",
             Setting.Trait.LIST);
+    /** A list of URLs. */
     static final Setting CLIENT_GATEWAYS = Setting.of(
             "client.gateways",
             "",
             "https://HOST of the gateways that the application uses instead of a node of its own",
             Setting.Trait.LIST);
+    /** A hash. */
     static final Setting CLIENT_CHAIN_ID =
             Setting.of("client.chain-id", "", "The id of the ledger behind those gateways");
 

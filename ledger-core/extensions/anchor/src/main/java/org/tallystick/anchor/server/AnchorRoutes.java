@@ -32,14 +32,34 @@ public final class AnchorRoutes implements RouteProvider {
                 .respondBytes(request -> findAnchor(ledger, request));
     }
 
+    /** The reasons of a 404 response. */
+    private enum AnchorProblem {
+        /**
+         * No anchor covers the block yet.
+         *
+         * <p>Retry: yes.
+         *
+         * <p>Remedy: Wait for the next anchor, or have the anchoring node run {@code tallystick anchors --now}.
+         */
+        NOT_ANCHORED_YET,
+        /**
+         * This node cannot provide an anchor for the block.
+         *
+         * <p>Retry: no.
+         *
+         * <p>Remedy: Read the cause in {@code detail}, and ask another node.
+         */
+        ANCHOR_UNAVAILABLE
+    }
+
     private static Bytes findAnchor(Ledger ledger, RouteRequest request) {
         long height = request.number("height", 0, Long.MAX_VALUE).orElseThrow();
         long above = request.number("above", 0, Long.MAX_VALUE).orElse(0L);
         AnchorEvidence.Lookup lookup = AnchorEvidence.find(ledger, height, above);
         if (lookup instanceof AnchorEvidence.Lookup.NotYet early) {
-            throw RouteException.notFound("NOT_ANCHORED_YET", early.message());
+            throw RouteException.notFound(AnchorProblem.NOT_ANCHORED_YET.name(), early.message());
         } else if (lookup instanceof AnchorEvidence.Lookup.Unavailable unavailable) {
-            throw RouteException.notFound("ANCHOR_UNAVAILABLE", unavailable.message());
+            throw RouteException.notFound(AnchorProblem.ANCHOR_UNAVAILABLE.name(), unavailable.message());
         }
         return lookup.orElseThrow().toBytes();
     }

@@ -14,12 +14,15 @@ import org.tallystick.node.Setting;
 /** Runs a {@link Trustee} and a {@link Relay} in a node whose settings enable them. Both sign with the node's account. */
 @SuppressWarnings("exports") // the node is an optional dependency
 public final class BallotExtension implements NodeExtension {
+    /** A boolean. */
     public static final Setting TRUSTEE =
             Setting.of("trustee", "false", "Whether the node is a trustee of the polls that its organisation approves");
+    /** A boolean. */
     public static final Setting RELAY = Setting.of(
             "relay",
             "false",
             "Whether the gateway shows all polls to the public, and the account submits their ballots");
+    /** A list of up to 15 URLs. */
     public static final Setting OTHER_RELAYS = Setting.of(
             "other-relays",
             "",

@@ -22,6 +22,7 @@ import org.tallystick.support.Experimental;
 @SuppressWarnings("exports") // the node is an optional dependency
 @Experimental
 public final class RelayExtension implements NodeExtension {
+    /** A list of routes. */
     public static final Setting BRIDGES = Setting.of(
             "bridges",
             "",

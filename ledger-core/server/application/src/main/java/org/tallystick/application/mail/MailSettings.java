@@ -29,11 +29,12 @@ record MailSettings(MailTransport transport, InternetAddress sender, Map<String,
     private static final Option FOLDER = option("folder", "", "A pickup folder for .eml files, in place of a server");
     private static final Option FROM = option("from", "", "The sender, as NAME <ADDRESS>");
     private static final Option USER = option("user", "", "The user name at the mail server");
-    private static final Option PASSWORD = option("password-file", "", "A file with that user's password");
+    private static final Option PASSWORD = option("password-file", "", "A file with the password at the mail server");
     private static final Option AUTHORITIES =
             option("authorities", "", "A PEM file with the authorities of the server's certificate, if not the JDK's");
     private static final Option STAFF = option("staff", "", "Shared mailboxes, as ROLE=ADDRESS; ROLE=ADDRESS");
-    private static final Option STAFF_LANGUAGE = option("staff-language", "nl", "The language for those: en or nl");
+    private static final Option STAFF_LANGUAGE =
+            option("staff-language", "nl", "The language of mail to the shared mailboxes: en or nl");
 
     static final List<Option> OPTIONS =
             List.of(SERVER, FOLDER, FROM, USER, PASSWORD, AUTHORITIES, STAFF, STAFF_LANGUAGE);

@@ -26,8 +26,9 @@ public final class ResidentSignIn {
     private static final Option BSN_CLAIM =
             new Option(PREFIX + "bsn-claim", "sub", "the claim with the citizen service number");
     private static final Option MAX_IDLE =
-            new Option(PREFIX + "idle-minutes", "15", "the time without use after which a session ends");
-    private static final Option LIFETIME = new Option(PREFIX + "minutes", "120", "the maximum length of a session");
+            new Option(PREFIX + "idle-minutes", "15", "the time without use after which a session ends, from 1 to 480");
+    private static final Option LIFETIME =
+            new Option(PREFIX + "minutes", "120", "the maximum length of a session, from 1 to 480");
     private static final Option PERSONS =
             new Option(PREFIX + "demo-persons", "", "the demo residents, as NAME=BSN; NAME=BSN");
 

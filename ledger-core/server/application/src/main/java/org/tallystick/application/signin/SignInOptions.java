@@ -14,14 +14,15 @@ final class SignInOptions {
 
     private static final Option SUBJECT =
             option("subject-claim", "sub", "the claim that permanently identifies a user");
-    private static final Option NAME = option("name-claim", "name", "the claim with a person's name");
-    private static final Option GROUPS = option("groups-claim", "groups", "the claim with a person's groups");
+    private static final Option NAME = option("name-claim", "name", "the claim with a person's name, or a path to it");
+    private static final Option GROUPS =
+            option("groups-claim", "groups", "the claim with a person's groups, or a path such as realm_access.roles");
     private static final Option BSN =
             option("bsn-claim", "", "the claim with a person's BSN, to recognise conflicts of interest");
-    private static final Option ROLES = option("roles", "", "the roles of groups, as GROUP=ROLE; GROUP=ROLE");
+    private static final Option ROLES = option("roles", "", "up to 16 roles of groups, as GROUP=ROLE; GROUP=ROLE");
     private static final Option SUPERVISOR =
             option("supervisor", "", "the role that may lock out all users; if empty, any role within its department");
-    private static final Option LIFETIME = option("minutes", "540", "the session lifetime");
+    private static final Option LIFETIME = option("minutes", "540", "the session lifetime, up to 1440");
     private static final Option PERSONS = option("demo-persons", "", "the demo users, as NAME=ROLE; NAME=ROLE");
     private static final Option IN_PUBLIC =
             option("demo-in-public", "false", "whether demo users may sign in from other machines");

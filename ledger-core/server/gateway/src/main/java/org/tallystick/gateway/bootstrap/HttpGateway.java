@@ -358,7 +358,7 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
-     * Returns usage and rejections by tier, and the certificate's expiry; see {@code ledger-core/docs/run/monitor.md}. A shared
+     * Returns usage and rejections by tier, and the certificate's expiry; see {@code ledger-core/docs/reference/metrics.md}. A shared
      * port reports {@linkplain HttpPort#metrics its own metrics}.
      */
     @Override

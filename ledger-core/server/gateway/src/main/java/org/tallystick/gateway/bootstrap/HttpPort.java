@@ -74,7 +74,7 @@ public final class HttpPort implements AutoCloseable {
         return shared.warnings();
     }
 
-    /** Returns the port's own metrics, excluding those of its ledgers; see {@code ledger-core/docs/run/monitor.md}. */
+    /** Returns the port's own metrics, excluding those of its ledgers; see {@code ledger-core/docs/reference/metrics.md}. */
     public List<Metrics.Series> metrics() {
         return shared.metrics();
     }

@@ -5,6 +5,10 @@ import java.util.Objects;
 /**
  * An error response that a handler throws, or with which it fails its future. The client receives a machine-readable
  * {@code reason}, such as {@code UNKNOWN_POLL}, and a human-readable {@code detail}. It is not logged, and has no stack trace.
+ *
+ * <p>Retry: with the status 503.
+ *
+ * <p>Remedy: Act on the reason.
  */
 public final class RouteException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -11,6 +11,7 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.remote.TokenMessage;
 import org.tallystick.internal.remote.WebOrigins;
@@ -67,11 +68,11 @@ final class AccessTokenVerifier {
     /** @throws HttpProblem if the token has expired, or is valid for too long */
     static void requireInTime(AccessToken token, Instant now) {
         if (!now.isBefore(token.until())) {
-            throw HttpProblem.invalidTokenTime("EXPIRED", "the access token has expired", now);
+            throw HttpProblem.invalidTokenTime(ProblemType.EXPIRED, "the access token has expired", now);
         }
         if (token.until().isAfter(now.plus(AccessToken.MAX_VALIDITY))) {
             String limit = "an access token must expire within " + AccessToken.MAX_VALIDITY.toMinutes() + " minutes";
-            throw HttpProblem.invalidTokenTime("VALID_TOO_LONG", limit, now);
+            throw HttpProblem.invalidTokenTime(ProblemType.VALID_TOO_LONG, limit, now);
         }
     }
 
@@ -103,8 +104,8 @@ final class AccessTokenVerifier {
 
     private void requireCurrentKeys(AccessToken token) {
         if (!areKeysOf(token.account(), token.signatures())) {
-            throw HttpProblem.unauthorized(
-                    "WRONG_SIGNERS",
+            throw new HttpProblem(
+                    ProblemType.WRONG_SIGNERS,
                     "the signers are not the current keys of account " + token.account()
                             + ", or are duplicated or too few");
         }
@@ -116,8 +117,8 @@ final class AccessTokenVerifier {
             return;
         }
         String expected = audiences.isEmpty() ? "a configured address of this gateway" : String.join(" or ", audiences);
-        throw HttpProblem.unauthorized(
-                "BAD_SIGNATURE", "the access token is not signed for this ledger and " + expected);
+        throw new HttpProblem(
+                ProblemType.BAD_SIGNATURE, "the access token is not signed for this ledger and " + expected);
     }
 
     private static boolean areValid(SignatureVerifier verifier, List<TransactionSignature> signatures, byte[] message) {

@@ -14,6 +14,7 @@ import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.shares.FairWorker;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.JobQueue;
@@ -84,8 +85,8 @@ public final class HiddenLedgerFilter {
         } catch (HttpProblem problem) {
             return problem;
         }
-        return HttpProblem.unauthorized(
-                "UNKNOWN_READER",
+        return new HttpProblem(
+                ProblemType.UNKNOWN_READER,
                 "no ledger at this address knows this reader; check the address, the chain id and the account");
     }
 

@@ -16,7 +16,7 @@ import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.FairWorker;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
@@ -71,8 +71,8 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
 
     /** Returns the error for a request that needs an access token and has none. */
     public static HttpProblem missingToken() {
-        return HttpProblem.unauthorized(
-                "NO_STATEMENT", "authentication required: send an access token as Authorization: Bearer");
+        return new HttpProblem(
+                ProblemType.NO_STATEMENT, "authentication required: send an access token as Authorization: Bearer");
     }
 
     /**
@@ -178,9 +178,7 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
                                 .isPresent());
         if (!isAllowed) {
             throw new HttpProblem(
-                    HttpStatus.FORBIDDEN,
-                    "MissingRole",
-                    "the contracts that you may read have no final transaction " + id);
+                    ProblemType.MISSING_ROLE, "the contracts that you may read have no final transaction " + id);
         }
     }
 
@@ -234,13 +232,13 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
     /** @throws HttpProblem if the {@code Authorization} header is not an access token */
     static AccessToken parse(String header) {
         return AccessTokenCodec.parse(header)
-                .orElseThrow(
-                        () -> HttpProblem.unauthorized("MALFORMED", "expected Bearer ACCOUNT.UNTIL.KEY.SIGNATURE"));
+                .orElseThrow(() ->
+                        new HttpProblem(ProblemType.MALFORMED_TOKEN, "expected Bearer ACCOUNT.UNTIL.KEY.SIGNATURE"));
     }
 
     private static HttpProblem missingRole(AccountId account, AccessScope scope) {
         String detail = "account " + account + " needs the role reader in the scope \"" + scope.path() + "\"";
-        return new HttpProblem(HttpStatus.FORBIDDEN, "MissingRole", detail);
+        return new HttpProblem(ProblemType.MISSING_ROLE, detail);
     }
 
     /** An unverified token only claims an account, so the first check is charged to the address. */

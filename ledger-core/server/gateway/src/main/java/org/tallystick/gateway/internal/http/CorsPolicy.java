@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.gateway.internal.routes.RouteGroup;
 import org.tallystick.internal.remote.WebOrigins;
@@ -66,8 +66,7 @@ final class CorsPolicy {
         String origin = head.headers().get("origin");
         boolean isAllowed = origin == null ? !isEmbeddedByAnotherSite(head) : isAllowed(origin, gatewayAddresses);
         if (!isAllowed && !isOpenToAllSites(head)) {
-            throw new HttpProblem(
-                    HttpStatus.FORBIDDEN, "FOREIGN_ORIGIN", "cross-origin requests from this origin are not allowed");
+            throw new HttpProblem(ProblemType.FOREIGN_ORIGIN, "cross-origin requests from this origin are not allowed");
         }
     }
 

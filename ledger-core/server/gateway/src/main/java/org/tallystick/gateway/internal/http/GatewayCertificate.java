@@ -26,7 +26,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -265,19 +264,14 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
 
     public List<Metrics.Series> metrics() {
         return List.of(
-                gauge(
-                        "expiry_timestamp_seconds",
+                Metrics.Series.of(
+                        "tallystick_gateway_certificate_expiry_timestamp_seconds",
                         "Expiry time of the gateway's certificate",
                         expiry().getEpochSecond()),
-                gauge(
-                        "warnings",
+                Metrics.Series.of(
+                        "tallystick_gateway_certificate_warnings",
                         "Number of health warnings about the gateway's certificate",
                         warnings().size()));
-    }
-
-    private static Metrics.Series gauge(String name, String help, long value) {
-        return new Metrics.Series(
-                "tallystick_gateway_certificate_" + name, Metrics.MetricType.GAUGE, help, "", Map.of(), (double) value);
     }
 
     /** Returns health warnings. These are public, so they do not include file names. */

@@ -32,6 +32,7 @@ import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
@@ -452,8 +453,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         switch (stage) {
             case IDLE -> channel.close();
             case READING ->
-                reject(new HttpProblem(
-                        HttpStatus.REQUEST_TIMEOUT, "TOO_SLOW", "a request must arrive within " + limitMillis + " ms"));
+                reject(new HttpProblem(ProblemType.TOO_SLOW, "a request must arrive within " + limitMillis + " ms"));
             case WORKING -> request.orElseThrow().timeOut("no response within " + limitMillis + " ms");
             case DELAYING -> write(delayedResponse.orElseThrow());
             case WRITING, STREAMING, FORWARDING, LINGERING -> abort();

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.ProblemType;
 
 /**
  * Limits a connection's inbound bytes and reads per request, ahead of the TLS and HTTP handlers. Confined to the connection's
@@ -56,9 +56,7 @@ final class InboundLimiter extends ChannelDuplexHandler {
 
     static HttpProblem tooFragmented() {
         return new HttpProblem(
-                HttpStatus.REQUEST_TIMEOUT,
-                "TOO_SLOW",
-                "send a request in fragments of at least " + MIN_BYTES_PER_FRAGMENT + " bytes");
+                ProblemType.TOO_SLOW, "send a request in fragments of at least " + MIN_BYTES_PER_FRAGMENT + " bytes");
     }
 
     @Override

@@ -16,7 +16,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.Metrics;
 import org.tallystick.api.Metrics.Series;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
@@ -325,13 +324,7 @@ public final class SharedPort implements SiteRouter {
     public List<Series> metrics() {
         List<Series> all = new ArrayList<>(server.metrics());
         all.addAll(server.usageByLedger());
-        all.add(new Series(
-                "tallystick_gateway_ledgers",
-                Metrics.MetricType.GAUGE,
-                "Ledgers on the port",
-                "",
-                Map.of(),
-                byName.size()));
+        all.add(Series.of("tallystick_gateway_ledgers", "Ledgers on a shared port", byName.size()));
         return all;
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.gateway.internal.routes.DepositRoute;
 import org.tallystick.gateway.internal.routes.PackageRoute;
@@ -77,7 +77,6 @@ final class SizeLimits {
     }
 
     static HttpProblem tooLarge(int maxBodyBytes) {
-        return new HttpProblem(
-                HttpStatus.CONTENT_TOO_LARGE, "TOO_LARGE", "a request must have at most " + maxBodyBytes + " bytes");
+        return new HttpProblem(ProblemType.TOO_LARGE, "a request must have at most " + maxBodyBytes + " bytes");
     }
 }

@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.JobQueue;
 import org.tallystick.internal.codec.JsonNode;
@@ -76,8 +76,7 @@ public record AuthorizedRequest(
      */
     public byte[] takeBody() {
         if (!isJson()) {
-            throw new HttpProblem(
-                    HttpStatus.UNSUPPORTED_MEDIA_TYPE, "MALFORMED", "send Content-Type: application/json");
+            throw new HttpProblem(ProblemType.WRONG_MEDIA_TYPE, "send Content-Type: application/json");
         }
         return progress.takeBody();
     }

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.model.Bytes;
 
 /**
@@ -63,9 +63,7 @@ public final class MultipartForm {
         Matcher type = CONTENT_TYPE.matcher(contentType);
         if (!type.matches()) {
             throw new HttpProblem(
-                    HttpStatus.UNSUPPORTED_MEDIA_TYPE,
-                    "MALFORMED",
-                    "send Content-Type: " + MediaTypes.FORM + " with its boundary");
+                    ProblemType.WRONG_MEDIA_TYPE, "send Content-Type: " + MediaTypes.FORM + " with its boundary");
         }
         return new MultipartForm(body, type.group(2)).parts(maxParts);
     }

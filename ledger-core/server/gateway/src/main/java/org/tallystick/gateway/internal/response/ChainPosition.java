@@ -57,8 +57,7 @@ public record ChainPosition(long height, int index, Optional<Hash> seen) {
      */
     public static HttpProblem behind(String subject, long height, long seenByClient) {
         return new HttpProblem(
-                HttpStatus.SERVICE_UNAVAILABLE,
-                "BEHIND",
+                ProblemType.BEHIND,
                 subject + " is at block " + height + ", and the client has seen block " + seenByClient
                         + "; if this persists, the ledger was restored and has lost that block");
     }
@@ -119,8 +118,7 @@ public record ChainPosition(long height, int index, Optional<Hash> seen) {
 
     private HttpProblem lostHistory(Hash actual) {
         return new HttpProblem(
-                HttpStatus.CONFLICT,
-                "LOST_HISTORY",
+                ProblemType.LOST_HISTORY,
                 "block " + seenHeight() + " is " + actual + " here, not " + seen.orElseThrow()
                         + ": the ledger was restored or recovered, or this is another ledger."
                         + " Discard what was derived from the lost blocks, and read again");

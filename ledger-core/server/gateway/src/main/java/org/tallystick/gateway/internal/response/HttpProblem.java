@@ -13,6 +13,7 @@ import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.QueryFailedException;
+import org.tallystick.api.Rejection;
 import org.tallystick.api.RevertedException;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.WebApplication;
@@ -25,7 +26,6 @@ import org.tallystick.gateway.spi.RouteException;
  * client errors, so no stack trace is captured.
  */
 public final class HttpProblem extends RuntimeException {
-    private static final String MALFORMED = "MALFORMED";
 
     private final HttpStatus status;
     private final String reason;
@@ -33,8 +33,11 @@ public final class HttpProblem extends RuntimeException {
     private final transient Map<String, String> headers;
     private transient Optional<Object> values = Optional.empty(); // set before the problem is thrown
 
-    /** @param reason a machine-readable error code */
-    public HttpProblem(HttpStatus status, String reason, String detail) {
+    public HttpProblem(ProblemType type, String detail) {
+        this(type.status(), type.reason(), detail);
+    }
+
+    private HttpProblem(HttpStatus status, String reason, String detail) {
         this(status, reason, detail, Optional.empty(), Map.of());
     }
 
@@ -52,38 +55,46 @@ public final class HttpProblem extends RuntimeException {
     }
 
     public static HttpProblem malformed(String detail) {
-        return new HttpProblem(HttpStatus.BAD_REQUEST, MALFORMED, detail);
+        return new HttpProblem(ProblemType.MALFORMED, detail);
     }
 
-    public static HttpProblem unauthorized(String reason, String detail) {
-        return new HttpProblem(HttpStatus.UNAUTHORIZED, reason, detail);
+    /** Returns the error for a transaction that the node has rejected. */
+    public static HttpProblem rejected(Rejection rejection) {
+        return new HttpProblem(statusOf(rejection), rejection.reason().name(), rejection.message());
+    }
+
+    private static HttpStatus statusOf(Rejection rejection) {
+        if (rejection.reason() == Rejection.Reason.SEQUENCE_TAKEN) {
+            return HttpStatus.CONFLICT;
+        }
+        return rejection.isTransient() ? HttpStatus.SERVICE_UNAVAILABLE : HttpStatus.UNPROCESSABLE_CONTENT;
     }
 
     /**
      * Returns the error for a token that is not valid by the gateway's clock. It includes that time, so the client can correct
      * for clock skew.
      */
-    public static HttpProblem invalidTokenTime(String reason, String detail, Instant now) {
-        HttpProblem problem = unauthorized(reason, detail + "; the time here is " + now);
+    public static HttpProblem invalidTokenTime(ProblemType type, String detail, Instant now) {
+        HttpProblem problem = new HttpProblem(type, detail + "; the time here is " + now);
         problem.values = Optional.of(Map.of("time", now.toString()));
         return problem;
     }
 
     /** @param what completes the sentence "this node has no" */
     public static HttpProblem notFound(String what) {
-        return new HttpProblem(HttpStatus.NOT_FOUND, "NOT_FOUND", "this node has no " + what);
+        return new HttpProblem(ProblemType.NOT_FOUND, "this node has no " + what);
     }
 
     public static HttpProblem pruned(String detail) {
-        return new HttpProblem(HttpStatus.GONE, "PRUNED", detail);
+        return new HttpProblem(ProblemType.PRUNED, detail);
     }
 
     public static HttpProblem busy(String detail) {
-        return new HttpProblem(HttpStatus.SERVICE_UNAVAILABLE, "BUSY", detail);
+        return new HttpProblem(ProblemType.BUSY, detail);
     }
 
     public static HttpProblem timeout(String detail) {
-        return new HttpProblem(HttpStatus.GATEWAY_TIMEOUT, "TIMEOUT", detail);
+        return new HttpProblem(ProblemType.TIMEOUT, detail);
     }
 
     /** Aborts the work for a request whose connection has closed. Never sent to a client. */
@@ -97,8 +108,7 @@ public final class HttpProblem extends RuntimeException {
     }
 
     public static HttpProblem redirect(String location, String detail) {
-        return new HttpProblem(
-                HttpStatus.PERMANENT_REDIRECT, "MOVED", detail, Optional.empty(), Map.of("location", location));
+        return new HttpProblem(ProblemType.MOVED, detail).withHeader("location", location);
     }
 
     /** For a path that supports only the given methods. GET implies HEAD, and OPTIONS is always allowed. */
@@ -109,8 +119,7 @@ public final class HttpProblem extends RuntimeException {
         }
         allowed.add("OPTIONS");
         String detail = "use " + String.join(" or ", methods);
-        Map<String, String> headers = Map.of("allow", String.join(", ", allowed));
-        return new HttpProblem(HttpStatus.METHOD_NOT_ALLOWED, MALFORMED, detail, Optional.empty(), headers);
+        return new HttpProblem(ProblemType.WRONG_METHOD, detail).withHeader("allow", String.join(", ", allowed));
     }
 
     /** Maps an exception to an error response. An unexpected exception is passed to {@code log}, and its message is not exposed. */
@@ -133,18 +142,18 @@ public final class HttpProblem extends RuntimeException {
             problem.values = rejection.values().isEmpty() ? Optional.empty() : Optional.of(rejection.values());
             return problem;
         } else if (failure instanceof LedgerAttachments.NotACustodianException) {
-            return new HttpProblem(HttpStatus.CONFLICT, "NOT_A_HOLDER", failure.getMessage());
+            return new HttpProblem(ProblemType.NOT_A_HOLDER, failure.getMessage());
         } else if (failure instanceof LedgerBusyException) {
             return busy(failure.getMessage());
         } else if (failure instanceof LedgerClosedException || failure instanceof InterruptedException) {
-            return new HttpProblem(HttpStatus.SERVICE_UNAVAILABLE, "NOT_RUNNING", "the node is closing");
+            return new HttpProblem(ProblemType.NOT_RUNNING, "the node is closing");
         }
         log.accept(failure);
         if (failure instanceof QueryFailedException) {
             String detail = "the contract threw an exception in the query; see the node's log";
-            return new HttpProblem(HttpStatus.INTERNAL_SERVER_ERROR, QueryFailedException.CODE, detail);
+            return new HttpProblem(ProblemType.EXCEPTION, detail);
         }
-        return new HttpProblem(HttpStatus.INTERNAL_SERVER_ERROR, "INTERNAL", "internal error; see the node's log");
+        return new HttpProblem(ProblemType.INTERNAL, "internal error; see the node's log");
     }
 
     /** Returns a copy whose only additional response header is this one. */
@@ -171,9 +180,6 @@ public final class HttpProblem extends RuntimeException {
 
     /** The request names a host that the operator has not configured. */
     public static HttpProblem foreignHost() {
-        return new HttpProblem(
-                HttpStatus.MISDIRECTED_REQUEST,
-                "FOREIGN_HOST",
-                "the Host is not one of this gateway's configured addresses");
+        return new HttpProblem(ProblemType.FOREIGN_HOST, "the Host is not one of this gateway's configured addresses");
     }
 }

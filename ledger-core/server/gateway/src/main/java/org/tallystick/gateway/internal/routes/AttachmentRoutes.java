@@ -15,6 +15,7 @@ import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.Documents.AttachmentDocument;
 import org.tallystick.gateway.internal.response.Documents.HoldingList;
 import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -118,7 +119,7 @@ public final class AttachmentRoutes {
     /** Personal data requires authentication even if its scope is public. */
     private static AccountId signedInReader(AuthorizedRequest request) {
         if (request.reader().isEmpty()) {
-            throw HttpProblem.unauthorized("NO_STATEMENT", "personal data requires an authenticated reader");
+            throw new HttpProblem(ProblemType.NO_STATEMENT, "personal data requires an authenticated reader");
         }
         return request.reader().get();
     }

@@ -12,7 +12,6 @@ import org.tallystick.gateway.internal.response.Documents.FeeChoice;
 import org.tallystick.gateway.internal.response.Documents.QuoteAnswer;
 import org.tallystick.gateway.internal.response.Documents.QuoteRequest;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.AccountId;
@@ -92,11 +91,10 @@ final class FeeQuotes {
         Fee.Quote sized = quote.get()
                 .forSigners(ofSender, bound.sponsor().isPresent() ? SPONSOR_SIGNATURES : 0, body.resourceLimit());
         Fee fee = sized.offer(bound)
-                .orElseThrow(() -> new HttpProblem(
-                        HttpStatus.UNPROCESSABLE_CONTENT,
-                        Rejection.Reason.FEE_TOO_LOW.name(),
+                .orElseThrow(() -> HttpProblem.rejected(new Rejection(
+                        Rejection.Reason.FEE_TOO_LOW,
                         "the call can cost " + sized.minFee(bound.tip()) + ", above the limit of " + bound.max()
-                                + "; raise fee.limit, or wait for a lower price"));
+                                + "; raise fee.limit, or wait for a lower price")));
         return builder.resourceLimit(sized.resourceLimit()).fee(fee).build();
     }
 

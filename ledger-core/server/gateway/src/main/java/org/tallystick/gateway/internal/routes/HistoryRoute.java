@@ -15,7 +15,7 @@ import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.gateway.internal.response.Documents.KeyChangeDocument;
 import org.tallystick.gateway.internal.response.Documents.KeyHistoryDocument;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.contract.PersonalParts;
@@ -127,7 +127,7 @@ public final class HistoryRoute {
             return ledger.history(query).join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof HistoryMismatchException mismatch) {
-                throw new HttpProblem(HttpStatus.CONFLICT, "LOST_HISTORY", mismatch.getMessage());
+                throw new HttpProblem(ProblemType.LOST_HISTORY, mismatch.getMessage());
             }
             throw e;
         }

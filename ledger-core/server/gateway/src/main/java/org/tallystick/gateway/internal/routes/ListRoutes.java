@@ -13,7 +13,7 @@ import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.gateway.internal.response.Documents.RowDocument;
 import org.tallystick.gateway.internal.response.Documents.RowList;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
@@ -92,8 +92,7 @@ public final class ListRoutes {
     }
 
     private static HttpProblem noProjection() {
-        return new HttpProblem(
-                HttpStatus.NOT_IMPLEMENTED, "NO_PROJECTION", "this node has no projection; lists need one");
+        return new HttpProblem(ProblemType.NO_PROJECTION, "this node has no projection; lists need one");
     }
 
     /**

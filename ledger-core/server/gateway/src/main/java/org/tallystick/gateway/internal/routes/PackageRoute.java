@@ -17,7 +17,7 @@ import org.tallystick.gateway.internal.response.Documents.JarForm;
 import org.tallystick.gateway.internal.response.Documents.PackageList;
 import org.tallystick.gateway.internal.response.Documents.PackagedCode;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.ContractJar;
 import org.tallystick.internal.code.InvalidCodeException;
@@ -92,8 +92,7 @@ public final class PackageRoute {
                 .isPresent();
         if (!governs || !ledger.governance().ownGovernor().equals(Optional.of(reader))) {
             throw new HttpProblem(
-                    HttpStatus.FORBIDDEN,
-                    "NOT_OWN_GOVERNOR",
+                    ProblemType.NOT_OWN_GOVERNOR,
                     "packaging runs the jar's constructors, so a node does it only for its own governor");
         }
     }

@@ -23,6 +23,7 @@ import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.model.AccountId;
@@ -104,7 +105,7 @@ public final class PortRoutes implements RequestAuthorizer {
                 .map(header -> hashOf(header.substring(SCHEME.length())));
         if (shown.isEmpty() || !shown.equals(tokenHash)) {
             return CompletableFuture.failedFuture(
-                    HttpProblem.unauthorized("NOT_OPERATOR", "send the operator's token as Authorization: Bearer"));
+                    new HttpProblem(ProblemType.NOT_OPERATOR, "send the operator's token as Authorization: Bearer"));
         }
         progress.setPayer(OPERATOR);
         return CompletableFuture.completedFuture(new AuthorizedRequest(head, Optional.empty(), OPERATOR, progress));

@@ -10,7 +10,7 @@ import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.RequestParameters;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -131,9 +131,9 @@ public final class ProofRoutes {
         if (result instanceof ProofResult.Pruned pruned) {
             throw HttpProblem.pruned(pruned.message());
         } else if (result instanceof ProofResult.NotFinalYet early) {
-            throw new HttpProblem(HttpStatus.NOT_FOUND, "NOT_FINAL_YET", early.message());
+            throw new HttpProblem(ProblemType.NOT_FINAL_YET, early.message());
         } else if (result instanceof ProofResult.Unknown unknown) {
-            throw new HttpProblem(HttpStatus.NOT_FOUND, "NOT_FOUND", unknown.message());
+            throw new HttpProblem(ProblemType.NOT_FOUND, unknown.message());
         }
         return result.resultOrThrow().toBytes();
     }

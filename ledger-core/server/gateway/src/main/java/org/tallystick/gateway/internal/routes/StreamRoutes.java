@@ -13,8 +13,8 @@ import org.tallystick.gateway.internal.response.EventStream.StreamKind;
 import org.tallystick.gateway.internal.response.GatewayReply;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -86,10 +86,7 @@ public final class StreamRoutes {
                 .map(Hash::fromHex)
                 .filter(id -> !id.equals(ledger.chainId()))
                 .isPresent()) {
-            throw new HttpProblem(
-                    HttpStatus.MISDIRECTED_REQUEST,
-                    "WRONG_CHAIN",
-                    "this gateway serves the ledger " + ledger.chainId());
+            throw new HttpProblem(ProblemType.WRONG_CHAIN, "this gateway serves the ledger " + ledger.chainId());
         }
         ChainPosition from = startOf(request.head());
         from.requireOn(ledger);

@@ -24,6 +24,7 @@ import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.codec.EncodedTransaction;
@@ -224,7 +225,7 @@ public final class SubmitRoute {
         } else if (result instanceof SubmitResult.Rejected rejected) {
             throw problemOf(rejected.rejection());
         } else if (result instanceof SubmitResult.Dropped dropped) {
-            throw new HttpProblem(HttpStatus.CONFLICT, "DROPPED", dropped.reason());
+            throw new HttpProblem(ProblemType.DROPPED, dropped.reason());
         } else if (result instanceof SubmitResult.Indeterminate unknown) {
             return indeterminate(id, unknown.reason());
         }
@@ -233,13 +234,6 @@ public final class SubmitRoute {
     }
 
     private static HttpProblem problemOf(Rejection rejection) {
-        return new HttpProblem(statusOf(rejection), rejection.reason().name(), rejection.message());
-    }
-
-    private static HttpStatus statusOf(Rejection rejection) {
-        if (rejection.reason() == Rejection.Reason.SEQUENCE_TAKEN) {
-            return HttpStatus.CONFLICT;
-        }
-        return rejection.isTransient() ? HttpStatus.SERVICE_UNAVAILABLE : HttpStatus.UNPROCESSABLE_CONTENT;
+        return HttpProblem.rejected(rejection);
     }
 }

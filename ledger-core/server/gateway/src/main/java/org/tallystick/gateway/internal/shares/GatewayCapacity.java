@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import org.tallystick.api.Metrics.MetricType;
 import org.tallystick.api.Metrics.Series;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.internal.response.HttpProblem;
@@ -227,26 +226,49 @@ public final class GatewayCapacity {
     public synchronized List<Series> metrics() {
         List<Series> all = new ArrayList<>();
         for (GatewayResourcePool pool : pools()) {
-            Map<String, String> labels = Map.of("resource", pool.resource());
-            all.add(series("capacity", "Capacity of the gateway, by resource", labels, pool.capacity()));
+            all.add(Series.of(
+                    "tallystick_gateway_capacity",
+                    "Capacity of the gateway for connections, streams and bytes",
+                    pool.capacity(),
+                    "resource",
+                    pool.resource()));
         }
         for (GatewayResourcePool pool : pools()) {
             for (Tier tier : Tier.values()) {
                 long inUse = pool.held().total(tier);
-                all.add(series("places", "Capacity in use", labels(pool, tier), inUse));
+                all.add(Series.of(
+                        "tallystick_gateway_places",
+                        "Capacity in use, by tier of client",
+                        inUse,
+                        "resource",
+                        pool.resource(),
+                        "tier",
+                        tier.label()));
             }
         }
         for (GatewayResourcePool pool : pools()) {
             for (Tier tier : Tier.values()) {
                 long displaced = pool.evicted(tier);
-                all.add(series(
-                        "displaced_total", "Connections evicted to free capacity", labels(pool, tier), displaced));
+                all.add(Series.of(
+                        "tallystick_gateway_displaced_total",
+                        "Connections evicted to free capacity",
+                        displaced,
+                        "resource",
+                        pool.resource(),
+                        "tier",
+                        tier.label()));
             }
         }
         rejectionsByReason.forEach((reason, countsByTier) -> {
             countsByTier.forEach((tier, count) -> {
-                Map<String, String> labels = Map.of("reason", reason, "tier", tier.label());
-                all.add(series("refusals_total", "Requests rejected by a limit", labels, count));
+                all.add(Series.of(
+                        "tallystick_gateway_refusals_total",
+                        "Requests rejected by a limit",
+                        count,
+                        "reason",
+                        reason,
+                        "tier",
+                        tier.label()));
             });
         });
         return all;
@@ -257,19 +279,16 @@ public final class GatewayCapacity {
         List<Series> all = new ArrayList<>();
         for (GatewayResourcePool pool : pools()) {
             pool.held().totalsByLedger().forEach((ledger, inUse) -> {
-                Map<String, String> labels = Map.of("resource", pool.resource(), "ledger", ledger);
-                all.add(series("ledger_places", "Capacity in use by the readers of a ledger", labels, inUse));
+                all.add(Series.of(
+                        "tallystick_gateway_ledger_places",
+                        "Capacity in use by the readers of a ledger on a shared port",
+                        inUse,
+                        "ledger",
+                        ledger,
+                        "resource",
+                        pool.resource()));
             });
         }
         return all;
-    }
-
-    private static Map<String, String> labels(GatewayResourcePool pool, Tier tier) {
-        return Map.of("resource", pool.resource(), "tier", tier.label());
-    }
-
-    private static Series series(String name, String help, Map<String, String> labels, long value) {
-        MetricType type = name.endsWith("_total") ? MetricType.COUNTER : MetricType.GAUGE;
-        return new Series("tallystick_gateway_" + name, type, help, "", new TreeMap<>(labels), (double) value);
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 
 /**
@@ -157,8 +157,7 @@ public final class WorkBudgets {
     /** Returns the error for a rate-limited client. */
     public HttpProblem exhausted() {
         return new HttpProblem(
-                HttpStatus.TOO_MANY_REQUESTS,
-                "TOO_MANY_REQUESTS",
+                ProblemType.TOO_MANY_REQUESTS,
                 "rate limit exceeded: a client has " + millisPerSecond
                         + " ms of work per second, less if its network or organisation is busy; a request costs at least 1");
     }
