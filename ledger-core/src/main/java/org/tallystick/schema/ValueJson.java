@@ -26,7 +26,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
-/** JSON mapping for the values in a {@link RecordValue}, as specified in {@code ledger-core/docs/start/http.md}. */
+/** JSON mapping for the values in a {@link RecordValue}, as specified in {@code ledger-core/docs/reference/http-api.md}. */
 public final class ValueJson {
     /** The type discriminator of a variant. */
     public static final String TYPE = "_type";

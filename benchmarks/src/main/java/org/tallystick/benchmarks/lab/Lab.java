@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
             SimplexCommand.class,
             LabClusterCommand.class
         },
-        footer = "%nledger-core/docs/extend/lab.md lists the networks, faults and checks.")
+        footer = "%nledger-core/docs/reference/simulator.md lists the networks, faults and checks.")
 public final class Lab {
     private Lab() {}
 }

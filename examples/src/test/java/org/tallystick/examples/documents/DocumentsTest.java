@@ -33,6 +33,9 @@ class DocumentsTest {
     private static final List<String> DOCUMENTS_FOR_USERS = List.of(
             "../../README.md",
             "start/quickstart.md",
+            "start/calls-and-events.md",
+            "reference/java-client.md",
+            "reference/sql-projection.md",
             "start/grow.md",
             "start/builder.md",
             "start/block-explorer.md",
@@ -227,6 +230,7 @@ class DocumentsTest {
                 "reference/threat-model.md",
                 "reference/threat-catalogue.md",
                 "reference/invariants.md",
+                "reference/attachments.md",
                 "reference/ballots.md",
                 "reference/bridge.md")) {
             Matcher named = NAMED_TEST.matcher(Files.readString(DOCUMENTS.resolve(document)));

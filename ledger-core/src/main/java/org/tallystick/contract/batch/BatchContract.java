@@ -32,7 +32,7 @@ import org.tallystick.model.Transaction;
  * Built-in contract that dispatches atomic batches and scheduled calls to other contracts.
  *
  * <p>It is stateless, and present on every ledger without a genesis entry. Its transactions get neither an exemption from
- * admission nor reserved capacity. See {@code ledger-core/docs/start/several-calls.md}.
+ * admission nor reserved capacity. See {@code ledger-core/docs/reference/built-in-contracts.md}.
  */
 public final class BatchContract extends RecordContract {
     /** The contract's id. */

@@ -121,7 +121,10 @@ class BenchTest {
                 "ledger-core/docs/extend/real-networks.md",
                 "ledger-core/docs/extend/lab.md",
                 "ledger-core/docs/extend/simplex.md",
-                "ledger-core/docs/extend/hot-path.md")) {
+                "ledger-core/docs/extend/comparing-engines.md",
+                "ledger-core/docs/extend/conformance.md",
+                "ledger-core/docs/reference/benchmarks.md",
+                "ledger-core/docs/reference/simulator.md")) {
             Matcher matcher =
                     DOCUMENTED_COMMAND.matcher(Files.readString(Checkout.root().resolve(document)));
             matcher.results().forEach(match -> commands.add(match.group(1).strip()));

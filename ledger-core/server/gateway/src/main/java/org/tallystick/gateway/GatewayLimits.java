@@ -3,7 +3,7 @@ package org.tallystick.gateway;
 import java.time.Duration;
 
 /**
- * The configurable resource limits of a gateway. {@code ledger-core/docs/start/http.md} also lists the fixed limits.
+ * The configurable resource limits of a gateway. {@code ledger-core/docs/reference/http-api.md} also lists the fixed limits.
  *
  * @param connections maximum open connections; a further one evicts the oldest connection of the payer with the most. Half may
  *     be streams
