@@ -67,7 +67,7 @@ case "${1:-} ${2:-}" in
     flags="-Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=error:stderr $compiler"
     log_level=warn
     ;;
-'testnet '*) flags="-Xmx512m -XX:+UseSerialGC $compiler" log_level=warn ;; # for the clients; the CLI's launcher starts the nodes
+'testnet '* | 'soak mixed') flags="-Xmx512m -XX:+UseSerialGC $compiler" log_level=warn ;; # for the clients; the CLI's launcher starts the nodes
 # One run is one thread, which is faster when its young objects stay in the processor's caches.
 'lab simulate') flags="-Xmx2g -Xmn24m -XX:+UseSerialGC $huge_pages" ;;
 'lab simplex') flags="-Xms2g -Xmx3g -XX:+UseParallelGC $huge_pages" ;; # 300 nodes wait mostly for memory
@@ -77,7 +77,7 @@ case "${1:-} ${2:-}" in
 'soak '*) flags="-Xmx2g -XX:+UseParallelGC $huge_pages" ;;
 'gateway '* | 'flood '*) flags='-Xms2g -Xmx2g -XX:+UseParallelGC' log_level=error ;;
 'state '*) flags='-Xms300m -Xmx300m -XX:+UseParallelGC' log_level=warn ;;
-'growth '*) flags='-Xms1100m -Xmx1100m -XX:+UseSerialGC' log_level=warn ;; # the state cache has its full size from 1 GiB
+'growth '*) flags='-Xms1100m -Xmx1100m -XX:+UseSerialGC' log_level=warn ;; # large enough for caches of full size
 'poll '*)
     . "$root/.ci/tools.sh"
     belenios_program

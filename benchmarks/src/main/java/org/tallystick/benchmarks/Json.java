@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,5 +34,10 @@ public final class Json {
     @SuppressWarnings("unchecked") // JSON object keys are strings
     public static Map<String, Object> read(Path file) throws IOException {
         return MAPPER.readValue(Files.readString(file), Map.class);
+    }
+
+    /** Parses any value. */
+    public static JsonNode parse(String text) {
+        return MAPPER.readTree(text);
     }
 }

@@ -67,7 +67,7 @@ public final class Chart {
     }
 
     /** Adds a line of text below the legend. */
-    void note(String text) {
+    public void note(String text) {
         notes.add(text);
     }
 
@@ -109,16 +109,21 @@ public final class Chart {
 
     /** Renders charts above one another as one document. They stay at the reduced height. */
     public static String stacked(String description, List<Chart> panels) {
+        return grid(description, 1, panels);
+    }
+
+    /** Renders charts row by row as one document. They stay at the reduced height. */
+    public static String grid(String description, int columns, List<Chart> panels) {
         StringBuilder svg = new StringBuilder(String.format(
                 Locale.ROOT,
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">%n",
-                WIDTH,
-                PANEL_HEIGHT * panels.size(),
+                WIDTH * columns,
+                PANEL_HEIGHT * ((panels.size() + columns - 1) / columns),
                 escape(description)));
         for (int i = 0; i < panels.size(); i++) {
             panels.get(i).canvasHeight = PANEL_HEIGHT;
-            String place =
-                    "<svg y=\"" + i * PANEL_HEIGHT + "\" width=\"" + WIDTH + "\" height=\"" + PANEL_HEIGHT + "\"";
+            String place = "<svg x=\"" + i % columns * WIDTH + "\" y=\"" + i / columns * PANEL_HEIGHT + "\" width=\""
+                    + WIDTH + "\" height=\"" + PANEL_HEIGHT + "\"";
             svg.append(panels.get(i).svg().replaceFirst("<svg", place));
         }
         return svg.append("</svg>\n").toString();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.benchmarks.Checkout;
 import org.tallystick.benchmarks.cluster.counters.Counter;
 import org.tallystick.benchmarks.cluster.counters.CounterReading;
 import org.tallystick.benchmarks.cluster.counters.NodeCounters;
@@ -22,7 +23,7 @@ import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.model.Genesis;
 
 /** A network that {@code tallystick testnet} has written, and its {@code tallystick run} processes. Observed from outside only. */
-final class StandaloneNodes implements AutoCloseable {
+public final class StandaloneNodes implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final int REQUEST_TIMEOUT_MILLIS = 30_000;
     private static final int STOP_TIMEOUT_SECONDS = 30;
@@ -44,8 +45,13 @@ final class StandaloneNodes implements AutoCloseable {
     private final int basePort;
     private final List<Process> processes = new ArrayList<>();
 
+    /** The CLI of this checkout, which builds itself if necessary. */
+    public static Path cliOfCheckout() {
+        return Checkout.root().resolve("ledger-core/server/cli/tallystick");
+    }
+
     /** Writes the network into a directory that does not exist, and starts nothing. */
-    StandaloneNodes(Path cli, Path directory, int size, int basePort, List<String> engineOptions)
+    public StandaloneNodes(Path cli, Path directory, int size, int basePort, List<String> engineOptions)
             throws IOException, InterruptedException {
         this.cli = cli;
         this.directory = directory;
@@ -63,20 +69,26 @@ final class StandaloneNodes implements AutoCloseable {
         }
     }
 
-    Genesis genesis() {
+    /** The genesis that all nodes share. */
+    public Genesis genesis() {
         return GenesisFile.load(directory.resolve("genesis.json"));
     }
 
-    List<URI> gateways() {
+    /** The address of each node's gateway. */
+    public List<URI> gateways() {
         return IntStream.rangeClosed(1, size)
                 .mapToObj(number -> URI.create("http://127.0.0.1:" + (basePort + number)))
                 .toList();
     }
 
-    /** Starts all nodes, and waits until each reports that it is ready. */
-    void start() throws IOException, InterruptedException {
+    /**
+     * Starts all nodes, and waits until each reports that it is ready.
+     *
+     * @param environment additional variables, such as settings and {@code JAVA_OPTS}
+     */
+    public void start(Map<String, String> environment) throws IOException, InterruptedException {
         for (int node = 0; node < size; node++) {
-            processes.add(new ProcessBuilder(
+            ProcessBuilder command = new ProcessBuilder(
                             "sh",
                             "-c",
                             STOP_ON_END_OF_INPUT,
@@ -86,8 +98,9 @@ final class StandaloneNodes implements AutoCloseable {
                             home(node).toString(),
                             "run")
                     .redirectErrorStream(true)
-                    .redirectOutput(log(node).toFile())
-                    .start());
+                    .redirectOutput(log(node).toFile());
+            command.environment().putAll(environment);
+            processes.add(command.start());
         }
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         for (int node = 0; node < size; node++) {
@@ -101,7 +114,8 @@ final class StandaloneNodes implements AutoCloseable {
         }
     }
 
-    private void requireAlive() throws IOException {
+    /** Throws if a node has exited, with its log as the message. */
+    public void requireAlive() throws IOException {
         for (int node = 0; node < size; node++) {
             if (!processes.get(node).isAlive()) {
                 throw new IOException(home(node).getFileName() + " has exited; the end of its log has the cause."
@@ -110,11 +124,31 @@ final class StandaloneNodes implements AutoCloseable {
         }
     }
 
-    private Path home(int node) {
+    /** The number of nodes. Other methods number them from 0. */
+    public int size() {
+        return size;
+    }
+
+    /** A started node's JVM. */
+    public ProcessHandle process(int node) {
+        return processes.get(node).toHandle();
+    }
+
+    /** Returns a command of the CLI for a node's directory. */
+    public ProcessBuilder command(int node, String... arguments) {
+        List<String> command =
+                new ArrayList<>(List.of(cli.toString(), "-d", home(node).toString()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
+    }
+
+    /** A node's directory. */
+    public Path home(int node) {
         return directory.resolve("node" + (node + 1));
     }
 
-    private Path log(int node) {
+    /** The file with a node's output. */
+    public Path log(int node) {
         return home(node).resolve("node.log");
     }
 
@@ -127,7 +161,8 @@ final class StandaloneNodes implements AutoCloseable {
         }
     }
 
-    private String get(int node, String path) throws IOException {
+    /** Returns the body of a gateway's response; throws unless its status is a success. */
+    public String get(int node, String path) throws IOException {
         URLConnection connection = gateways().get(node).resolve(path).toURL().openConnection();
         connection.setReadTimeout(REQUEST_TIMEOUT_MILLIS);
         try (InputStream body = connection.getInputStream()) {
@@ -160,7 +195,7 @@ final class StandaloneNodes implements AutoCloseable {
     }
 
     /** The JVM flags that the launcher has chosen. */
-    List<String> flags() {
+    public List<String> flags() {
         return ProcessUsage.jvmFlags(processes.get(0).info().commandLine().orElse(""));
     }
 

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
-import org.tallystick.benchmarks.Checkout;
 import org.tallystick.benchmarks.EngineJarOption;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
@@ -105,8 +104,7 @@ public final class TestnetBenchCommand implements Callable<Integer> {
         require(
                 cli == null || (Files.isRegularFile(cli) && Files.isExecutable(cli)),
                 "--cli must be an executable file.");
-        Path program =
-                cli == null ? Checkout.root().resolve("ledger-core/server/cli/tallystick") : cli.toAbsolutePath();
+        Path program = cli == null ? StandaloneNodes.cliOfCheckout() : cli.toAbsolutePath();
         try (TemporaryDirectory directory = new TemporaryDirectory();
                 StandaloneNodes nodes = new StandaloneNodes(
                         program, directory.path().resolve("testnet"), nodeCount, basePort, engineOptions(engine))) {
@@ -157,7 +155,7 @@ public final class TestnetBenchCommand implements Callable<Integer> {
     private TestnetReport run(StandaloneNodes nodes, ConsensusEngine engine) throws IOException, InterruptedException {
         spec.commandLine().getErr().println("starting " + nodeCount + " nodes");
         long start = System.nanoTime();
-        nodes.start();
+        nodes.start(Map.of());
         try (RemoteClients clients =
                 new RemoteClients(GenesisCodec.chainId(nodes.genesis()), engine, nodes.gateways(), clientCount)) {
             Duration firstFinal = Duration.ofNanos(System.nanoTime() - start);

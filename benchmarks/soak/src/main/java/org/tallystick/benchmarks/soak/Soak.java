@@ -1,6 +1,7 @@
 package org.tallystick.benchmarks.soak;
 
 import org.tallystick.benchmarks.soak.hostile.HostileSoak;
+import org.tallystick.benchmarks.soak.mixed.MixedSoak;
 import picocli.CommandLine;
 
 /** The soak test commands: real nodes under sustained load, corruption and attack. */
@@ -16,6 +17,7 @@ import picocli.CommandLine;
             ImportSoak.class,
             JoinSoak.class,
             AgeSoak.class,
+            MixedSoak.class,
             ErasureSoak.class,
             AttachmentSpeed.class,
             HostileSoak.class
