@@ -34,7 +34,7 @@ gateway:
 
 # Further lines of tallystick.properties, such as "keep-blocks: 100000". A node does not start with an unknown setting.
 settings: {}
-# Options for the JVM. By default the heap is half of the memory limit.
+# Options for the JVM. By default the heap is 40 % of the memory limit.
 javaOptions: ""
 # Keeps the pods and their volumes but runs no node, for "tallystick restore" and "tallystick verify".
 maintenance: false

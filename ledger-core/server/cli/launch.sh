@@ -43,9 +43,12 @@ if [ "$subcommand" = run ]; then
     # The heap starts small, and grows while collections take over 5 % of the time.
     # A host of many ledgers has a large heap, and keeps the JVM's default collector for its shorter pauses.
     if [ -z "$collector" ] || has_tenants; then collector=''; else collector='-XX:+UseParallelGC -XX:GCTimeRatio=19'; fi
+    # A node needs up to 270 MB outside its heap, so a heap of half the memory would not fit in a container of 512 MB.
     # A node recovers from heap exhaustion automatically. Platforms set the option to crash in JAVA_TOOL_OPTIONS.
-    tuning="$compiler $collector -Xms64m -XX:MaxRAMPercentage=50 -XX:-CrashOnOutOfMemoryError"
+    tuning="$compiler $collector -Xms64m -XX:MaxRAMPercentage=40 -XX:-CrashOnOutOfMemoryError"
     tuning="$tuning -Dio.netty.jfr.enabled=false" # loading JDK Flight Recorder takes a tenth of the startup time
+    # glibc keeps freed memory in up to eight arenas per processor, each of which stays at its own peak.
+    export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
     trap '' HUP USR1 USR2 # also while Java starts
     export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use
 elif [ "$subcommand" = verify-poll ]; then

@@ -52,7 +52,8 @@ public interface LedgerState extends ContractCodecs {
 
     /**
      * Returns the state changes of final blocks from a height onwards, in order. A node with a {@link LedgerService} buffers
-     * the last 32 MiB of changes in memory, of which 8 MiB survive a restart; other nodes buffer none.
+     * the last 8 to 32 MiB of changes in memory, depending on the heap. Up to 8 MiB survive a restart.
+     * Other nodes buffer none.
      *
      * @param max the maximum number of blocks to return
      * @return an empty list if there are no such blocks yet; an empty optional if the first is not buffered, in which case the

@@ -26,6 +26,7 @@ import org.tallystick.internal.execution.EpochConfigResolver;
 import org.tallystick.internal.execution.KeyWrite;
 import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.merkle.MerkleFrontier;
+import org.tallystick.internal.runtime.CacheSizes;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.state.StateRows;
@@ -54,10 +55,9 @@ public final class FinalChain {
     /** The version of the store's record layout. */
     public static final int SCHEMA_VERSION = 3;
 
-    /** The state cache uses a sixteenth of the heap, clamped to these bounds. */
-    private static final long MIN_CACHED_STATE_BYTES = 16L << 20; // some 100,000 values
+    private static final long STATE_CACHE_BYTES = CacheSizes.scaled(64L << 20); // at least some 100,000 values
 
-    private static final long MAX_CACHED_STATE_BYTES = 64L << 20;
+    private static final long TRIE_CACHE_BYTES = CacheSizes.scaled(BucketTrie.DEFAULT_CACHE_BYTES);
 
     private final LedgerStore store;
     private final BlockHashes hashes;
@@ -88,7 +88,7 @@ public final class FinalChain {
 
     /** Loads the stored chain. */
     private void load() throws MalformedException {
-        StateCache fresh = new StateCache(store, cachedStateBytes(), salt);
+        StateCache fresh = new StateCache(store, STATE_CACHE_BYTES, salt);
         BlockState last = readHead(fresh);
         fresh.setAbsenceFilter(last.tree()::lacks);
         KeyHistoryStore.removeAbove(store, last.height());
@@ -149,13 +149,8 @@ public final class FinalChain {
     /** Limits the size of each of the two state caches, within their usual bounds. Returns their combined current size in bytes. */
     public long limitCaches(long maxBytes) {
         StateCache values = cache;
-        values.limit(Math.min(maxBytes, cachedStateBytes()));
-        return values.bytes() + head.tree().limitCache(Math.min(maxBytes, BucketTrie.DEFAULT_CACHE_BYTES));
-    }
-
-    private static long cachedStateBytes() {
-        long share = Runtime.getRuntime().maxMemory() / 16;
-        return Math.max(MIN_CACHED_STATE_BYTES, Math.min(MAX_CACHED_STATE_BYTES, share));
+        values.limit(Math.min(maxBytes, STATE_CACHE_BYTES));
+        return values.bytes() + head.tree().limitCache(Math.min(maxBytes, TRIE_CACHE_BYTES));
     }
 
     private BlockState readHead(StateReads state) throws MalformedException {
@@ -165,7 +160,7 @@ public final class FinalChain {
         BlockHeader header = new ChainReader(store)
                 .header(height)
                 .orElseThrow(() -> new MalformedException("the header of the last block is missing"));
-        StateTree tree = BucketTrie.open(store, BucketTrie.DEFAULT_CACHE_BYTES, helper);
+        StateTree tree = BucketTrie.open(store, TRIE_CACHE_BYTES, helper);
         if (!tree.root().equals(header.stateRoot()) || history.size() != height + 1) {
             throw new MalformedException("the state has root " + tree.root() + ", but the last block, " + height
                     + ", has " + header.stateRoot());

@@ -9,11 +9,12 @@ import org.tallystick.api.LedgerState.BlockChanges;
 import org.tallystick.api.LedgerState.StateEntry;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.runtime.CacheSizes;
 import org.tallystick.model.Bytes;
 
 /** In-memory buffer of the contract state changes of recent final blocks. Thread-safe. */
 final class RecentChanges {
-    private static final long MAX_BYTES = 32L << 20;
+    private static final long MAX_BYTES = CacheSizes.scaled(32L << 20);
     private static final int OVERHEAD = 150; // object overhead per entry; twice this per block
 
     private final boolean enabled;

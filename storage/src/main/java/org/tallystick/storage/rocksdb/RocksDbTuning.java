@@ -45,6 +45,9 @@ final class RocksDbTuning {
         withoutSetter.setProperty("bottommost_file_compaction_delay", Long.toString(NEVER_SECONDS));
         // Rows arrive sorted, so each insertion into a write buffer searches from the previous one.
         withoutSetter.setProperty("memtable_insert_with_hint_prefix_extractor", "rocksdb.FixedPrefix.0");
+        // Otherwise the blocks of files that compaction has deleted stay cached, and fill the cache of even the
+        // smallest store.
+        withoutSetter.setProperty("uncache_aggressiveness", "300");
         this.parsed = natives.own(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(withoutSetter));
     }
 

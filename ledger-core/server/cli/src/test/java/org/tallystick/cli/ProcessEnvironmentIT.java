@@ -104,6 +104,22 @@ class ProcessEnvironmentIT extends Terminal {
     }
 
     @Test
+    void aNodeIn512MegabytesLeavesRoomForNativeMemory() throws Exception {
+        String output = run("JAVA_OPTS='-XX:MaxRAM=512m -XX:+PrintFlagsFinal' tallystick run --help", Exit.OK);
+        String heap = output.replaceFirst("(?s).* MaxHeapSize += (\\d+).*", "$1");
+
+        assertThat(512 - (Long.parseLong(heap) >> 20)).isGreaterThanOrEqualTo(300);
+    }
+
+    @Test
+    void aNodeHasTwoMallocArenasUnlessAnotherNumberWasChosen() throws Exception {
+        String probe = "printf '#!/bin/sh\\nprintenv MALLOC_ARENA_MAX' >probe; chmod +x probe; export java=./probe; ";
+
+        assertThat(run(probe + "tallystick run; MALLOC_ARENA_MAX=8 tallystick run", Exit.OK))
+                .isEqualTo("2\n8\n");
+    }
+
+    @Test
     void aNodeGetsTheParallelCollectorUnlessItHasTenantsOrAnotherWasChosen() throws Exception {
         String flags = "JAVA_OPTS='-XX:+AlwaysActAsServerClassMachine -XX:+PrintFlagsFinal' tallystick run --help";
         assertThat(run(flags, Exit.OK)).containsPattern(" UseParallelGC += true");

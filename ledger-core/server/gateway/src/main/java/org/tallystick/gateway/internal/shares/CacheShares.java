@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
+import org.tallystick.internal.runtime.CacheSizes;
 import org.tallystick.support.CapacityPool;
 
 /**
@@ -21,7 +22,7 @@ public final class CacheShares {
     /** The kinds of cache, each with its capacity on a dedicated port. */
     public enum CacheKind {
         /** Stream messages, in bytes. */
-        MESSAGES(16 << 20),
+        MESSAGES((int) CacheSizes.scaled(16 << 20)),
         /** Verified access tokens. */
         SESSIONS(2_000),
         /** Rate-limiter entries of clients and groups. */
