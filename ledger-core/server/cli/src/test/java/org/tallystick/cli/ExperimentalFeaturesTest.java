@@ -77,6 +77,15 @@ class ExperimentalFeaturesTest {
         assertThat(used).isEqualTo(listed);
     }
 
+    @Test
+    void thePagesOfTheListedFeaturesStartWithAWarning() throws IOException {
+        for (String page : listed(Column.FEATURE, LINK)) {
+            assertThat(Files.readAllLines(REFERENCE.resolve(page)).subList(0, 5))
+                    .as(page)
+                    .anyMatch(line -> line.startsWith("> **Experimental.**"));
+        }
+    }
+
     /** A top-level type, named relative to {@code org.tallystick}. */
     private record ApiType(String name, boolean isAnnotated) {}
 
