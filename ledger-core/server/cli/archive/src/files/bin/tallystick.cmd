@@ -46,7 +46,7 @@ if "%subcommand%"=="verify-poll" set "tuning=-XX:InlineSmallCode=400 -XX:FreqInl
 if not "%subcommand%"=="run" goto start
 
 set "tuning=-XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0"
-set "tuning=%tuning% -Xms64m -XX:MaxRAMPercentage=50 -XX:-CrashOnOutOfMemoryError -Dio.netty.jfr.enabled=false"
+set "tuning=%tuning% -Xms64m -XX:MaxRAMPercentage=40 -XX:-CrashOnOutOfMemoryError -Dio.netty.jfr.enabled=false"
 if defined collector set "collector=-XX:+UseParallelGC -XX:GCTimeRatio=19"
 if "%TALLYSTICK_TENANTS%"=="true" set "collector="
 type "%directory%\tallystick.properties" 2>nul | findstr /r /c:"^tenants.*[=: ]true" >nul && set "collector="

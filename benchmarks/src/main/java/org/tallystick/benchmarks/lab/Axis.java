@@ -84,10 +84,10 @@ record Axis(double min, double max, boolean logarithmic) {
                 .toList();
     }
 
-    /** Rounds up to 1, 2, 2.5, 5 or 10 times a power of ten. */
+    /** Rounds up to 1, 2, 2.5, 3, 5, 6 or 10 times a power of ten. */
     private static double nice(double value) {
         double power = Math.pow(10, Math.floor(Math.log10(value)));
-        for (double step : new double[] {1, 2, 2.5, 5, 10}) {
+        for (double step : new double[] {1, 2, 2.5, 3, 5, 6, 10}) {
             if (step * power >= value) {
                 return step * power;
             }

@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
         name = "mixed",
         sortOptions = false,
         description = {
-            "Runs standalone nodes under mixed load, and checks that their resources level off.",
+            "Checks that the resources of standalone nodes level off under mixed load.",
             "Each node has a gateway, an SQL projection and pruning. Its JVM is sized for --memory-mb as in a container,"
                     + " and the run fails if its resident memory ever exceeds that. JAVA_OPTS adds flags for the nodes."
                     + " Needs Linux and a JDK. A much shorter run than the default fails, because caches are still filling."
@@ -70,14 +70,14 @@ public final class MixedSoak implements Callable<Integer> {
             names = "--rate",
             paramLabel = "R",
             description = "Rounds of writes per second; half as many other requests. Default: ${DEFAULT-VALUE}.")
-    private int rate = 8;
+    private int rate = 6;
 
     @Option(
             names = "--writers",
             paramLabel = "W",
             description =
                     "Accounts that make a transfer and a key-value write in each round. Default: ${DEFAULT-VALUE}.")
-    private int writersPerRound = 1;
+    private int writersPerRound = 2;
 
     @Option(names = "--keep-blocks", paramLabel = "N", description = "Blocks to retain. Default: ${DEFAULT-VALUE}.")
     private int keepBlocks = 1_000;
