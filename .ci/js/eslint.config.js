@@ -52,7 +52,7 @@ export default [
     },
   },
   {
-    files: ['**/src/test/**', '.ci/**'],
+    files: ['**/src/test/**', '.ci/**', 'ledger-core/docs/site/**'],
     languageOptions: { globals: { ...globals.browser, ...globals.nodeBuiltin } },
   },
 ];

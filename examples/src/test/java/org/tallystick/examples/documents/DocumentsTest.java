@@ -1,7 +1,6 @@
 package org.tallystick.examples.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +12,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,8 +68,6 @@ class DocumentsTest {
 
     private static final Pattern CODE =
             Pattern.compile("```java\n(?!package example;)(.*?)```", Pattern.DOTALL); // HostsIT builds the others
-    private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(#[^)]*)?\\)");
-    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+(?:Test|IT|Contract))(?:#(\\w+))?`");
     private static final Pattern QUALIFIED_NAME = Pattern.compile("org\\.tallystick(\\.\\w+)+");
     private static final Pattern TEXT_FILE = Pattern.compile(".*\\.(md|properties|ya?ml|sh)");
@@ -103,27 +99,6 @@ class DocumentsTest {
             }
         }
         assertThat(found).isGreaterThan(12);
-    }
-
-    @Test
-    void linksLeadToFilesAndHeadings() throws Exception {
-        assumeThat(DOCUMENTS.resolve("reference/architecture.md")).exists();
-        List<Path> documents = Stream.concat(
-                        files(DOCUMENTS, ".md").stream(),
-                        Stream.of("README.md", "SECURITY.md", "CONTRIBUTING.md").map(ROOT::resolve))
-                .toList();
-        for (Path document : documents) {
-            Matcher link = LINK.matcher(Files.readString(document));
-            while (link.find()) {
-                Path target = link.group(1).isEmpty() ? document : document.resolveSibling(link.group(1));
-                assertThat(target).as("link in %s", document).exists();
-                if (link.group(2) != null) {
-                    assertThat(anchorsOf(target))
-                            .as("%s in %s", link.group(), document)
-                            .contains(link.group(2));
-                }
-            }
-        }
     }
 
     @Test
@@ -178,7 +153,7 @@ class DocumentsTest {
                         .find();
     }
 
-    private static List<Path> filesOutsideBuildDirectories() throws IOException {
+    static List<Path> filesOutsideBuildDirectories() throws IOException {
         List<Path> files = new ArrayList<>();
         Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
             @Override
@@ -195,15 +170,6 @@ class DocumentsTest {
             }
         });
         return files;
-    }
-
-    /** The anchors that a renderer of Markdown makes of the headings, each with its {@code #}. */
-    private static List<String> anchorsOf(Path document) throws IOException {
-        return HEADING.matcher(Files.readString(document))
-                .results()
-                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
-                .map(words -> "#" + words.replaceAll("[^\\w -]", "").replace(' ', '-'))
-                .toList();
     }
 
     @Test

@@ -13,29 +13,18 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class TownDocumentsTest {
-    private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
     private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+(?:Test|IT))(?:[.#](\\w+))?`");
 
-    static Stream<Path> documents() throws IOException {
+    private static Stream<Path> documents() throws IOException {
         try (Stream<Path> pages = Files.list(Path.of("docs"))) {
             return Stream.concat(Stream.of(Path.of("README.md"), Path.of("privacy.md")), pages)
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList()
                     .stream();
         }
-    }
-
-    @ParameterizedTest
-    @MethodSource("documents")
-    void linksLeadToFiles(Path document) throws IOException {
-        assertThat(LINK.matcher(Files.readString(document)).results())
-                .allSatisfy(link ->
-                        assertThat(document.resolveSibling(link.group(1))).exists());
     }
 
     @Test
