@@ -76,6 +76,7 @@
 
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
+    <maven.main.skip>false</maven.main.skip>
 
     <!-- Add JVM flags for the tests on the command line with -Dtest.jvm.args="..." -->
     <test.jvm.args />

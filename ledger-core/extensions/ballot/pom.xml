@@ -54,7 +54,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <skip>false</skip>
+          <skip>${maven.main.skip}</skip>
         </configuration>
       </plugin>
       <plugin>

@@ -14,10 +14,10 @@ export function repositoryLinks(markdown) {
       if (path) {
         const document = relative(ROOT, env.realPath ?? env.path).replaceAll(sep, '/');
         const file = posix.join(posix.dirname(document), decodeURI(path));
-        if (!existsSync(join(ROOT, file))) {
-          throw new Error(`${document} links to ${file}, which does not exist`);
+        // A link to a missing file stays as it is, for the link check to report.
+        if (existsSync(join(ROOT, file))) {
+          redirect(link, file, fragment);
         }
-        redirect(link, file, fragment);
       }
     }
   });
