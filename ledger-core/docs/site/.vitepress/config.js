@@ -36,7 +36,9 @@ export default defineConfig({
   vite: {
     publicDir: PUBLIC_DIRECTORY,
     // The pages are outside this package, so they would not find its Vue.
-    resolve: { alias: [{ find: /^vue(\/server-renderer)?$/, replacement: join(ROOT, DOCS, 'site/node_modules/vue$1') }] },
+    resolve: {
+      alias: [{ find: /^vue(\/server-renderer)?$/, replacement: join(ROOT, DOCS, 'site/node_modules/vue$1') }],
+    },
     build: { chunkSizeWarningLimit: 4000 }, // kB; the search index is one chunk, loaded on the first search
   },
   themeConfig: {
