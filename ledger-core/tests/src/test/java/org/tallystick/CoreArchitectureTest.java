@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.objectweb.asm.ClassReader;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.support.Experimental;
@@ -220,5 +222,15 @@ class CoreArchitectureTest extends ArchitectureContract {
                         "org.tallystick.spi..",
                         "org.tallystick.internal..")
                 .because("a new package needs a decision about what it may depend on, written down in this test"));
+    }
+
+    @Test
+    void classFilesAreReadWithLimits() {
+        check(noClasses()
+                .that()
+                .doNotBelongToAnyOf(BoundedReader.class)
+                .should()
+                .callConstructor(ClassReader.class, byte[].class)
+                .because("ASM trusts the lengths in a file; use BoundedReader"));
     }
 }

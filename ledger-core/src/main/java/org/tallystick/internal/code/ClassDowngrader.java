@@ -15,6 +15,7 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.Bytes;
 
 /**
@@ -76,13 +77,13 @@ final class ClassDowngrader extends ClassVisitor {
             throw new InvalidCodeException(name, "it uses preview features; compile it without --enable-preview");
         }
         try {
-            ClassReader reader = new ClassReader(classFile.toArray());
+            ClassReader reader = BoundedReader.of(classFile);
             ClassWriter out = new ClassWriter(0); // a new constant pool, without the dynamic constants of switches
             ClassDowngrader downgrader = new ClassDowngrader(reader, out);
             reader.accept(downgrader.new HandlerSearch(), ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-            reader.accept(downgrader, 0);
+            BoundedReader.of(classFile).accept(downgrader, 0);
             return Bytes.wrap(out.toByteArray());
-        } catch (RuntimeException | AssertionError | StackOverflowError e) { // ASM does not validate its input
+        } catch (RuntimeException e) { // ASM does not validate its input
             throw new InvalidCodeException(name, "its class file is malformed; compile it again with javac");
         }
     }

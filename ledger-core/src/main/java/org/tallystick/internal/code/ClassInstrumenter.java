@@ -19,6 +19,7 @@ import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.internal.code.check.Charge;
 import org.tallystick.internal.code.check.MemberResolver;
 import org.tallystick.internal.limiter.ExecutionLimiter;
@@ -65,11 +66,11 @@ final class ClassInstrumenter extends ClassVisitor {
 
     private static byte[] instrument(String name, Bytes classFile, MemberResolver members, boolean metersIterators) {
         try {
-            ClassReader reader = new ClassReader(classFile.toArray());
+            ClassReader reader = BoundedReader.of(classFile);
             ClassWriter out = new ClassWriter(0);
             ClassInstrumenter instrumenter = new ClassInstrumenter(reader, out, members, metersIterators);
             reader.accept(instrumenter.new SizingPass(), ClassReader.SKIP_DEBUG);
-            reader.accept(instrumenter, ClassReader.EXPAND_FRAMES);
+            BoundedReader.of(classFile).accept(instrumenter, ClassReader.EXPAND_FRAMES);
             return out.toByteArray();
         } catch (MethodTooLargeException e) {
             throw new InvalidCodeException(
@@ -79,7 +80,7 @@ final class ClassInstrumenter extends ClassVisitor {
         } catch (ClassTooLargeException e) {
             throw new InvalidCodeException(
                     name, "the class " + name + " is too large after instrumentation; split it into smaller ones");
-        } catch (RuntimeException | StackOverflowError e) { // ASM does not validate its input
+        } catch (RuntimeException e) { // ASM does not validate its input
             throw new InvalidCodeException(name, "the class file of " + name + " cannot be used: " + e.getMessage());
         }
     }

@@ -19,6 +19,7 @@ import org.objectweb.asm.TypePath;
 import org.objectweb.asm.signature.SignatureReader;
 import org.objectweb.asm.signature.SignatureVisitor;
 import org.tallystick.contract.RecordGroups;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.Bytes;
 
 /**
@@ -52,8 +53,8 @@ final class ClassReferences extends ClassVisitor {
     static ClassReferences of(String name, Bytes classFile) {
         ClassReferences references = new ClassReferences();
         try {
-            new ClassReader(classFile.toArray()).accept(references, ClassReader.SKIP_DEBUG);
-        } catch (RuntimeException | StackOverflowError e) { // ASM does not validate its input
+            BoundedReader.of(classFile).accept(references, ClassReader.SKIP_DEBUG);
+        } catch (RuntimeException e) { // ASM does not validate its input
             throw new InvalidCodeException(name, "its class file is malformed; compile it again with javac");
         }
         if (!ClassNames.internal(name).equals(references.self)) {

@@ -9,6 +9,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.Bytes;
 
 /**
@@ -66,7 +67,7 @@ record ContractConstructors(Optional<Constructor<?>> plain, Optional<Constructor
 
     /** Whether the no-arg constructor's last call is to another constructor of the same class. */
     private static boolean onlyDelegates(Bytes classFile) {
-        ClassReader reader = new ClassReader(classFile.toArray());
+        ClassReader reader = BoundedReader.of(classFile);
         LastCall last = new LastCall(reader.getClassName());
         reader.accept(
                 new ClassVisitor(Opcodes.ASM9) {

@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,6 +24,7 @@ import java.util.zip.ZipInputStream;
 import org.objectweb.asm.ClassReader;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 
@@ -53,7 +56,6 @@ public final class ContractJar {
     private final Set<String> searchedPackages = new HashSet<>();
     private final Set<String> versioned = new HashSet<>();
     private final Set<String> oversized = new HashSet<>();
-    private final Map<String, List<String>> parents = new HashMap<>();
     private boolean hasLibraries;
     private long classBytes;
     private List<String> contracts;
@@ -73,7 +75,7 @@ public final class ContractJar {
         if (read.classes.isEmpty() && read.oversized.isEmpty()) {
             throw invalid("it is not a jar, or has no classes");
         }
-        read.contracts = read.classes.keySet().stream().filter(read::isContract).toList();
+        read.contracts = read.findContracts();
         if (read.contracts.isEmpty()) {
             throw invalid("none of its classes extends RecordContract or implements Contract");
         }
@@ -126,18 +128,24 @@ public final class ContractJar {
         return name.substring(0, name.lastIndexOf('.') + 1);
     }
 
-    private boolean isContract(String name) {
-        Set<String> seen = new HashSet<>();
-        Deque<String> unread = new ArrayDeque<>(List.of(name));
-        while (!unread.isEmpty() && seen.size() < ContractCode.MAX_CLASSES) {
-            String type = unread.remove();
-            if (type.equals(Contract.class.getName()) || type.equals(RecordContract.class.getName())) {
-                return ClassReferences.of(name, classes.get(name)).isConcrete();
-            } else if (seen.add(type) && classes.containsKey(type)) {
-                unread.addAll(parents.computeIfAbsent(type, known -> parentsIn(classes.get(known))));
+    /** Searches from the two base types downwards, so that each class is read once however many subclasses it has. */
+    private List<String> findContracts() {
+        Map<String, Set<String>> children = new HashMap<>();
+        classes.forEach((name, classFile) -> parentsIn(classFile)
+                .forEach(parent -> children.computeIfAbsent(parent, first -> new HashSet<>())
+                        .add(name)));
+        SortedSet<String> subtypes = new TreeSet<>();
+        Deque<String> unread = new ArrayDeque<>(List.of(Contract.class.getName(), RecordContract.class.getName()));
+        while (!unread.isEmpty()) {
+            for (String child : children.getOrDefault(unread.remove(), Set.of())) {
+                if (subtypes.add(child)) {
+                    unread.add(child);
+                }
             }
         }
-        return false;
+        return subtypes.stream()
+                .filter(name -> ClassReferences.of(name, classes.get(name)).isConcrete())
+                .toList();
     }
 
     private static List<String> parentsIn(Bytes classFile) {
@@ -145,7 +153,7 @@ public final class ContractJar {
             byte[] bytes = classFile.toArray();
             bytes[6] = 0; // ASM rejects unknown class file versions, but can read this part of any
             bytes[7] = 61;
-            ClassReader reader = new ClassReader(bytes);
+            ClassReader reader = BoundedReader.of(Bytes.wrap(bytes));
             return Stream.concat(Stream.ofNullable(reader.getSuperName()), Stream.of(reader.getInterfaces()))
                     .map(ClassNames::binary)
                     .toList();

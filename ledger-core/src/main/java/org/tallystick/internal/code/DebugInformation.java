@@ -4,6 +4,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 
@@ -23,7 +24,7 @@ public final class DebugInformation {
         SortedMap<String, Bytes> classes = new TreeMap<>(code.classes());
         classes.replaceAll((name, classFile) -> {
             ClassWriter writer = new ClassWriter(0);
-            new ClassReader(classFile.toArray()).accept(writer, ClassReader.SKIP_DEBUG);
+            BoundedReader.of(classFile).accept(writer, ClassReader.SKIP_DEBUG);
             return Bytes.wrap(writer.toByteArray());
         });
         return new ContractCode(code.id(), code.version(), code.schema(), code.mainClass(), code.settings(), classes);

@@ -9,6 +9,7 @@ import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Opcodes;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.schema.RecordValue;
@@ -59,7 +60,7 @@ final class DeclaredSettings {
                 return null;
             }
         };
-        new ClassReader(classFile.toArray()).accept(collector, ClassReader.SKIP_CODE);
+        BoundedReader.of(classFile).accept(collector, ClassReader.SKIP_CODE);
         return names;
     }
 }

@@ -2,12 +2,12 @@ package org.tallystick.internal.code;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.internal.code.check.MemberResolver;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
@@ -38,7 +38,7 @@ final class ForbiddenMemberGuard extends MethodVisitor {
                             super.visitMethod(access, method, descriptor, signature, thrown), members);
                 }
             };
-            new ClassReader(classFile.toArray()).accept(guard, 0);
+            BoundedReader.of(classFile).accept(guard, 0);
             return Bytes.wrap(out.toByteArray());
         });
         return CodePackager.draft(code.mainClass(), classes);

@@ -7,6 +7,7 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.ContractCode;
 
 /** Lists the methods and constructors that code calls, directly or through a method reference. */
@@ -30,9 +31,8 @@ final class MethodReferences extends ClassVisitor {
         MethodReferences references = new MethodReferences();
         code.classes().forEach((name, classFile) -> {
             try {
-                new ClassReader(classFile.toArray())
-                        .accept(references, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-            } catch (RuntimeException | StackOverflowError e) { // ASM does not validate its input
+                BoundedReader.of(classFile).accept(references, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+            } catch (RuntimeException e) { // ASM does not validate its input
                 throw new InvalidCodeException(
                         name, "the class file of " + name + " cannot be used: " + e.getMessage());
             }

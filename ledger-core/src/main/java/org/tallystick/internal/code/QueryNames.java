@@ -10,6 +10,7 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Opcodes;
 import org.tallystick.contract.Query;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.schema.ContractSchema;
@@ -37,14 +38,14 @@ public final class QueryNames {
     /** Ignores generic signatures, since the JVM loads a class even if they are malformed. */
     private static Optional<String> simpleNameOfQuery(String name, Bytes classFile) {
         try {
-            ClassReader reader = new ClassReader(classFile.toArray());
+            ClassReader reader = BoundedReader.of(classFile);
             if (!List.of(reader.getInterfaces()).contains(ClassNames.internal(Query.class.getName()))) {
                 return Optional.empty();
             }
             SimpleName found = new SimpleName(name);
             reader.accept(found, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
             return Optional.ofNullable(found.simpleName);
-        } catch (RuntimeException | AssertionError | StackOverflowError e) { // ASM does not validate its input
+        } catch (RuntimeException e) { // ASM does not validate its input
             return Optional.empty();
         }
     }

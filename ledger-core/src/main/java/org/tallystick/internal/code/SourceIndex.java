@@ -11,6 +11,7 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.Bytes;
 
 /** The source locations, such as {@code Shop.java:12}, of the classes, fields and generated methods in some class files. */
@@ -28,8 +29,8 @@ final class SourceIndex extends ClassVisitor {
             className = name;
             file = name;
             try {
-                new ClassReader(classFile.toArray()).accept(this, ClassReader.SKIP_FRAMES);
-            } catch (RuntimeException | StackOverflowError malformed) {
+                BoundedReader.of(classFile).accept(this, ClassReader.SKIP_FRAMES);
+            } catch (RuntimeException malformed) {
                 locations.remove(name); // the code check reports it
             }
         });

@@ -13,6 +13,7 @@ import org.tallystick.contract.CallContext;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.ContractCode;
 
 /**
@@ -35,9 +36,7 @@ final class UndeclaredWrites extends ClassVisitor {
     /** Returns each violation with its file and line. Runs no contract code. */
     static List<String> in(ContractCode code, RecordContract contract) {
         UndeclaredWrites search = new UndeclaredWrites(contract);
-        code.classes()
-                .values()
-                .forEach(bytes -> new ClassReader(bytes.toArray()).accept(search, ClassReader.SKIP_FRAMES));
+        code.classes().values().forEach(bytes -> BoundedReader.of(bytes).accept(search, ClassReader.SKIP_FRAMES));
         return List.copyOf(search.problems);
     }
 

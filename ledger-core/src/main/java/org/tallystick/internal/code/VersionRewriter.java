@@ -9,6 +9,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 
@@ -53,7 +54,7 @@ public final class VersionRewriter {
     }
 
     private static ClassReader readerOf(ContractCode code, String className) {
-        return new ClassReader(code.classes().get(className).toArray());
+        return BoundedReader.of(code.classes().get(className));
     }
 
     /** Replaces the version argument of {@code super(id, version)} on the operand stack, however it was computed. */

@@ -1,14 +1,17 @@
 package org.tallystick.internal.code.check;
 
 import java.util.Objects;
+import org.objectweb.asm.Attribute;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
 import org.tallystick.model.Bytes;
 
 /**
- * Hardened reader for untrusted class files, with linear time and memory and no recursion. ASM by itself trusts the counts and
- * lengths in a file. Malformed input causes a {@link RuntimeException}.
+ * Hardened reader for untrusted class files, with linear time and memory. ASM by itself trusts the counts and lengths in a
+ * file, so every class file is read with this class. Malformed input causes a {@link RuntimeException}. A reader's budget is
+ * meant for one pass.
  */
-final class BoundedReader extends ClassReader {
+public final class BoundedReader extends ClassReader {
     /** Class files from javac need at most a tenth of this limit. */
     private static final int MAX_READS_PER_BYTE = 100;
 
@@ -17,8 +20,30 @@ final class BoundedReader extends ClassReader {
     /** Count of numbers and characters read. No initialiser, because reads start in ASM's constructor. */
     private long reads;
 
-    BoundedReader(Bytes file) {
+    private final boolean skipsAnnotations;
+
+    private BoundedReader(Bytes file, boolean skipsAnnotations) {
         super(file.toArray());
+        this.skipsAnnotations = skipsAnnotations;
+    }
+
+    /** Returns a reader for all parts of a file. Annotations that are nested too deeply for the stack count as malformed. */
+    public static ClassReader of(Bytes file) {
+        return new BoundedReader(file, false);
+    }
+
+    /** Returns a reader that does not recurse, so that its result does not depend on the size of the stack. */
+    static BoundedReader withoutAnnotations(Bytes file) {
+        return new BoundedReader(file, true);
+    }
+
+    @Override
+    public void accept(ClassVisitor visitor, Attribute[] prototypes, int options) {
+        try {
+            super.accept(visitor, prototypes, options);
+        } catch (AssertionError | StackOverflowError e) { // ASM reports an unknown type with the former
+            throw new IllegalArgumentException("the class file is malformed, or nested too deeply", e);
+        }
     }
 
     /** Whether the file contains a dynamic constant, which ASM resolves recursively. */
@@ -57,7 +82,7 @@ final class BoundedReader extends ClassReader {
         return super.readInt(offset);
     }
 
-    /** Renames annotation attributes to a name unknown to ASM, so that it skips them without recursing. */
+    /** Annotation attributes are skipped by giving them a name that is unknown to ASM. */
     @Override
     public String readUTF8(int offset, char[] buffer) {
         String text = super.readUTF8(offset, buffer);
@@ -67,7 +92,7 @@ final class BoundedReader extends ClassReader {
         spend(text.length());
         boolean namesAnnotations = (text.startsWith("Runtime") && text.endsWith("Annotations") && !text.contains("/"))
                 || text.equals("AnnotationDefault");
-        return namesAnnotations ? text + "$skipped" : text;
+        return skipsAnnotations && namesAnnotations ? text + "$skipped" : text;
     }
 
     @Override

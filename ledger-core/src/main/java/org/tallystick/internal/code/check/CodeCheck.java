@@ -85,7 +85,7 @@ public final class CodeCheck {
         try {
             Optional<String> error = headerError(file);
             if (error.isEmpty()) {
-                BoundedReader reader = new BoundedReader(file);
+                BoundedReader reader = BoundedReader.withoutAnnotations(file);
                 if (reader.hasDynamicConstant()) {
                     error = Optional.of("a dynamic constant");
                 } else if (!reader.getClassName().equals(name.replace('.', '/'))) {
@@ -95,7 +95,7 @@ public final class CodeCheck {
                 }
             }
             problems.add(place, error.get(), COMPILE_WITH_JAVAC);
-        } catch (RuntimeException | AssertionError e) { // ASM throws both
+        } catch (RuntimeException e) {
             rejectAsMalformed(name, problems);
         }
         return Optional.empty();
@@ -122,9 +122,9 @@ public final class CodeCheck {
         for (OwnClass type : classes) {
             String name = type.name().replace('/', '.');
             try {
-                BoundedReader reader = new BoundedReader(files.get(name));
+                BoundedReader reader = BoundedReader.withoutAnnotations(files.get(name));
                 ClassCheck.run(new CheckSite(type, members, purity, problems), reader, contract.contains(type.name()));
-            } catch (RuntimeException | AssertionError e) { // ASM throws both
+            } catch (RuntimeException e) {
                 rejectAsMalformed(name, problems);
             }
         }

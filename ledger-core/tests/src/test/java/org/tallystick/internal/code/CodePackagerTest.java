@@ -8,9 +8,11 @@ import java.lang.module.Configuration;
 import java.lang.module.ModuleFinder;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -36,6 +39,7 @@ import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.samples.Hazards;
+import org.tallystick.testkit.Allocation;
 
 /** What goes into the code of a version, and so into its hash. */
 class CodePackagerTest {
@@ -303,6 +307,48 @@ class CodePackagerTest {
         assertJarRejected(Bytes.utf8("no jar"), "it is not a jar");
         assertJarRejected(ONE_SHOP.jar().slice(0, 100), "it is corrupt");
         assertJarRejected(Compiled.zip(Map.of("shop/Item.class", item)), "none of its classes");
+    }
+
+    /** The first is read as it is, the second is converted to Java 17 first. */
+    @ParameterizedTest
+    @ValueSource(ints = {Opcodes.V17, Opcodes.V21})
+    void theLengthOfAnAttributeIsNotTrusted(int version) {
+        ClassWriter out = new ClassWriter(0);
+        out.visit(version, 0, "shop/Kind", null, "java/lang/Object", null);
+        out.visitSource("Kind.java", null);
+        byte[] file = out.toByteArray();
+        ByteBuffer.wrap(file, file.length - 8, 6) // the last attribute gets an unknown name
+                .putShort((short) out.newUTF8("Kind.java"))
+                .putInt(Integer.MAX_VALUE);
+
+        assertJarRejected(shopWith("shop/Kind.class", Bytes.wrap(file)), "malformed");
+    }
+
+    @Test
+    void anUnknownTypeInAClassFileIsRejected() {
+        ClassWriter out = new ClassWriter(0);
+        out.visit(Opcodes.V17, 0, "shop/Kind", null, "java/lang/Object", null);
+        out.visitAnnotation("()V", true).visitEnd();
+
+        assertJarRejected(shopWith("shop/Kind.class", Bytes.wrap(out.toByteArray())), "malformed");
+    }
+
+    @Test
+    void aClassWithManyInterfacesIsNotSearchedAgainForEachSubclass() {
+        Map<String, Bytes> entries = new TreeMap<>(ONE_SHOP.entries());
+        entries.put("Base.class", emptyClass("Base", "java/lang/Object", Collections.nCopies(60_000, "I")));
+        for (int i = 0; i < 200; i++) {
+            entries.put("C" + i + ".class", emptyClass("C" + i, "Base", List.of()));
+        }
+        Bytes jar = Compiled.zip(entries);
+
+        assertThat(Allocation.during(() -> ContractJar.read(jar))).isLessThan(32 << 20);
+    }
+
+    private static Bytes emptyClass(String name, String parent, List<String> interfaces) {
+        ClassWriter out = new ClassWriter(0);
+        out.visit(Opcodes.V17, 0, name, null, parent, interfaces.toArray(String[]::new));
+        return Bytes.wrap(out.toByteArray());
     }
 
     private static void assertJarRejected(Bytes jar, String problem) {
