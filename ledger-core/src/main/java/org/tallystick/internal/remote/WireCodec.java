@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.HistoryQuery;
@@ -58,6 +60,9 @@ public final class WireCodec {
     private static final int MAX_NAME = 64;
     private static final int MAX_MESSAGE_CHARS = 4_096;
     private static final int MAX_SCHEMAS = 100_000;
+
+    /** The schemas of the contracts in this library have about 20 bytes or more for each part. */
+    private static final int MIN_BYTES_PER_PART = 8;
 
     private WireCodec() {}
 
@@ -142,10 +147,21 @@ public final class WireCodec {
         return new LedgerDescription(
                 GenesisCodec.decode(readBytes(in, "genesis")),
                 ConfigCodec.read(in),
-                in.list(
-                        in.u32("number of schemas", MAX_SCHEMAS),
-                        reader ->
-                                ContractSchema.parse(readBytes(reader, "schema").toUtf8())));
+                in.part("schemas", WireCodec::readSchemas));
+    }
+
+    /** A short schema can expand to many parts, so all schemas of a response share a limit that grows with its size. */
+    private static List<ContractSchema> readSchemas(CanonicalReader in) throws MalformedException {
+        int maxParts = ContractSchema.MAX_PARTS + in.remaining() / MIN_BYTES_PER_PART;
+        AtomicInteger parts = new AtomicInteger();
+        IntConsumer counter = more -> {
+            if (parts.addAndGet(more) > maxParts) {
+                throw new IllegalArgumentException("when expanded, they have more than " + maxParts + " parts");
+            }
+        };
+        return in.list(
+                in.u32("number of schemas", MAX_SCHEMAS),
+                reader -> ContractSchema.parse(readBytes(reader, "schema").toUtf8(), counter));
     }
 
     public static void write(LanePosition lane, CanonicalWriter out) {
