@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Follows the code blocks of a tutorial as a reader does. Any block that is none of these fails the test:
+ * Follows the code blocks of a tutorial as a reader does. Any block other than a diagram or one of these fails the test:
  *
  * <ul>
  *   <li>A block with a {@linkplain CodeBlock#file file name} is saved, or applied if it is a {@code diff}.
@@ -111,7 +111,7 @@ final class Walkthrough implements AutoCloseable {
             boolean hasOutput =
                     !remaining.isEmpty() && remaining.element().language().equals("text");
             type(block, hasOutput ? remaining.pop() : new CodeBlock(block.place(), "", "text", "…"));
-        } else {
+        } else if (!block.language().equals("mermaid")) {
             fail("%s is neither a file, a command nor a command's output, so no test runs it", block.place());
         }
     }
