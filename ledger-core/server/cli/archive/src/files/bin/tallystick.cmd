@@ -8,8 +8,9 @@ if defined TALLYSTICK_CLASSPATH set "jars=%jars%;%TALLYSTICK_CLASSPATH:"=%"
 set "java=java.exe"
 if defined JAVA_HOME set "java=%JAVA_HOME:"=%\bin\java.exe"
 set "major="
-for /f "tokens=4" %%v in ('call "%java%" -fullversion 2^>^&1 ^| findstr /c:"full version"') do (
-    for /f "delims=.+-" %%m in ("%%~v") do set "major=%%m"
+rem This option starts no JVM. It prints, for example: openjdk full version "17.0.15+6"
+for /f "tokens=2,4" %%a in ('call "%java%" -fullversion 2^>^&1') do (
+    if "%%a"=="full" for /f "delims=.+-" %%m in ("%%~b") do set "major=%%m"
 )
 if not defined major goto noJava
 if %major% LSS 17 goto oldJava
