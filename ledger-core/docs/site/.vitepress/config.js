@@ -13,8 +13,14 @@ const ENTRY_PAGES = [
   ['Integrators', `${DOCS}/run/README.md`],
   ['Researchers', `${DOCS}/extend/README.md`],
   ['Reference', `${DOCS}/reference/README.md`],
-  ['Examples', 'examples/municipality/README.md'],
 ];
+const EXAMPLES = ['Examples', 'examples/municipality/README.md'];
+
+/** The Javadoc tool of JDK 17 writes this link, but not its anchor. */
+const JAVADOC_BUG = `${BASE}javadoc/constant-values.html: #org.tallystick`;
+
+/** Ranks the guides above the reference and the examples. Runs in the browser, so it can use nothing else of this file. */
+const boostDocument = (address) => (/\/(start|run|extend)\/[^/]*$/.test(address) ? 1.5 : 1);
 
 export default defineConfig({
   title: 'Tallystick',
@@ -43,7 +49,7 @@ export default defineConfig({
   },
   themeConfig: {
     logo: '/icon.svg',
-    search: { provider: 'local', options: { detailedView: true } },
+    search: { provider: 'local', options: { detailedView: true, miniSearch: { searchOptions: { boostDocument } } } },
     outline: [2, 3],
     nav: [
       ...ENTRY_PAGES.map(([text, page]) => ({ text, link: linkTo(page), activeMatch: `^${linkTo(page)}` })),
@@ -51,19 +57,20 @@ export default defineConfig({
       {
         text: VERSION,
         items: [
+          { text: EXAMPLES[0], link: linkTo(EXAMPLES[1]) },
           { text: 'Changelog', link: linkTo('CHANGELOG.md') },
           { text: 'Source', link: SOURCE_URL },
         ],
       },
     ],
     sidebar: {
-      ...Object.fromEntries(ENTRY_PAGES.map(([title, page]) => [linkTo(page), sidebarOf(title, page)])),
+      ...Object.fromEntries([...ENTRY_PAGES, EXAMPLES].map(([title, page]) => [linkTo(page), sidebarOf(title, page)])),
       '/': sidebarOf('Home', HOME_PAGE),
     },
   },
   ignoreDeadLinks: true, // VitePress checks neither anchors nor the Javadoc; buildEnd does
   buildEnd({ outDir }) {
-    const deadLinks = findDeadLinks(outDir, BASE);
+    const deadLinks = findDeadLinks(outDir, BASE).filter((link) => link !== JAVADOC_BUG);
     if (deadLinks.length > 0) {
       throw new Error(`Dead links, or resources on other hosts:\n${deadLinks.join('\n')}`);
     }

@@ -3,7 +3,7 @@ import { useData } from 'vitepress';
 import { h, onMounted, ref, useId, watch } from 'vue';
 
 /** A diagram shrinks to this share of its size to fit the page; beyond that it scrolls. */
-const MIN_SCALE = 0.65;
+const MIN_SCALE = 0.55;
 
 let loading;
 
@@ -29,7 +29,12 @@ export default {
       const mermaid = await loadMermaid();
       await document.fonts.ready;
       const fontFamily = getComputedStyle(document.body).fontFamily;
-      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? 'dark' : 'neutral', fontFamily });
+      mermaid.initialize({
+        startOnLoad: false,
+        theme: isDark.value ? 'dark' : 'neutral',
+        fontFamily,
+        themeVariables: { clusterBkg: 'transparent' },
+      });
       const { svg } = await mermaid.render(`diagram-${id}`, props.source);
       const diagram = new DOMParser().parseFromString(svg, 'text/html').querySelector('svg');
       diagram.style.minWidth = `${MIN_SCALE * diagram.viewBox.baseVal.width}px`;
