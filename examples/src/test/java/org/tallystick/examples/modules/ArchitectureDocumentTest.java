@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the opening of {@code architecture.md} true. {@code DocumentsTest} checks that its links lead to files. */
+/** Keeps the opening of {@code architecture.md} true. {@code LinksTest} checks that its links lead to files. */
 @Tag("architecture")
 class ArchitectureDocumentTest {
     private final String document =
