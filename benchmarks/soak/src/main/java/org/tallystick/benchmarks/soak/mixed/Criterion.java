@@ -30,15 +30,19 @@ sealed interface Criterion {
 
     /**
      * Levelling off: the last third of the run exceeds the middle third by at most 3 %, or by the slack if that is more. The first
-     * third is for caches to fill. A third is represented by its 90th percentile, which follows the peaks of a sawtooth and ignores
-     * single spikes.
+     * third is for caches to fill.
      *
+     * @param quantile represents a third; above 0, and at most 1
      * @param slack the step in which the resource is allocated or freed
      */
-    record Plateau(double slack) implements Criterion {
+    record Plateau(double quantile, double slack) implements Criterion {
         private static final double TOLERANCE = 0.03;
-        private static final double PERCENTILE = 0.9;
         private static final int MIN_READINGS = 9;
+
+        /** Uses the 90th percentile, which follows the peaks of a sawtooth and ignores single spikes. */
+        Plateau(double slack) {
+            this(0.9, slack);
+        }
 
         @Override
         public Finding judge(List<Reading> readings) {
@@ -52,10 +56,10 @@ sealed interface Criterion {
             return new Finding(last - middle, Math.max(slack, TOLERANCE * middle));
         }
 
-        private static double percentile(List<Reading> readings) {
+        private double percentile(List<Reading> readings) {
             double[] sorted =
                     readings.stream().mapToDouble(Reading::value).sorted().toArray();
-            return sorted[(int) Math.ceil(PERCENTILE * sorted.length) - 1];
+            return sorted[(int) Math.ceil(quantile * sorted.length) - 1];
         }
 
         @Override

@@ -9,7 +9,8 @@ import org.tallystick.benchmarks.soak.mixed.Criterion.Reading;
 /** What is sampled of each node, and the criterion that it must meet. The limits are those of the storage reference. */
 enum Resource {
     RESIDENT_MEMORY("Resident memory", "MiB", new Plateau(0)),
-    LIVE_HEAP("Live heap", "MiB", new Plateau(2)),
+    /** Uses the median, since requests and compactions in progress add to many readings. */
+    LIVE_HEAP("Live heap", "MiB", new Plateau(0.5, 2)),
     THREADS("Threads", "count", new Plateau(4)),
     OPEN_FILES("Open files and sockets, except table files", "count", new Plateau(4)),
     OPEN_TABLE_FILES("Open table files of the store", "count", new Ceiling(256)),
