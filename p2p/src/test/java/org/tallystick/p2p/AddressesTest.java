@@ -21,6 +21,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -77,6 +79,7 @@ class AddressesTest extends TransportTestBase {
     }
 
     @Test
+    @DisabledOnOs(value = OS.MAC, disabledReason = "its only loopback address is 127.0.0.1")
     void aNameIsTriedAtAllItsAddressesSideBySide() throws Exception {
         InetSocketAddress live = free(12);
         closing(new ServerSocket(live.getPort(), 10, host(11))); // accepts, and says nothing
@@ -87,6 +90,7 @@ class AddressesTest extends TransportTestBase {
     }
 
     @Test
+    @DisabledOnOs(value = OS.MAC, disabledReason = "its only loopback address is 127.0.0.1")
     void aNameOfSeveralNodesLeadsToEachAlsoToThoseThatComeLater() throws Exception {
         InetSocketAddress first = free(13);
         InetSocketAddress second = new InetSocketAddress(host(14), first.getPort());
@@ -145,6 +149,7 @@ class AddressesTest extends TransportTestBase {
     }
 
     @Test
+    @DisabledOnOs(value = OS.MAC, disabledReason = "its only loopback address is 127.0.0.1")
     void eachConfiguredAddressSaysWhatHappenedLast() throws Exception {
         InetSocketAddress nobody = free(21); // on 127.0.0.1 the next node to start could get this port
         TestNode otherChain = start(2, Hash.fromHex("11".repeat(32)), 1, id -> true, transport());
@@ -155,6 +160,7 @@ class AddressesTest extends TransportTestBase {
     }
 
     @Test
+    @DisabledOnOs(value = OS.MAC, disabledReason = "its only loopback address is 127.0.0.1")
     void unknownPeersDoNotEvictTheRejectionsOfKnownAddresses() throws Exception {
         TestNode otherVersion = start(2, CHAIN, 7, id -> true, transport());
         TestNode node = start(

@@ -19,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.crypto.SecretAccess;
@@ -28,6 +30,7 @@ import org.tallystick.testkit.net.TestNode;
 /** A restarted validator reconnects immediately despite a connection flood from unknown peers. */
 @Timeout(60)
 @Tag("slow")
+@DisabledOnOs(value = OS.MAC, disabledReason = "its only loopback address is 127.0.0.1")
 class FloodTest extends TransportTestBase {
     /**
      * With few addresses the validator may come from one that the node has never seen. Where each connection of the flood

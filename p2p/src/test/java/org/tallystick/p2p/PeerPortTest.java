@@ -13,6 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.PeerInfo;
@@ -71,6 +73,7 @@ class PeerPortTest extends SharedPortTestBase {
     }
 
     @Test
+    @DisabledOnOs(value = OS.MAC, disabledReason = "its only loopback address is 127.0.0.1")
     void aLedgerIsFollowedToAnotherProcessBehindTheSameName() throws Exception {
         PeerPort firstPod =
                 closing(NettyTransport.listen("127.0.0.31", 0).timings(NO_RETRY).openPort());

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
 import org.tallystick.codec.TransactionCodec;
@@ -49,6 +51,7 @@ import org.tallystick.schema.ValueJson;
 
 /** No client can starve the others, and all capacity is released. */
 @Tag("slow")
+@DisabledOnOs(value = OS.MAC, disabledReason = "its only loopback address is 127.0.0.1")
 class GatewaySharesTest extends GatewayFixture {
     private static final Duration NEVER = Duration.ofMinutes(10);
     private static final String HOSTILE = "127.6.6.6";

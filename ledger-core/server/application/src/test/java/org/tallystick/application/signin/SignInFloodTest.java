@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.Definition;
@@ -32,6 +34,7 @@ import org.tallystick.gateway.AccessToken;
 
 /** An attacker with many keys sends forged codes, which the provider is slow to reject. */
 @Tag("slow")
+@DisabledOnOs(value = OS.MAC, disabledReason = "its only loopback address is 127.0.0.1")
 class SignInFloodTest {
     private static final int KEYS = 24;
     private static final int SLOTS_PER_ADDRESS = 8;

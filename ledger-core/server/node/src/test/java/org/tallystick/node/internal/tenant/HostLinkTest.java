@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Hash;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
@@ -97,6 +99,7 @@ class HostLinkTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.MAC, disabledReason = "its only loopback address is 127.0.0.1")
     void unknownPeersAtAnotherAddressDisplaceNoHandshake() throws IOException {
         List<Socket> unknownPeers = new ArrayList<>();
         try (HostConnection slow = new HostConnection(new Socket(address.getAddress(), address.getPort()))) {
