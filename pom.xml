@@ -66,6 +66,7 @@
     <module>ledger-core/server/spring-boot-starter</module>
     <module>benchmarks</module>
     <module>benchmarks/soak</module>
+    <module>ledger-core/fuzz</module>
   </modules>
 
   <properties>
@@ -153,6 +154,7 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <junit.version>5.14.4</junit.version>
 
     <!-- static analysis -->
@@ -521,6 +523,11 @@
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
         <version>${awaitility.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.code-intelligence</groupId>
+        <artifactId>jazzer</artifactId>
+        <version>${jazzer.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -1,0 +1,158 @@
+package org.tallystick.fuzz;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.tallystick.api.FinalBlock;
+import org.tallystick.api.KeyChange;
+import org.tallystick.api.KeyHistory;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.ProofResult;
+import org.tallystick.api.QueryResult;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.api.TransactionStatus;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.ConfigCodec;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.HeaderCodec;
+import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.fuzz.sample.Inventory;
+import org.tallystick.internal.codec.BlockCodec;
+import org.tallystick.internal.codec.EncodedReceipts;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.sync.SnapshotCases;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.Receipt;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.testkit.Generators;
+import org.tallystick.testkit.SimCrypto;
+import org.tallystick.testkit.sim.SimFees;
+import org.tallystick.testkit.sim.SimGenesis;
+
+/** The parts of a block, the configuration and genesis, and a gateway's responses to the Java client. */
+final class BlockCases {
+    private static final int SEEDS = 4;
+
+    private BlockCases() {}
+
+    static List<FuzzCase> all() {
+        SampleLedger sample = new SampleLedger();
+        Generators generators = new Generators(1);
+        FinalBlock block = sample.block(1);
+        List<EncodedTransaction> transactions =
+                sample.transactions().stream().map(EncodedTransaction::of).toList();
+        List<Receipt> receipts =
+                Stream.generate(generators::receipt).limit(SEEDS).toList();
+        Parameters limits = Parameters.DEFAULT;
+        List<FuzzCase> cases = new ArrayList<>(List.of(
+                FuzzCase.canonical("header", List.of(block.block().header()), HeaderCodec::encode, HeaderCodec::decode),
+                FuzzCase.canonical(
+                        "body",
+                        List.of(transactions),
+                        BlockCodec::encodeBody,
+                        input -> BlockCodec.decodeBody(
+                                input, limits.maxBlockTransactions(), limits.maxTransactionBytes())),
+                FuzzCase.canonical(
+                        "receipts",
+                        List.of(block.receipts(), receipts),
+                        all -> EncodedReceipts.of(all).bytes(),
+                        ReceiptCodec::decodeAll),
+                FuzzCase.canonical(
+                        "configuration",
+                        geneses(sample).stream().map(Genesis::config).toList(),
+                        ConfigCodec::encode,
+                        ConfigCodec::decode),
+                FuzzCase.canonical("genesis", geneses(sample), GenesisCodec::encode, GenesisCodec::decode),
+                FuzzCase.canonical(
+                        "account", List.of(generators.accountRecord()), AccountCodec::encode, AccountCodec::decode),
+                FuzzCase.canonical(
+                        "recovery certificate",
+                        List.of(sample.cluster()
+                                .governors()
+                                .recovery(0, sample.genesis().validators().validators())),
+                        RecoveryCertificate::encode,
+                        RecoveryCertificate::decode)));
+        cases.addAll(SnapshotCases.syncMessages(sample));
+        cases.addAll(responses(sample));
+        return cases;
+    }
+
+    /** Returns a genesis of each format. */
+    static List<Genesis> geneses(SampleLedger sample) {
+        Economy economy = SimFees.economy(SimCrypto.MOCK, 2);
+        Genesis.Builder open =
+                SimGenesis.builder(sample.cluster().shape(), SimCrypto.MOCK, 0).timeZone(ZoneId.of("Europe/Amsterdam"));
+        return List.of(
+                new Generators(1).genesis(),
+                sample.genesis(),
+                open.economy(economy).build());
+    }
+
+    private static List<FuzzCase> responses(SampleLedger sample) {
+        Ledger ledger = sample.ledger();
+        Receipt receipt = sample.block(1).receipts().get(0);
+        Hash id = receipt.transactionId();
+        List<ContractSchema> schemas = List.of(new Inventory().codec().schema());
+        KeyChange<Bytes> change = new KeyChange<>(
+                Optional.of(id.toBytes()),
+                KeyChange.Origin.values()[0],
+                Optional.of(id),
+                Optional.of(SampleLedger.ACCOUNT),
+                1,
+                Instant.EPOCH);
+        KeyHistory<Bytes> page = new KeyHistory<>(List.of(change), Optional.of("next"), 0);
+        return List.of(
+                response(
+                        "envelope",
+                        out -> WireCodec.write(new WireCodec.Envelope(id, ledger.head(), 1), out),
+                        WireCodec::readEnvelope),
+                response(
+                                "description",
+                                out -> WireCodec.write(
+                                        new WireCodec.LedgerDescription(ledger.genesis(), ledger.config(), schemas),
+                                        out),
+                                WireCodec::readDescription)
+                        .allocating(JsonCases.SCHEMA_MEBIBYTES),
+                response(
+                        "quote",
+                        out -> WireCodec.writeQuote(Optional.of(new Fee.Quote(1, 2, 3, 4)), out),
+                        WireCodec::readQuote),
+                response(
+                        "result of a submission",
+                        out -> WireCodec.write(new SubmitResult.Final(receipt), out),
+                        in -> WireCodec.readSubmitResult(in, id)),
+                response(
+                        "status",
+                        out -> WireCodec.write(new TransactionStatus.Dropped("expired"), out),
+                        in -> WireCodec.readStatus(in, id)),
+                response(
+                        "result of a query",
+                        out -> WireCodec.write(new QueryResult.Answer(id.toBytes(), ledger.head()), out),
+                        WireCodec::readQueryResult),
+                response(
+                        "result of a proof request",
+                        out -> WireCodec.write(new ProofResult.Unknown("none"), out),
+                        WireCodec::readProofResult),
+                response(
+                        "history",
+                        out -> WireCodec.write(new WireCodec.HistoryAnswer(Optional.of(page), false, ""), out),
+                        WireCodec::readHistoryAnswer));
+    }
+
+    private static FuzzCase response(String name, Consumer<CanonicalWriter> seed, CanonicalReader.Part<?> reader) {
+        return FuzzCase.of(name, List.of(WireCodec.encode(seed)), input -> CanonicalReader.whole(input, name, reader));
+    }
+}

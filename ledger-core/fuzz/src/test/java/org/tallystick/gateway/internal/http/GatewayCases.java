@@ -1,0 +1,262 @@
+package org.tallystick.gateway.internal.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.HttpRequest;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.fuzz.FuzzCase;
+import org.tallystick.fuzz.SampleLedger;
+import org.tallystick.gateway.GatewayLimits;
+import org.tallystick.gateway.internal.access.AccessScope;
+import org.tallystick.gateway.internal.access.LocalReaders;
+import org.tallystick.gateway.internal.response.MediaTypes;
+import org.tallystick.gateway.internal.routes.StaticFiles;
+import org.tallystick.gateway.internal.shares.CacheShares;
+import org.tallystick.gateway.internal.shares.GatewayCapacity;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.schema.ValueJson;
+import org.tallystick.testkit.sim.SimRuntime;
+import org.tallystick.testkit.sim.SimScheduler;
+
+/**
+ * HTTP requests to a gateway with all its routes, in front of a simulated node. The documented rejection is a problem with
+ * any status but 500.
+ */
+public final class GatewayCases {
+    private static final URI ADDRESS = URI.create("http://localhost/");
+    private static final InetAddress CLIENT = InetAddress.getLoopbackAddress();
+    private static final Pattern INTERNAL_ERROR = Pattern.compile("HTTP/1.1 500 .*", Pattern.DOTALL);
+
+    /** Stands for the size of the body in {@code Content-Length}. */
+    private static final String LENGTH = "LENGTH";
+
+    private final SampleLedger sample = new SampleLedger();
+    private final StaticFiles files = new StaticFiles(Optional.empty());
+    private final SignedTransaction transaction = sample.transactions().get(1);
+    private final Hash id = TransactionCodec.id(transaction.body());
+
+    private GatewayCases() {}
+
+    public static List<FuzzCase> all() {
+        GatewayCases cases = new GatewayCases();
+        List<Bytes> seeds = Stream.of(cases.reads(), cases.jsonPosts(), cases.encodedPosts())
+                .flatMap(List::stream)
+                .toList();
+        return List.of(FuzzCase.of("HTTP request", seeds, cases::serve).allocating(32));
+    }
+
+    private List<Bytes> reads() {
+        String token = "Authorization: Bearer " + SampleLedger.ACCOUNT.hash().toHex() + "."
+                + sample.ledger().now().plusSeconds(600).toEpochMilli() + "."
+                + SampleLedger.SENDER.publicKey().encoded().toHex() + "." + "0".repeat(128) + "\r\n";
+        String asset = SampleLedger.ASSET.toHex();
+        String account = SampleLedger.ACCOUNT.hash().toHex();
+        Stream<Bytes> anonymous = Stream.of(
+                        "/",
+                        "/metrics",
+                        "/v1/status",
+                        "/v1/blocks?before=3&limit=2",
+                        "/v1/blocks/1?index=0&limit=1",
+                        "/v1/transactions?limit=2",
+                        "/v1/transactions/" + id.toHex(),
+                        "/v1/accounts/" + account + "/lanes/1",
+                        "/v1/proofs/blocks/1?since=0&link=2",
+                        "/v1/proofs/state/token/00",
+                        "/v1/proofs/schemas/token?height=1",
+                        "/v1/proofs/rows/token/balances?encodedKey=" + asset + account,
+                        "/v1/proofs/history/2",
+                        "/v1/contracts/token/history/balances?limit=2&key=%7B%22asset%22:%22" + asset
+                                + "%22,%22account%22:%22" + account + "%22%7D",
+                        "/v1/streams/events?from=1&contract=token",
+                        "/v1/streams/blocks?from=1&wait=false")
+                .map(target ->
+                        request("GET " + target, "Ledger-Min-Height: 1\r\nOrigin: http://localhost\r\n", Bytes.EMPTY));
+        return Stream.concat(anonymous, Stream.of(request("GET /v1/blocks/1", token, Bytes.EMPTY)))
+                .toList();
+    }
+
+    private List<Bytes> jsonPosts() {
+        String account = SampleLedger.ACCOUNT.hash().toHex();
+        Map<String, Object> balance = Map.of("asset", SampleLedger.ASSET.toHex(), "account", account);
+        Map<String, Object> transfer =
+                Map.of("asset", SampleLedger.ASSET.toHex(), "to", account, "amount", "1", "memo", "00");
+        return List.of(
+                json(
+                        "/v1/transactions",
+                        JsonText.object(
+                                "body",
+                                        TransactionCodec.encodeBody(transaction.body())
+                                                .toHex(),
+                                "signatures",
+                                        transaction.signatures().stream()
+                                                .map(ValueJson::scalar)
+                                                .toList())),
+                json("/v1/contracts/token/queries/BalanceOf", new TreeMap<>(balance)),
+                json(
+                        "/v1/contracts/token/calls/Transfer",
+                        JsonText.object("sender", account, "lane", 1, "call", new TreeMap<>(transfer))),
+                json(
+                        "/v1/batches",
+                        JsonText.object(
+                                "sender",
+                                account,
+                                "calls",
+                                List.of(JsonText.object(
+                                        "contract", "token", "name", "Transfer", "value", new TreeMap<>(transfer))))));
+    }
+
+    private List<Bytes> encodedPosts() {
+        Bytes call = transaction.body().call();
+        ProofRequest ofReceipt = ProofRequest.receipt(id).linking(1);
+        Bytes query = new TokenContract()
+                .codec()
+                .encode(new TokenContract.BalanceOf(SampleLedger.ASSET, SampleLedger.ACCOUNT));
+        return List.of(
+                encoded("transactions", out -> out.raw(TransactionCodec.encode(transaction))),
+                encoded(
+                        "quotes",
+                        out -> WireCodec.write(
+                                new WireCodec.QuotedCall(SampleLedger.ACCOUNT, TokenContract.ID, call), out)),
+                encoded("queries/token/BalanceOf", out -> out.raw(query)),
+                encoded("proofs", out -> WireCodec.write(ofReceipt, out)),
+                encoded("query-proofs", out -> WireCodec.write(ProofRequest.answer(TokenContract.ID, query), out)),
+                encoded(
+                        "sequence-proofs",
+                        out -> WireCodec.write(new WireCodec.SequenceSearch(transaction, 1, ofReceipt), out)));
+    }
+
+    private static Bytes json(String path, Object body) {
+        return post(path, MediaTypes.JSON, Bytes.utf8(JsonText.compact(body)));
+    }
+
+    private static Bytes encoded(String path, Consumer<CanonicalWriter> body) {
+        return post("/v1/encoded/" + path, MediaTypes.BINARY, WireCodec.encode(body));
+    }
+
+    private static Bytes post(String path, String type, Bytes body) {
+        return request("POST " + path, "Content-Type: " + type + "\r\nContent-Length: " + LENGTH + "\r\n", body);
+    }
+
+    private static Bytes request(String methodAndTarget, String headers, Bytes body) {
+        String head = methodAndTarget + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "\r\n";
+        return new CanonicalWriter(0).raw(Bytes.utf8(head)).raw(body).toBytes();
+    }
+
+    private void serve(Bytes input) throws MalformedException {
+        String request = new String(input.toArray(), StandardCharsets.ISO_8859_1);
+        int bodySize = request.length() - request.indexOf("\r\n\r\n") - 4;
+        String response = exchange(request.replace(LENGTH, Integer.toString(bodySize)));
+        assertThat(response).doesNotMatch(INTERNAL_ERROR);
+        FuzzCase.rejectUnless(response.startsWith("HTTP/1.1 2"), response);
+    }
+
+    /** Starts a gateway for each request, so that no request is limited because of earlier ones. */
+    private String exchange(String request) {
+        SimScheduler scheduler = new SimScheduler();
+        SimRuntime runtime = SampleLedger.runtime(scheduler);
+        GatewayLimits limits = GatewayLimits.DEFAULT;
+        GatewayServer server = new GatewayServer(
+                awaiting(Ledger.class, sample.ledger(), runtime),
+                "",
+                new GatewaySettings(
+                        Set.of(),
+                        LocalReaders.of(SampleLedger.ACCOUNT),
+                        Set.of(AccessScope.ALL),
+                        Optional.empty(),
+                        List.of(),
+                        true),
+                new PortResources(limits, files, CacheShares.ofDedicatedPort(), SampleLedger.ANY_SIGNATURE));
+        ConnectionServices services = new ConnectionServices(
+                new SingleSiteRouter(server.site()),
+                new HeadReader(new TrustedProxies(List.of())),
+                new GatewayTimeouts(limits.timeout()),
+                new GatewayCapacity(limits, runtime::nanoTime),
+                runtime::nanoTime,
+                Optional::empty);
+        EmbeddedChannel channel = new EmbeddedChannel();
+        new ConnectionPipeline(services, Optional.empty(), runtime).attach(channel, CLIENT);
+        channel.writeInbound(Unpooled.copiedBuffer(request, StandardCharsets.ISO_8859_1));
+        runTasks(channel, scheduler);
+        StringBuilder response = new StringBuilder();
+        for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
+            response.append(part.toString(StandardCharsets.ISO_8859_1));
+            part.release();
+        }
+        channel.finishAndReleaseAll();
+        runTasks(channel, scheduler);
+        server.close();
+        return response.toString();
+    }
+
+    private void runTasks(EmbeddedChannel channel, SimScheduler scheduler) {
+        long steps;
+        do {
+            steps = scheduler.steps();
+            channel.runPendingTasks();
+            scheduler.run(Duration.ofMillis(1).toNanos());
+        } while (scheduler.steps() > steps);
+        channel.runPendingTasks();
+    }
+
+    /** Wraps a part of the ledger's API so that each future is complete when it is returned, since routes block on them. */
+    private <T> T awaiting(Class<T> type, Object target, SimRuntime runtime) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (method.getName().equals("newRuntime")) {
+                return runtime;
+            }
+            Object result;
+            try {
+                result = method.invoke(target, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+            if (result instanceof CompletableFuture<?> future) {
+                sample.cluster()
+                        .scheduler()
+                        .runUntil(future::isDone, Duration.ofMinutes(1).toNanos());
+                assertThat(sample.cluster().checks().violations()).isEmpty();
+                assertThat(future).isDone();
+            }
+            Class<?> returned = method.getReturnType();
+            return returned.isInterface() && returned.getSimpleName().startsWith("Ledger")
+                    ? awaiting(returned, result, runtime)
+                    : result;
+        };
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private record SingleSiteRouter(GatewaySite front) implements SiteRouter {
+        @Override
+        public SiteChoice route(HttpRequest head) {
+            return SiteChoice.of(front, new GatewayAddresses(List.of(ADDRESS)).resolve(head));
+        }
+    }
+}
