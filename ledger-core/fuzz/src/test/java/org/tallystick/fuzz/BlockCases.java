@@ -3,6 +3,7 @@ package org.tallystick.fuzz;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -39,8 +40,8 @@ import org.tallystick.model.Receipt;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.testkit.Generators;
 import org.tallystick.testkit.SimCrypto;
-import org.tallystick.testkit.sim.SimFees;
 import org.tallystick.testkit.sim.SimGenesis;
+import org.tallystick.testkit.sim.SimStaking;
 
 /** The parts of a block, the configuration and genesis, and a gateway's responses to the Java client. */
 final class BlockCases {
@@ -92,7 +93,8 @@ final class BlockCases {
 
     /** Returns a genesis of each format. */
     static List<Genesis> geneses(SampleLedger sample) {
-        Economy economy = SimFees.economy(SimCrypto.MOCK, 2);
+        Economy economy = SimStaking.economy(
+                sample.cluster().shape(), SimCrypto.MOCK, SimStaking.TERMS, Collections.nCopies(4, 10_000L));
         Genesis.Builder open =
                 SimGenesis.builder(sample.cluster().shape(), SimCrypto.MOCK, 0).timeZone(ZoneId.of("Europe/Amsterdam"));
         return List.of(

@@ -20,7 +20,7 @@ import org.tallystick.testkit.CanonicalForm;
  * @param fixedBytes the memory that the check may allocate in addition to {@link FuzzHarness#BYTES_PER_INPUT_BYTE}
  */
 public record FuzzCase(String name, List<Bytes> seeds, Check check, long fixedBytes) {
-    private static final long DEFAULT_FIXED_BYTES = 256 << 10;
+    private static final long DEFAULT_FIXED_BYTES = 1 << 20;
 
     /** Runs a decoder on one input. */
     @FunctionalInterface

@@ -51,7 +51,7 @@ class FuzzHarnessTest {
                     "content",
                     ByteBuffer.allocate(in.u32("length", Integer.MAX_VALUE)).capacity());
         });
-        assertThatThrownBy(() -> run(trusting, "00100000")).hasMessageContaining("an input of 4 bytes allocates");
+        assertThatThrownBy(() -> run(trusting, "00400000")).hasMessageContaining("an input of 4 bytes allocates");
     }
 
     @Test

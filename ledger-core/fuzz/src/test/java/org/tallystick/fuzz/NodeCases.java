@@ -64,9 +64,8 @@ final class NodeCases {
     /** Returns messages that a cluster without faults does not send. */
     private static List<PeerMessage> rareMessages(AttackedCluster cluster) {
         List<PeerMessage> messages = new ArrayList<>();
-        Stream.concat(
-                        EngineMessageCases.aboutForks(cluster.lastBlock()).stream(),
-                        DisputeCases.dispute().seeds().stream())
+        Stream.concat(EngineMessageCases.all(cluster.lastBlock()).stream(), Stream.of(DisputeCases.dispute()))
+                .flatMap(each -> each.seeds().stream())
                 .forEach(payload -> messages.add(new PeerMessage(PeerMessage.CONSENSUS, payload)));
         Bytes evidence = EvidenceCodec.encode(BftCases.equivocation(cluster.genesis()));
         messages.add(new PeerMessage(PeerMessage.routeOf(Topic.EVIDENCE), evidence));

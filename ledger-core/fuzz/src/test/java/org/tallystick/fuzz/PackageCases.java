@@ -30,7 +30,9 @@ import org.tallystick.schema.ContractSchema;
  * loaded and rewritten. The documented rejection is an {@link InvalidCodeException}.
  */
 final class PackageCases {
-    private static final int MEBIBYTES = 32;
+    /** Packaging loads the code twice, and the hooks of Jazzer multiply what that allocates. */
+    private static final int MEBIBYTES = 256;
+
     private static final int MAJOR_VERSION_AT = 7;
     private static final int JAVA_21 = 65;
 

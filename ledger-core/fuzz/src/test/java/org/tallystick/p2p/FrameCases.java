@@ -226,9 +226,9 @@ public final class FrameCases {
                     new Dialer(io, runtime, TransportTimings.DEFAULT, host -> new InetAddress[0], links, target -> {}),
                     new ChannelHandshake(io, PORTS.get(1), ledgers, rejections));
             NetworkContext context = new NetworkContext(CHAIN, 1, NODE, new NodeId(PEER.publicKey())::equals, runtime);
-            ledgers.put(
-                    LinkProofs.tag(CHAIN, PORTS.get(1)),
-                    new LedgerPeers(port, List.of(), context, new RecordingListener()));
+            LedgerPeers ledger = new LedgerPeers(port, List.of(), context, new RecordingListener());
+            ledger.gossip().publish(Topic.BLOCKS, Hash.ZERO, new byte[1]); // for the peer to request
+            ledgers.put(LinkProofs.tag(CHAIN, PORTS.get(1)), ledger);
             link = new PeerLink(new LinkManager(port, PORTS.get(1), links, rejections), runtime::nanoTime, null);
             link.install(socket, AddressBook.address("127.0.0.2", 9), ChannelInboundHandlerAdapter::new);
             link.secured(PORTS.get(0));

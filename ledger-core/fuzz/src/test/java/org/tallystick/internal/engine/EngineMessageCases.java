@@ -43,7 +43,7 @@ public final class EngineMessageCases {
     }
 
     /** Returns an inquiry, a probe, and the report of a fork that has not happened. */
-    public static List<Bytes> aboutForks(FinalBlock block) {
+    private static List<Bytes> aboutForks(FinalBlock block) {
         BlockHeader header = block.block().header();
         BlockHeader rival = new BlockHeader(
                 header.chainId(),

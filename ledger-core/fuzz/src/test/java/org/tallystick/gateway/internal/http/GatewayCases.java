@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.codec.CanonicalWriter;
@@ -83,6 +84,11 @@ public final class GatewayCases {
                         "/",
                         "/metrics",
                         "/v1/status",
+                        "/v1/contracts",
+                        "/v1/contracts/token/versions",
+                        "/v1/encoded/head",
+                        "/v1/encoded/lanes/" + account + "/1",
+                        "/v1/encoded/transactions/" + id.toHex(),
                         "/v1/blocks?before=3&limit=2",
                         "/v1/blocks/1?index=0&limit=1",
                         "/v1/transactions?limit=2",
@@ -135,6 +141,8 @@ public final class GatewayCases {
 
     private List<Bytes> encodedPosts() {
         Bytes call = transaction.body().call();
+        Bytes key = WireCodec.encode(out -> out.hash(SampleLedger.ASSET).hash(SampleLedger.ACCOUNT.hash()));
+        HistoryQuery<Bytes> history = HistoryQuery.encoded(TokenContract.ID, "balances", key);
         ProofRequest ofReceipt = ProofRequest.receipt(id).linking(1);
         Bytes query = new TokenContract()
                 .codec()
@@ -146,6 +154,7 @@ public final class GatewayCases {
                         out -> WireCodec.write(
                                 new WireCodec.QuotedCall(SampleLedger.ACCOUNT, TokenContract.ID, call), out)),
                 encoded("queries/token/BalanceOf", out -> out.raw(query)),
+                encoded("history/token/balances", out -> WireCodec.write(history, out)),
                 encoded("proofs", out -> WireCodec.write(ofReceipt, out)),
                 encoded("query-proofs", out -> WireCodec.write(ProofRequest.answer(TokenContract.ID, query), out)),
                 encoded(
