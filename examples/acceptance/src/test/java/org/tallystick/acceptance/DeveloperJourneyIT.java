@@ -94,7 +94,9 @@ class DeveloperJourneyIT {
         assertThat(TallystickCli.run(output, output, "new", project.toString(), "--java", "25"))
                 .as("%s", output)
                 .isZero();
-        assertThat(Programs.run(maven())).contains("Tests run: 2, Failures: 0, Errors: 0");
+        assertThat(Programs.run(maven()))
+                .contains("Tests run: 2, Failures: 0, Errors: 0")
+                .doesNotContain("overlapping");
         assertThat(Files.size(project.resolve("target/app.jar"))).isLessThanOrEqualTo(30_000_000);
 
         assertThat(Programs.run(java(List.of("-jar", "target/app.jar")))).contains("value=300");
