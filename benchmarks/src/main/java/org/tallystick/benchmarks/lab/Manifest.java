@@ -53,7 +53,7 @@ record Manifest(
     /** Returns all settings on one line. */
     String text() {
         return "engine=" + engine + " validators=" + validators + " network=" + network + " faults=" + faults + " load="
-                + load + " seed=" + seed + " lasting=" + TimeUnit.NANOSECONDS.toMillis(durationNanos)
+                + load + " seed=" + seed + " min-duration=" + TimeUnit.NANOSECONDS.toMillis(durationNanos)
                 + "ms view-timeout="
                 + timeout() + "ms";
     }

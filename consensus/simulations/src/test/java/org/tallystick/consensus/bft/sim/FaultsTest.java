@@ -58,8 +58,8 @@ class FaultsTest {
         String text = ScenarioText.of(Scenario.random(1, new BftSimEngine()));
         assertThatThrownBy(() -> ScenarioText.parse(text + " colour=red")).hasMessageContaining("colour");
         assertThatThrownBy(() -> ScenarioText.parse(text + " seed=2")).hasMessageContaining("its name is repeated");
-        assertThatThrownBy(() -> ScenarioText.parse(text.replace("rogue=", "rouge=")))
-                .hasMessageContaining("missing scenario field: rogue");
+        assertThatThrownBy(() -> ScenarioText.parse(text.replace("malicious-client=", "client=")))
+                .hasMessageContaining("missing scenario field: malicious-client");
         assertThatThrownBy(() -> ScenarioText.parse(text.replaceAll(" outage=.*", "") + " outage=parted=0~1:9#1"))
                 .hasMessageContaining("no validator 9");
     }

@@ -29,9 +29,9 @@ import org.tallystick.testkit.sim.scenario.SimRun;
 @Timeout(600)
 class SimulationTest {
     private static final String MANY_STOPS_AND_DISORDER =
-            "seed=1049 engine=bft validators=4 observers=0 twins=0 villains= view-timeout=200 "
+            "seed=1049 engine=bft validators=4 observers=0 twins=0 byzantine= view-timeout=200 "
                     + "max-view-timeout=1400 block-transactions=2 settings= network=uniform:238531+117967 "
-                    + "accounts=2 lanes=2 pause=52440318 rogue=false heights=57 lasting=0 "
+                    + "accounts=2 lanes=2 pause=52440318 malicious-client=false heights=57 min-duration=0 "
                     + "faults=reordering=2.079@21+737530853~30700129:0#3756070122617848073"
                     + ";torn-write@21+2057173263~36805401:3#2934783008794923889"
                     + ";crash@21+398167560~947127952:3#2175356752380853048"
@@ -50,9 +50,9 @@ class SimulationTest {
                     + ";power-cut@23+47530736~13101272344:0#6174318095975888556";
 
     private static final String VERSION_MISSING_ABOVE_A_BLOCK_THAT_IS_NOT_FINAL =
-            "seed=19542 engine=bft validators=4 observers=2 twins=1 villains= view-timeout=200 "
+            "seed=19542 engine=bft validators=4 observers=2 twins=1 byzantine= view-timeout=200 "
                     + "max-view-timeout=400 block-transactions=2 settings= network=uniform:446342+609228 "
-                    + "accounts=3 lanes=2 pause=127475793 rogue=true heights=53 lasting=0 "
+                    + "accounts=3 lanes=2 pause=127475793 malicious-client=true heights=53 min-duration=0 "
                     + "faults=upgrade-contract@2+26633812~1000000:3#3451951607971410399"
                     + ";clock-jumps=144.146@7+28509074~17276687:3#5879814424762153067"
                     + ";pause@18+13490942~32823780:3#7056112011981423343"
@@ -64,9 +64,9 @@ class SimulationTest {
                     + ";delay=1964.14@49+13574868~400747431:0#5441072268261117491";
 
     private static final String BLOCKS_HELD_THAT_NOBODY_TOOK_UP =
-            "seed=13166 engine=bft validators=7 observers=0 twins=0 villains= view-timeout=200 "
+            "seed=13166 engine=bft validators=7 observers=0 twins=0 byzantine= view-timeout=200 "
                     + "max-view-timeout=600 block-transactions=2 settings= network=uniform:389729+855428 "
-                    + "accounts=2 lanes=1 pause=191641213 rogue=false heights=59 lasting=0 "
+                    + "accounts=2 lanes=1 pause=191641213 malicious-client=false heights=59 min-duration=0 "
                     + "faults=crash-in-sync@12+21818537~209774304:4#1809069487632182257"
                     + ";set-parameters@13+17839312~1000000:3#973706474688113552"
                     + ";isolated@20+5915192~4728655809:3#1178527430331590080"
@@ -76,9 +76,9 @@ class SimulationTest {
                     + ";asymmetric@51+1961291~12392716:3#2785585643068626639";
 
     private static final String NEWCOMER_AWAY_FOR_AN_EPOCH =
-            "seed=16342 engine=bft validators=4 observers=2 twins=0 villains=silent view-timeout=200 "
+            "seed=16342 engine=bft validators=4 observers=2 twins=0 byzantine=silent view-timeout=200 "
                     + "max-view-timeout=1600 block-transactions=2000 settings= network=uniform:427797+908881 "
-                    + "accounts=1 lanes=1 pause=123745150 rogue=false heights=52 lasting=0 "
+                    + "accounts=1 lanes=1 pause=123745150 malicious-client=false heights=52 min-duration=0 "
                     + "faults=reordering=196.794@6+12972493~1824901467:2#1369799520898270418"
                     + ";add-validator@7+14965158~1000000:3#4179430828913010369"
                     + ";asymmetric@13+15567811~24789786:2#3774112747305567607"
@@ -93,9 +93,9 @@ class SimulationTest {
                     + ";flapping@45+35608~159378242:0#5377388714802498846";
 
     private static final String NEWCOMER_THAT_REACHES_ONE_VALIDATOR =
-            "seed=19938 engine=bft validators=5 observers=2 twins=0 villains=silent view-timeout=500 "
+            "seed=19938 engine=bft validators=5 observers=2 twins=0 byzantine=silent view-timeout=500 "
                     + "max-view-timeout=1000 block-transactions=2000 settings= network=uniform:360651+968567 "
-                    + "accounts=2 lanes=2 pause=2324599 rogue=false heights=59 lasting=0 "
+                    + "accounts=2 lanes=2 pause=2324599 malicious-client=false heights=59 min-duration=0 "
                     + "faults=full-disk@5+2652501~245526419:1#3448673076232807943"
                     + ";bridge@8+23462690~165916728569:3#787819254541405034"
                     + ";rotate-key@12+12328866~1000000:1#3404746340312322075"
@@ -107,9 +107,9 @@ class SimulationTest {
                     + ";one-way@51+28523653~6883582:3#2695381513821876236";
 
     private static final String VOTES_SAID_AGAIN_IN_A_LATER_EPOCH =
-            "seed=13798 engine=bft validators=7 observers=1 twins=0 villains=replaying,replaying view-timeout=500 "
+            "seed=13798 engine=bft validators=7 observers=1 twins=0 byzantine=replaying,replaying view-timeout=500 "
                     + "max-view-timeout=3500 block-transactions=2000 settings= network=uniform:432735+961427 "
-                    + "accounts=3 lanes=1 pause=93382921 rogue=false heights=52 lasting=0 "
+                    + "accounts=3 lanes=1 pause=93382921 malicious-client=false heights=52 min-duration=0 "
                     + "faults=delay=52.609@5+2858720~10203454239:2#7319720980121340440"
                     + ";slow-disk=25.5@16+18418343~1312259:7#2655295623998889401"
                     + ";flapping@19+23485475~2284776:3#3387167820499117131"
@@ -135,9 +135,9 @@ class SimulationTest {
 
     /** Blocks that are put right on a disk with flipped bits were taken for blocks that become final once more. */
     private static final String REPAIRED_WHILE_IT_RUNS =
-            "seed=2397 engine=bft validators=4 observers=1 twins=0 villains= view-timeout=1000 "
+            "seed=2397 engine=bft validators=4 observers=1 twins=0 byzantine= view-timeout=1000 "
                     + "max-view-timeout=7000 block-transactions=2 settings= network=uniform:308092+155241 "
-                    + "accounts=3 lanes=2 pause=533 rogue=true heights=55 lasting=0 "
+                    + "accounts=3 lanes=2 pause=533 malicious-client=true heights=55 min-duration=0 "
                     + "faults=torn-write@3+28776768~5916588:1#3889053274063446740"
                     + ";loss=0.223@27+9447907~188907854:4#1492867662433203028"
                     + ";reordering=45.166@36+14192459~4341770256:0#5814634368815573997"
@@ -145,16 +145,16 @@ class SimulationTest {
 
     /** One of seven nodes saw two others abandon the last view, while no other node saw more than one; it kept sending forever. */
     private static final String ONLY_ONE_KNOWS_WHO_GAVE_UP =
-            "seed=515883 engine=bft validators=7 observers=0 twins=0 villains= view-timeout=200 "
+            "seed=515883 engine=bft validators=7 observers=0 twins=0 byzantine= view-timeout=200 "
                     + "max-view-timeout=1600 block-transactions=2 settings= network=uniform:4869053+7632359 "
-                    + "accounts=3 lanes=1 pause=4594802 rogue=false heights=59 lasting=0 "
+                    + "accounts=3 lanes=1 pause=4594802 malicious-client=false heights=59 min-duration=0 "
                     + "faults=reset@35+2915386192~6420564:4#8703625364582579633"
                     + ";duplication=0.23@35+294332368~61954410:3#5501955424207889353";
 
     private static final String MANY_BLOCKS_NOTARIZED_AND_NONE_FINAL =
-            "seed=11672 engine=bft validators=4 observers=1 twins=1 villains= view-timeout=200 "
+            "seed=11672 engine=bft validators=4 observers=1 twins=1 byzantine= view-timeout=200 "
                     + "max-view-timeout=400 block-transactions=2 settings= network=uniform:460939+51844 "
-                    + "accounts=3 lanes=1 pause=725853 rogue=true heights=55 lasting=0 "
+                    + "accounts=3 lanes=1 pause=725853 malicious-client=true heights=55 min-duration=0 "
                     + "faults=power-cut@3+15906295~136517751:2#642143234118585918"
                     + ";crash-in-sync@3+18964001~1079217:4#8838208066537584607"
                     + ";delay=227.717@10+14644109~7984330831:0#115741055153038044"

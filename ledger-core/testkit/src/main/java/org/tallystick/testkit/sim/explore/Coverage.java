@@ -28,7 +28,7 @@ public final class Coverage {
         }
         scenario.shape().byzantine().forEach(behaviour -> kinds.add("faulty: " + behaviour));
         if (scenario.maliciousClient()) {
-            kinds.add("rogue client");
+            kinds.add("malicious client");
         }
         scenario.outage().ifPresent(outage -> {
             kinds.add("outage: " + outage.kind().name().toLowerCase(Locale.ROOT));

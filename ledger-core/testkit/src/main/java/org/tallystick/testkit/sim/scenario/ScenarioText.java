@@ -45,16 +45,16 @@ public final class ScenarioText {
                     + fault.duration() + ":" + fault.machine() + "#" + fault.seed());
         }
         return "seed=" + scenario.seed() + " engine=" + shape.engine() + " validators=" + shape.validators()
-                + " observers=" + shape.observers() + " twins=" + shape.twins() + " villains="
+                + " observers=" + shape.observers() + " twins=" + shape.twins() + " byzantine="
                 + String.join(",", shape.byzantine()) + " view-timeout="
                 + shape.parameters().viewTimeoutMs() + " max-view-timeout="
                 + shape.parameters().maxViewTimeoutMs() + " block-transactions="
                 + shape.parameters().maxBlockTransactions() + " settings="
                 + HexFormat.of().formatHex(shape.parameters().engineSettings().toArray()) + " network="
                 + scenario.network().text() + " accounts=" + scenario.accounts() + " lanes=" + scenario.lanes()
-                + " pause=" + scenario.pause() + " rogue=" + scenario.maliciousClient() + " heights="
+                + " pause=" + scenario.pause() + " malicious-client=" + scenario.maliciousClient() + " heights="
                 + scenario.heights()
-                + " lasting=" + scenario.minDuration() + " faults=" + faults
+                + " min-duration=" + scenario.minDuration() + " faults=" + faults
                 + scenario.outage().map(outage -> " outage=" + outage.text()).orElse("")
                 + (scenario.costs().equals(SimCosts.NONE)
                         ? ""
@@ -82,7 +82,7 @@ public final class ScenarioText {
                 validators,
                 read.number("observers"),
                 read.number("twins"),
-                list(read.take("villains"), ","),
+                list(read.take("byzantine"), ","),
                 parameters,
                 read.take("engine"));
         Scenario scenario = new Scenario(
@@ -92,9 +92,9 @@ public final class ScenarioText {
                 read.number("accounts"),
                 read.number("lanes"),
                 read.longNumber("pause"),
-                read.takeBoolean("rogue"),
+                read.takeBoolean("malicious-client"),
                 read.longNumber("heights"),
-                read.longNumber("lasting"),
+                read.longNumber("min-duration"),
                 faults(read.take("faults"), shape),
                 outage,
                 Optional.ofNullable(read.fields.remove("costs"))
