@@ -2,7 +2,9 @@ package org.tallystick.fuzz;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -11,6 +13,8 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.objectweb.asm.AnnotationVisitor;
+import org.objectweb.asm.ClassWriter;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.fuzz.sample.Inventory;
@@ -20,6 +24,7 @@ import org.tallystick.internal.code.InvalidCodeException;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.code.QueryNames;
 import org.tallystick.internal.code.VersionRewriter;
+import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.internal.codec.ContractCodeCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
@@ -35,6 +40,7 @@ final class PackageCases {
 
     private static final int MAJOR_VERSION_AT = 7;
     private static final int JAVA_21 = 65;
+    private static final int MAX_NESTING = 16;
 
     private final ContractCode original = CodePackager.of(new Inventory());
     private final List<String> names = List.copyOf(original.classes().keySet());
@@ -49,6 +55,9 @@ final class PackageCases {
                 List.of(Inventory.class, Inventory.Item.class, Inventory.Grade.class, Inventory.Describe.class)) {
             classes.add(FuzzCase.withChoices(code.classes().get(type.getName()), cases.names.indexOf(type.getName())));
         }
+        classes.add(FuzzCase.withChoices(
+                withDeepestAnnotation(code.classes().get(Inventory.Item.class.getName())),
+                cases.names.indexOf(Inventory.Item.class.getName())));
         byte[] newer = classes.get(0).toArray();
         newer[1 + MAJOR_VERSION_AT] = JAVA_21;
         return Stream.of(
@@ -67,6 +76,20 @@ final class PackageCases {
                                 ContractCodeCodec::decode))
                 .map(each -> each.allocating(MEBIBYTES))
                 .toList();
+    }
+
+    /** Adds an annotation at the nesting limit, which mutations of ordinary classes do not approach. */
+    private static Bytes withDeepestAnnotation(Bytes classFile) {
+        ClassWriter out = new ClassWriter(0);
+        BoundedReader.of(classFile).accept(out, 0);
+        String type = "La<".repeat(MAX_NESTING) + "La;" + ">;".repeat(MAX_NESTING);
+        Deque<AnnotationVisitor> open = new ArrayDeque<>(List.of(out.visitAnnotation("LDeep;", true)));
+        while (open.size() < MAX_NESTING) {
+            open.push(open.element().visitAnnotation("value", "LDeep;"));
+        }
+        open.element().visitEnum("kind", type, "A");
+        open.forEach(AnnotationVisitor::visitEnd);
+        return Bytes.wrap(out.toByteArray());
     }
 
     private SortedMap<String, Bytes> withClass(Bytes input) throws MalformedException {

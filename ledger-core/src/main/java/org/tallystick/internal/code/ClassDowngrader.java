@@ -16,6 +16,7 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.tallystick.internal.code.check.BoundedReader;
+import org.tallystick.internal.code.check.NestingException;
 import org.tallystick.model.Bytes;
 
 /**
@@ -83,6 +84,8 @@ final class ClassDowngrader extends ClassVisitor {
             reader.accept(downgrader.new HandlerSearch(), ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
             BoundedReader.of(classFile).accept(downgrader, 0);
             return Bytes.wrap(out.toByteArray());
+        } catch (NestingException e) {
+            throw new InvalidCodeException(name, "it has " + e.getMessage() + "; nest them less deeply");
         } catch (RuntimeException e) { // ASM does not validate its input
             throw new InvalidCodeException(name, "its class file is malformed; compile it again with javac");
         }

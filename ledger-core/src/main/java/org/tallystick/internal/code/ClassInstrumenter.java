@@ -46,7 +46,7 @@ final class ClassInstrumenter extends ClassVisitor {
     private record Bridge(String name, String descriptor, Handle target, int line) {}
 
     private ClassInstrumenter(ClassReader reader, ClassWriter out, MemberResolver members, boolean metersIterators) {
-        super(Opcodes.ASM9, new TypeSubstitution(out, members));
+        super(Opcodes.ASM9, new TypeSubstitution(new AnnotationFilter(out), members));
         this.members = members;
         this.metersIterators = metersIterators;
         this.self = reader.getClassName();

@@ -20,6 +20,7 @@ import org.objectweb.asm.signature.SignatureReader;
 import org.objectweb.asm.signature.SignatureVisitor;
 import org.tallystick.contract.RecordGroups;
 import org.tallystick.internal.code.check.BoundedReader;
+import org.tallystick.internal.code.check.NestingException;
 import org.tallystick.model.Bytes;
 
 /**
@@ -54,6 +55,8 @@ final class ClassReferences extends ClassVisitor {
         ClassReferences references = new ClassReferences();
         try {
             BoundedReader.of(classFile).accept(references, ClassReader.SKIP_DEBUG);
+        } catch (NestingException e) {
+            throw new InvalidCodeException(name, "it has " + e.getMessage() + "; nest them less deeply");
         } catch (RuntimeException e) { // ASM does not validate its input
             throw new InvalidCodeException(name, "its class file is malformed; compile it again with javac");
         }

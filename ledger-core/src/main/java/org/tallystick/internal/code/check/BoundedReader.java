@@ -1,6 +1,7 @@
 package org.tallystick.internal.code.check;
 
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.objectweb.asm.Attribute;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -10,6 +11,9 @@ import org.tallystick.model.Bytes;
  * Hardened reader for untrusted class files, with linear time and memory. ASM by itself trusts the counts and lengths in a
  * file, so every class file is read with this class. Malformed input causes a {@link RuntimeException}. A reader's budget is
  * meant for one pass.
+ *
+ * <p>Each attribute is checked against the {@link NestingLimit} before ASM reads its content. ASM reveals where it finds one by
+ * reading a name and then, directly after it, a length. A separate parser could disagree with ASM about a malformed file.
  */
 public final class BoundedReader extends ClassReader {
     /** Class files from javac need at most a tenth of this limit. */
@@ -20,41 +24,50 @@ public final class BoundedReader extends ClassReader {
     /** Count of numbers and characters read. No initialiser, because reads start in ASM's constructor. */
     private long reads;
 
-    private final boolean skipsAnnotations;
+    /** The text that ASM read last, and the offset after its index. Likewise without initialisers. */
+    private String lastText;
 
-    private BoundedReader(Bytes file, boolean skipsAnnotations) {
+    private int afterLastText;
+    private char[] textBuffer;
+
+    private BoundedReader(Bytes file) {
         super(file.toArray());
-        this.skipsAnnotations = skipsAnnotations;
     }
 
-    /** Returns a reader for all parts of a file. Annotations that are nested too deeply for the stack count as malformed. */
-    public static ClassReader of(Bytes file) {
-        return new BoundedReader(file, false);
-    }
-
-    /** Returns a reader that does not recurse, so that its result does not depend on the size of the stack. */
-    static BoundedReader withoutAnnotations(Bytes file) {
-        return new BoundedReader(file, true);
+    /** Returns a reader whose result does not depend on the size of the stack. */
+    public static BoundedReader of(Bytes file) {
+        return new BoundedReader(file);
     }
 
     @Override
     public void accept(ClassVisitor visitor, Attribute[] prototypes, int options) {
         try {
             super.accept(visitor, prototypes, options);
-        } catch (AssertionError | StackOverflowError e) { // ASM reports an unknown type with the former
-            throw new IllegalArgumentException("the class file is malformed, or nested too deeply", e);
+        } catch (AssertionError e) { // how ASM reports an unknown type
+            throw new IllegalArgumentException("the class file is malformed", e);
         }
     }
 
-    /** Whether the file contains a dynamic constant, which ASM resolves recursively. */
     boolean hasDynamicConstant() {
-        for (int item = 1; item < getItemCount(); item++) {
-            int offset = getItem(item); // 0 for the second half of a long
-            if (offset > 0 && readByte(offset - 1) == CONSTANT_DYNAMIC) {
-                return true;
-            }
+        return IntStream.range(1, getItemCount()).anyMatch(this::isDynamic);
+    }
+
+    /** Returns the index of a dynamic constant's bootstrap method, or -1 for another constant. */
+    int bootstrapMethodOf(int item) {
+        return isDynamic(item) ? readUnsignedShort(getItem(item)) : -1;
+    }
+
+    private boolean isDynamic(int item) {
+        int offset = getItem(item); // 0 for the second half of a long
+        return offset > 0 && readByte(offset - 1) == CONSTANT_DYNAMIC;
+    }
+
+    /** Reads the text whose index is at an offset; empty for the index 0. */
+    String readText(int offset) {
+        if (textBuffer == null) {
+            textBuffer = new char[getMaxStringLength()];
         }
-        return false;
+        return Objects.requireNonNullElse(readUTF8(offset, textBuffer), "");
     }
 
     /** Charges work to this file's budget. */
@@ -79,20 +92,19 @@ public final class BoundedReader extends ClassReader {
     @Override
     public int readInt(int offset) {
         spend(1);
+        if (offset == afterLastText && lastText != null) {
+            NestingLimit.checkAttribute(this, lastText, offset + Integer.BYTES);
+        }
+        lastText = null;
         return super.readInt(offset);
     }
 
-    /** Annotation attributes are skipped by giving them a name that is unknown to ASM. */
     @Override
     public String readUTF8(int offset, char[] buffer) {
-        String text = super.readUTF8(offset, buffer);
-        if (text == null) {
-            return null;
-        }
-        spend(text.length());
-        boolean namesAnnotations = (text.startsWith("Runtime") && text.endsWith("Annotations") && !text.contains("/"))
-                || text.equals("AnnotationDefault");
-        return skipsAnnotations && namesAnnotations ? text + "$skipped" : text;
+        lastText = super.readUTF8(offset, buffer);
+        afterLastText = offset + Short.BYTES;
+        spend(lastText == null ? 0 : lastText.length());
+        return lastText;
     }
 
     @Override

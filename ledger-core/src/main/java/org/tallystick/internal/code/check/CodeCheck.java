@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.objectweb.asm.Opcodes;
 import org.tallystick.internal.code.check.Problems.SourceLocation;
 import org.tallystick.model.Bytes;
@@ -66,6 +68,7 @@ public final class CodeCheck {
         List<OwnClass> classes = new ArrayList<>();
         files.forEach((name, file) -> declarations(name, file, problems).ifPresent(classes::add));
         if (problems.isEmpty()) { // otherwise every use of an unreadable class would be reported too
+            checkEnclosingClasses(classes, problems);
             checkClasses(mainClass, files, classes, problems);
         }
         return problems.messages();
@@ -85,7 +88,7 @@ public final class CodeCheck {
         try {
             Optional<String> error = headerError(file);
             if (error.isEmpty()) {
-                BoundedReader reader = BoundedReader.withoutAnnotations(file);
+                BoundedReader reader = BoundedReader.of(file);
                 if (reader.hasDynamicConstant()) {
                     error = Optional.of("a dynamic constant");
                 } else if (!reader.getClassName().equals(name.replace('.', '/'))) {
@@ -96,7 +99,7 @@ public final class CodeCheck {
             }
             problems.add(place, error.get(), COMPILE_WITH_JAVAC);
         } catch (RuntimeException e) {
-            rejectAsMalformed(name, problems);
+            rejectAsUnreadable(name, e, problems);
         }
         return Optional.empty();
     }
@@ -122,20 +125,34 @@ public final class CodeCheck {
         for (OwnClass type : classes) {
             String name = type.name().replace('/', '.');
             try {
-                BoundedReader reader = BoundedReader.withoutAnnotations(files.get(name));
+                BoundedReader reader = BoundedReader.of(files.get(name));
                 ClassCheck.run(new CheckSite(type, members, purity, problems), reader, contract.contains(type.name()));
             } catch (RuntimeException e) {
-                rejectAsMalformed(name, problems);
+                rejectAsUnreadable(name, e, problems);
             }
         }
         purity.report(problems);
     }
 
-    /** Omits the exception, since its message may differ between JDKs. */
-    private static void rejectAsMalformed(String name, Problems problems) {
-        problems.add(
-                new SourceLocation(name, 0),
-                "a class file that is malformed, or too complex to check",
-                COMPILE_WITH_JAVAC);
+    /** Reflection follows the enclosing classes by recursion, for example to resolve a type variable. */
+    private static void checkEnclosingClasses(List<OwnClass> classes, Problems problems) {
+        Set<String> tooDeep =
+                NestingLimit.tooDeep(classes.stream().collect(Collectors.toMap(OwnClass::name, OwnClass::enclosing)));
+        for (OwnClass type : classes) {
+            if (tooDeep.contains(type.name())) {
+                SourceLocation place = new SourceLocation(type.name().replace('/', '.'), 0);
+                problems.add(place, NestingLimit.describe("classes"), NestingLimit.ADVICE);
+            }
+        }
+    }
+
+    /** Omits the message of any other exception than the check's own, since it may differ between JDKs. */
+    private static void rejectAsUnreadable(String name, RuntimeException cause, Problems problems) {
+        SourceLocation place = new SourceLocation(name, 0);
+        if (cause instanceof NestingException) {
+            problems.add(place, cause.getMessage(), NestingLimit.ADVICE);
+        } else {
+            problems.add(place, "a class file that is malformed, or too complex to check", COMPILE_WITH_JAVAC);
+        }
     }
 }

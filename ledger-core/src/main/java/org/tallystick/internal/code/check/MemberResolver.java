@@ -33,7 +33,7 @@ public final class MemberResolver {
     /** Creates a resolver for code that has passed {@link CodeCheck}. */
     public MemberResolver(ContractCode code) {
         this(code.classes().values().stream()
-                .map(file -> OwnClass.read(BoundedReader.withoutAnnotations(file)))
+                .map(file -> OwnClass.read(BoundedReader.of(file)))
                 .toList());
     }
 

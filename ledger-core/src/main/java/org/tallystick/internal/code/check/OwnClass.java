@@ -16,16 +16,32 @@ import org.objectweb.asm.Opcodes;
  *
  * @param name the internal name
  * @param supertypes the superclass, then the interfaces
+ * @param enclosing the classes that its file names as directly enclosing it; javac names at most one
  * @param members the access flags of its fields and methods, by {@link AllowList#key}
  */
-record OwnClass(String name, int access, List<String> supertypes, Map<String, Integer> members) {
+record OwnClass(
+        String name, int access, List<String> supertypes, List<String> enclosing, Map<String, Integer> members) {
     /** Reads the declarations; throws a {@link RuntimeException} if the file is malformed. */
     static OwnClass read(ClassReader reader) {
         List<String> supertypes = new ArrayList<>();
         supertypes.add(reader.getSuperName());
         supertypes.addAll(List.of(reader.getInterfaces()));
         Map<String, Integer> members = new LinkedHashMap<>();
+        String self = Objects.requireNonNull(reader.getClassName());
+        List<String> enclosing = new ArrayList<>();
         ClassVisitor collector = new ClassVisitor(Opcodes.ASM9) {
+            @Override
+            public void visitOuterClass(String owner, String method, String descriptor) {
+                enclosing.add(owner);
+            }
+
+            @Override
+            public void visitInnerClass(String name, String outer, String simpleName, int access) {
+                if (self.equals(name) && outer != null) {
+                    enclosing.add(outer);
+                }
+            }
+
             @Override
             public FieldVisitor visitField(int access, String name, String descriptor, String generic, Object value) {
                 declare(access, name, descriptor);
@@ -46,8 +62,7 @@ record OwnClass(String name, int access, List<String> supertypes, Map<String, In
             }
         };
         reader.accept(collector, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
-        String name = Objects.requireNonNull(reader.getClassName());
-        return new OwnClass(name, reader.getAccess(), List.copyOf(supertypes), members);
+        return new OwnClass(self, reader.getAccess(), List.copyOf(supertypes), List.copyOf(enclosing), members);
     }
 
     String superclass() {

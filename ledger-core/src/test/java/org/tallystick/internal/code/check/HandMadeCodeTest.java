@@ -196,7 +196,7 @@ class HandMadeCodeTest {
             open.push(open.element().visitArray("value"));
         }
         open.forEach(AnnotationVisitor::visitEnd);
-        assertThat(problems(bytesOf(type))).isEmpty();
+        assertThat(problems(bytesOf(type))).singleElement().asString().contains("nested more than 16 deep");
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -332,6 +333,28 @@ class LoadedCodeTest {
         byte[] file =
                 ClassInstrumenter.instrument(Compiled.of(source).code("Shop")).get("shop.Shop");
         return new String(file, StandardCharsets.ISO_8859_1);
+    }
+
+    /** Reflection reads the defaults and meta-annotations of an annotation type, and then those of the types in them. */
+    @Test
+    void annotationTypesCannotFormAChain() {
+        ClassWriter link = new ClassWriter(0);
+        int access = Opcodes.ACC_ANNOTATION | Opcodes.ACC_INTERFACE | Opcodes.ACC_ABSTRACT;
+        link.visit(Opcodes.V17, access, "shop/Link", null, "java/lang/Object", null);
+        AnnotationVisitor retention = link.visitAnnotation("Ljava/lang/annotation/Retention;", true);
+        retention.visitAnnotation("value", "Lshop/Next;").visitEnd();
+        retention.visitEnd();
+        link.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_ABSTRACT, "value", "()I", null, null)
+                .visitAnnotationDefault()
+                .visitAnnotation(null, "Lshop/Next;")
+                .visitEnd();
+        SortedMap<String, Bytes> classes = new TreeMap<>(PLAIN.classes());
+        classes.put("shop.Link", Bytes.wrap(link.toByteArray()));
+        ContractCode code =
+                new ContractCode(PLAIN.id(), 1, PLAIN.schema(), PLAIN.mainClass(), PLAIN.settings(), classes);
+
+        assertThat(new String(ClassInstrumenter.instrument(code).get("shop.Link"), StandardCharsets.ISO_8859_1))
+                .doesNotContain("shop/Next");
     }
 
     /** A debugger finds a line by the one table, and the variables that it shows there by the other. */
