@@ -217,3 +217,38 @@ test('an older schema reads a value unless it has an added field that the schema
     assert.throws(() => decode(older, type, encode(RECORDS_SCHEMA, type, { number: 1, count: 2 })), /an added field/);
   }
 });
+
+test('a schema cannot make a few bytes decode to many values', () => {
+  const fields = (count, type) => Array.from({ length: count }, (_, index) => ({ name: `f${index}`, ...type }));
+  const chain = (length) =>
+    Object.fromEntries(Array.from({ length }, (_, i) => [`R${i}`, fields(1, { type: i ? `R${i - 1}` : 'boolean' })]));
+  const types = {
+    ...chain(18),
+    Empty: [],
+    Blank: fields(2, { type: 'nothing' }),
+    Later: fields(2, { ...OPTIONAL_INT, added: true }),
+    Tree: fields(2, { type: 'Empty' }),
+    Wide: fields(65, { type: 'nothing' }),
+    Loop: fields(1, { type: 'optional', of: { type: 'Loop' } }),
+    Free: fields(1, { type: 'boolean', added: true }),
+    Twice: [...fields(1, { type: 'R0' }), { name: 'deep', type: 'R16' }],
+  };
+  const rejects = (type, hex, message) =>
+    assert.throws(() => decode({ types }, type, fromHex(hex)), { ...MALFORMED, message }, JSON.stringify(type));
+
+  for (const type of ['nothing', 'Empty', 'Blank', 'Later']) {
+    rejects({ type: 'list', of: { type }, max: 9 }, '0009', /takes no bytes/);
+    rejects({ type: 'map', key: TEXT, of: { type }, max: 9 }, '000100', /takes no bytes/);
+  }
+  rejects({ type: 'list', of: { type: ['nothing'] }, max: 9 }, '0009', /malformed type/);
+  rejects({ type: 'named', of: 'Tree' }, '5472656500', /malformed type/);
+  rejects({ type: 'Free' }, '', /malformed type/);
+  rejects({ type: 'Tree' }, '', /takes no bytes/);
+  rejects({ type: 'named', of: ['Tree'] }, '5472656500', /takes no bytes/);
+  rejects({ type: 'Wide' }, '', /more than 64 fields/);
+  rejects({ type: 'Loop' }, '00', /nested more than 16 deep/);
+  rejects({ type: 'R17' }, '00', /nested more than 16 deep/);
+  rejects({ type: 'Twice' }, '0000', /nested more than 16 deep/);
+  assert.ok(decode({ types }, { type: 'R16' }, fromHex('00')));
+  assert.deepEqual(decode({ types }, { type: 'optional', of: { type: 'Empty' } }, fromHex('01')), {});
+});

@@ -268,7 +268,7 @@ final class RecordClasses implements Binding {
 
     private RecordType.Field field(RecordComponent component, FieldType type) {
         if (type instanceof RecordType record
-                && record.takesNoBytes()) { // a release would reject it, and fields cannot be dropped later
+                && record.takesNoBytes()) { // as RecordType does, but reported with the other fields
             throw new IllegalArgumentException(
                     component.getDeclaringRecord().getSimpleName() + "." + component.getName() + " holds nothing, as "
                             + record.name() + " takes no bytes; remove the field");

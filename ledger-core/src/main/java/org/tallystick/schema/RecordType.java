@@ -57,7 +57,7 @@ public record RecordType(String name, List<Field> fields) implements FieldType {
         }
     }
 
-    /** Checks names and number of fields. */
+    /** Checks names and number of fields, and that no field is a record that {@linkplain #takesNoBytes takes no bytes}. */
     public RecordType {
         fields = List.copyOf(fields);
         if (!RECORD_NAME.matcher(name).matches()) {
@@ -72,6 +72,11 @@ public record RecordType(String name, List<Field> fields) implements FieldType {
         for (Field field : fields) {
             if (!names.add(field.name())) {
                 throw new IllegalArgumentException("record " + name + " has two fields " + field.name());
+            }
+            // Nested empty records would let one byte decode to any number of records.
+            if (field.type() instanceof RecordType record && record.takesNoBytes()) {
+                throw new IllegalArgumentException(name + "." + field.name() + " holds nothing, as " + record.name()
+                        + " takes no bytes; remove the field");
             }
         }
         requireAddedFieldsLast(name, fields);
@@ -113,6 +118,6 @@ public record RecordType(String name, List<Field> fields) implements FieldType {
 
     @Override
     public boolean takesNoBytes() {
-        return fields.stream().allMatch(field -> field.added() || field.type().takesNoBytes());
+        return fields.stream().allMatch(field -> field.added() || field.type() == Basic.NOTHING);
     }
 }

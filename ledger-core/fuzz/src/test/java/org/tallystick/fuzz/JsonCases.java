@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.GenesisCodec;
@@ -19,9 +21,11 @@ import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.ValueJson;
@@ -31,6 +35,9 @@ import org.tallystick.schema.decoder.SchemaDecoder;
 final class JsonCases {
     /** A short schema may expand to {@link ContractSchema#MAX_PARTS} parts. */
     static final int SCHEMA_MEBIBYTES = 256;
+
+    private static final int TREE_DEPTH = 10;
+    private static final int CALL_BYTES = 4_096;
 
     private JsonCases() {}
 
@@ -47,8 +54,11 @@ final class JsonCases {
         SchemaDecoder decoder = new SchemaDecoder(new Inventory().codec().schema());
         RecordType call = decoder.schema().calls().get(0).type();
         Bytes value = Bytes.utf8(JsonText.compact(ValueJson.write(call, SampleValues.record(call))));
-        List<Bytes> schemas = Stream.of(new Inventory(), new LogContract(), new KeyValueContract())
-                .map(contract -> Bytes.utf8(contract.codec().schema().toJson()))
+        List<Bytes> schemas = Stream.concat(
+                        Stream.of(new Inventory(), new LogContract(), new KeyValueContract())
+                                .map(contract -> contract.codec().schema()),
+                        Stream.of(listOfTrees()))
+                .map(schema -> Bytes.utf8(schema.toJson()))
                 .toList();
         List<FuzzCase> cases = new ArrayList<>(List.of(
                 FuzzCase.of("JSON", List.of(value, Bytes.utf8("[null, -1, \"\\u00e9\\n😀\", {}]")), JsonCases::parse),
@@ -61,6 +71,30 @@ final class JsonCases {
                 FuzzCase.of("value", List.of(value), input -> value(decoder, call, input))));
         cases.addAll(FormCases.all(value));
         return cases;
+    }
+
+    /** If the leaves lost their fields, each byte of the list would decode to a thousand records. */
+    private static ContractSchema listOfTrees() {
+        FieldType tree = FieldType.Basic.BOOLEAN;
+        for (int level = 0; level < TREE_DEPTH; level++) {
+            tree = new RecordType("Tree" + level, List.of(field("left", tree), field("right", tree)));
+        }
+        FieldType trees = new FieldType.Sequence(new FieldType.Maybe(tree), FieldType.MAX_LENGTH);
+        RecordType call = new RecordType("Plant", List.of(field("trees", trees)));
+        return new ContractSchema(
+                new ContractId("trees"),
+                1,
+                List.of(new ContractSchema.Operation(call, FieldType.Basic.NOTHING)),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                new TreeMap<>());
+    }
+
+    private static RecordType.Field field(String name, FieldType type) {
+        return new RecordType.Field(name, type, false, Optional.empty());
     }
 
     private static void parse(Bytes input) throws MalformedException {
@@ -89,18 +123,23 @@ final class JsonCases {
                 .doesNotThrowAnyException();
     }
 
-    /** Restores the canonical layout, and then decodes a call of zeros with the schema. */
+    /** Restores the canonical layout, and then decodes each call from zeros, and from ones, which fill its collections. */
     private static void schema(Bytes input) throws MalformedException {
         ContractSchema schema = ContractSchema.parse(JsonText.print(JsonText.valueOf(JsonText.parse(input.toArray()))));
         SchemaDecoder decoder = new SchemaDecoder(schema);
+        byte[] ones = new byte[CALL_BYTES];
+        Arrays.fill(ones, (byte) 1);
+        ones[0] = CALL_BYTES >> Byte.SIZE; // as the size of a collection, enough for all the bytes
         for (ContractSchema.Operation call : schema.calls()) {
-            try {
-                decoder.call(new CanonicalWriter(0)
-                        .raw(Bytes.utf8(call.type().name()))
-                        .raw(Bytes.wrap(new byte[256]))
-                        .toBytes());
-            } catch (MalformedException expected) {
-                // most calls are shorter
+            for (byte[] fields : List.of(new byte[CALL_BYTES], ones)) {
+                try {
+                    decoder.call(new CanonicalWriter(0)
+                            .raw(Bytes.utf8(call.type().name() + '\0'))
+                            .raw(Bytes.wrap(fields))
+                            .toBytes());
+                } catch (MalformedException expected) {
+                    // most calls are shorter
+                }
             }
         }
     }

@@ -79,16 +79,8 @@ final class SchemaValidator {
         if (type instanceof FieldType.Choice choice) {
             requireDistinct("the values of " + choice.name(), choice.values());
         } else if (type instanceof RecordType record) {
-            record.fields().forEach(field -> checkField(record.name() + "." + field.name(), field.type()));
+            record.fields().forEach(field -> checkUse(record.name() + "." + field.name(), field.type()));
         }
-    }
-
-    /** Clients decode by the schema without an execution limiter, so one byte must not expand to thousands of records. */
-    private void checkField(String where, FieldType type) {
-        if (type instanceof RecordType record && record.takesNoBytes()) {
-            problems.add(where + " holds nothing, as " + record.name() + " takes no bytes; remove the field");
-        }
-        checkUse(where, type);
     }
 
     private void checkUse(String where, FieldType type) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
@@ -329,11 +330,19 @@ class SchemaEvolutionTest {
 
     @Test
     void aFieldThatTakesNoBytesIsRejected() {
-        assertThat(SchemaEvolution.problems(
-                        List.of(), schema().event(holding(PAY)).version(1)))
+        String json = schema().event(holding(record("Inner", field("flag", FieldType.Basic.BOOLEAN))))
+                .version(1)
+                .toJson()
+                .replace("boolean", "nothing");
+
+        assertThatThrownBy(() -> ContractSchema.parse(json)) // as a client does, which runs no release check
+                .isInstanceOf(MalformedException.class)
+                .hasMessageContaining("Inner takes no bytes");
+        assertThat(SchemaEvolution.problems(List.of(), TILL, 1, Bytes.utf8(json)))
                 .singleElement()
                 .asString()
-                .contains("Pay takes no bytes");
+                .contains("Inner takes no bytes");
+        assertThatThrownBy(() -> holding(PAY)).hasMessageContaining("Pay takes no bytes");
     }
 
     record Empty() {}

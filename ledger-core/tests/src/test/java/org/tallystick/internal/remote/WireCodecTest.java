@@ -23,7 +23,7 @@ class WireCodecTest {
     private static ContractSchema expandingSchema() {
         RecordType type = new RecordType("Level0", List.of());
         for (int level = 1; level <= 3; level++) {
-            FieldType inner = type;
+            FieldType inner = level == 1 ? new FieldType.Variant(List.of(type)) : type;
             type = new RecordType(
                     "Level" + level,
                     IntStream.range(0, 31)

@@ -82,6 +82,8 @@ const TIME_WITH_ZONE = /T.*(Z|[+-]\d\d:\d\d)$/;
 const UUID_SIZE = 16;
 const UUID_FORM = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 const COLLECTIONS = ['list', 'set', 'map'];
+const MAX_FIELDS = 64;
+const MAX_DEPTH = 16;
 const END_OF_TEXT = 0;
 const ABSENT = 0;
 const PRESENT = 1;
@@ -499,8 +501,8 @@ function copyEncoded(schema, root, input, atAddedField) {
       check(type.of.includes(name), `${name} is none of ${type.of.join(', ')}`);
       return [input.since(start), copy({ type: name })];
     }
-    const fields = Object.hasOwn(BUILT_IN_CODECS, type.type) ? undefined : schema.types[type.type];
-    if (!fields || isEnum(fields)) {
+    const fields = fieldsOf(schema, type);
+    if (!fields) {
       read(schema, type, input);
       return input.since(start);
     }
@@ -563,6 +565,55 @@ function toInline(schema, type, stored) {
 }
 
 /**
+ * Returns the fields of a record, or undefined for any other type.
+ * @param {SchemaTypes} schema
+ * @param {ValueType} type
+ */
+function fieldsOf({ types = {} }, { type }) {
+  const definition = Object.hasOwn(BUILT_IN_CODECS, type) ? undefined : types[type];
+  return definition && !isEnum(definition) ? definition : undefined;
+}
+
+/**
+ * Applies a node's rules for types, since a schema may come from anybody. The items of a collection and the records in a
+ * field take at least one byte, and records have a limited size and depth. The size of a value then bounds the work.
+ * @param {SchemaTypes} schema
+ * @param {ValueType} root
+ */
+function checkType(schema, root) {
+  /** @type {Map<string, number>} the greatest depth at which each record has been checked */
+  const checked = new Map();
+  const isEmpty = (/** @type {ValueType} */ type) =>
+    fieldsOf(schema, type)?.every((field) => field.added || field.type === 'nothing');
+  /** @type {(type: ValueType, depth: number) => void} */
+  const visit = (type, depth) => {
+    const { type: name, of, key, added } = type;
+    const isWellFormed = typeof name === 'string' && (name !== 'named' || Array.isArray(of));
+    check(isWellFormed && (!added || name === 'optional'), 'the schema has a malformed type');
+    const fields = fieldsOf(schema, type);
+    if (name === 'optional') {
+      visit(of, depth);
+    } else if (name === 'named') {
+      of.forEach((/** @type {string} */ option) => visit({ type: option }, depth));
+    } else if (isCollection(type)) {
+      for (const item of key ? [key, of] : [of]) {
+        check(item.type !== 'nothing' && !isEmpty(item), `the schema has a ${name} whose item takes no bytes`);
+        visit(item, depth);
+      }
+    } else if (fields && depth > (checked.get(name) ?? -1)) {
+      check(depth <= MAX_DEPTH, `the schema has records that are nested more than ${MAX_DEPTH} deep`);
+      check(fields.length <= MAX_FIELDS, `the schema has a record with more than ${MAX_FIELDS} fields`);
+      checked.set(name, depth);
+      for (const field of fields) {
+        check(!isEmpty(field), 'the schema has a field whose record takes no bytes');
+        visit(field, depth + 1);
+      }
+    }
+  };
+  visit(root, 0);
+}
+
+/**
  * Encodes a value.
  * @param {SchemaTypes} schema
  * @param {ValueType} type
@@ -572,6 +623,7 @@ function toInline(schema, type, stored) {
  * @throws {LedgerError} MALFORMED, with the path to the part that does not fit its type
  */
 export function encode(schema, type, value, path = 'value') {
+  checkType(schema, type);
   const inline = join(write(schema, type, snapshot(value, path), path));
   return hasAddedFields(schema) ? toStored(schema, type, new ByteReader(inline)) : inline;
 }
@@ -582,9 +634,10 @@ export function encode(schema, type, value, path = 'value') {
  * @param {ValueType} type
  * @param {Uint8Array} bytes
  * @returns {any}
- * @throws {LedgerError} MALFORMED unless the bytes are exactly one value of the type
+ * @throws {LedgerError} MALFORMED unless the bytes are exactly one value of the type, and a node would accept the type
  */
 export function decode(schema, type, bytes) {
+  checkType(schema, type);
   const input = new ByteReader(hasAddedFields(schema) ? toInline(schema, type, bytes) : bytes);
   const value = read(schema, type, input);
   check(input.isAtEnd, `trailing bytes after the value: it is malformed, or ${FROM_LATER_VERSION}`);
