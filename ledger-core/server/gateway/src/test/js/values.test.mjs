@@ -219,8 +219,9 @@ test('an older schema reads a value unless it has an added field that the schema
 });
 
 test('a schema cannot make a few bytes decode to many values', () => {
+  /** @type {(count: number, type: object) => any[]} */
   const fields = (count, type) => Array.from({ length: count }, (_, index) => ({ name: `f${index}`, ...type }));
-  const chain = (length) =>
+  const chain = (/** @type {number} */ length) =>
     Object.fromEntries(Array.from({ length }, (_, i) => [`R${i}`, fields(1, { type: i ? `R${i - 1}` : 'boolean' })]));
   const types = {
     ...chain(18),
@@ -233,6 +234,7 @@ test('a schema cannot make a few bytes decode to many values', () => {
     Free: fields(1, { type: 'boolean', added: true }),
     Twice: [...fields(1, { type: 'R0' }), { name: 'deep', type: 'R16' }],
   };
+  /** @type {(type: any, hex: string, message: RegExp) => void} */
   const rejects = (type, hex, message) =>
     assert.throws(() => decode({ types }, type, fromHex(hex)), { ...MALFORMED, message }, JSON.stringify(type));
 
