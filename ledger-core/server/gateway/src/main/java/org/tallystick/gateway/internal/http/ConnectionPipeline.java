@@ -54,7 +54,10 @@ final class ConnectionPipeline {
         ChannelPipeline pipeline = channel.pipeline();
         pipeline.addLast(connection.limiter());
         tls.ifPresent(context -> pipeline.addLast(tlsHandler(context.get(), channel, GatewayPayer.of(peer))));
-        pipeline.addLast(new HttpServerCodec(SizeLimits.MAX_HEAD_BYTES, SizeLimits.MAX_HEAD_BYTES, MAX_CHUNK_BYTES));
+        pipeline.addLast(new HttpServerCodec(BoundedHeadersFactory.decoderConfig()
+                .setMaxInitialLineLength(SizeLimits.MAX_HEAD_BYTES)
+                .setMaxHeaderSize(SizeLimits.MAX_HEAD_BYTES)
+                .setMaxChunkSize(MAX_CHUNK_BYTES)));
         pipeline.addLast(connection);
         return connection;
     }

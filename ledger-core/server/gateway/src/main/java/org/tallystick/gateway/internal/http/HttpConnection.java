@@ -149,7 +149,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         try {
             if (part.decoderResult().isFailure()) {
                 throw HttpProblem.malformed("expected HTTP/1.1 with at most " + SizeLimits.MAX_HEAD_BYTES
-                        + " bytes each of request line and headers");
+                        + " bytes each of request line and headers, and at most " + SizeLimits.MAX_HEADER_FIELDS
+                        + " header fields");
             }
             if (part instanceof HttpRequest arrived) {
                 onHead(arrived);

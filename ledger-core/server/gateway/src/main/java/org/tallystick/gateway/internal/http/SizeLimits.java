@@ -16,6 +16,9 @@ final class SizeLimits {
     /** The size limit of the request line and, separately, of the headers. */
     static final int MAX_HEAD_BYTES = 8 << 10;
 
+    /** The maximum number of header fields and, separately, of trailer fields. */
+    static final int MAX_HEADER_FIELDS = 100;
+
     private static final int MAX_BODY_BYTES = 4 << 20;
     private static final int HEX_DIGITS_PER_BYTE = 2;
     /** The allowance for the signatures and the JSON around a transaction body. */

@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -379,6 +380,28 @@ class HttpConnectionTest {
     void aDownloadThatFailsDoesNotLookComplete() {
         assertThat(sendAndDrain(head("GET /relay/broken"))).contains("#").doesNotEndWith("\r\n0\r\n\r\n");
         assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void eachRequestMayHaveAHundredHeaderFields() {
+        String[] fields = Collections.nCopies(98, "a:").toArray(String[]::new);
+
+        assertThat(send(head("GET /health", fields))).startsWith("HTTP/1.1 200");
+        assertThat(send(head("GET /health", fields))).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void aHeadWithTooManyFieldsIsRejectedBeforeItIsComplete() {
+        assertThat(send("GET /health HTTP/1.1\r\nHost: ledger.example\r\n" + "a:\r\n".repeat(101)))
+                .startsWith("HTTP/1.1 400")
+                .contains("at most 100 header fields");
+    }
+
+    @Test
+    void tooManyTrailersAreRejectedBeforeTheyAreComplete() {
+        assertThat(send(head("POST /size", "Transfer-Encoding: chunked") + "0\r\n" + "a:\r\n".repeat(102)))
+                .startsWith("HTTP/1.1 400")
+                .contains("at most 100 header fields");
     }
 
     @Test
