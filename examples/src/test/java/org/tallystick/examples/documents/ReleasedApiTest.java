@@ -7,9 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +30,8 @@ import org.tallystick.examples.modules.MavenModule;
 @Tag("architecture")
 class ReleasedApiTest {
     private static final Path RELEASES = Path.of("src/test/resources/api");
+    private static final Pattern OPEN_TYPE =
+            Pattern.compile("(?<scope>[^:]*): (static )?(?<kind>interface|abstract class) (?<name>\\w+).*");
     private static final String LISTING = """
             module m: stable
 
@@ -60,6 +66,39 @@ class ReleasedApiTest {
                         "lost since %s. A version that may break the API deletes that file, and has migration notes in the changelog",
                         release)
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void existingImplementationsStillCompile(File release) throws IOException {
+        assertThat(newObligations(Files.readString(release.toPath()), currentListings()))
+                .as("added since %s to a type that users implement; give the method a default", release)
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "interface A, void stop(), 1",
+        "interface A, @Experimental void stop(), 1",
+        "interface A, default void stop(), 0",
+        "interface A, static A create(), 0",
+        "interface A, record B(int size), 0",
+        "sealed interface A, void stop(), 0",
+        "@Experimental interface A, void stop(), 0",
+        "abstract class A, protected abstract void stop(), 1",
+        "abstract class A, void stop(), 0"
+    })
+    void aNewAbstractMethodIsAnObligation(String type, String member, int obligations) {
+        String released = "module m: stable\npackage p\n" + type + "\n";
+
+        assertThat(newObligations(released, released + "  " + member)).hasSize(obligations);
+    }
+
+    @Test
+    void aNewSuperinterfaceIsAnObligation() {
+        String released = "module m: stable\npackage p\ninterface A extends B";
+
+        assertThat(newObligations(released, released + ", Runnable")).hasSize(1);
     }
 
     @ParameterizedTest
@@ -100,6 +139,37 @@ class ReleasedApiTest {
         return stableDeclarations(released).stream()
                 .filter(declaration -> !isKept(declaration, present))
                 .toList();
+    }
+
+    /** Returns the new abstract methods and supertypes of released types that users can implement. */
+    private static List<String> newObligations(String released, String current) {
+        NavigableSet<String> before = stableDeclarations(released);
+        Map<String, String> openTypes = new HashMap<>();
+        for (String declaration : before) {
+            Matcher type = OPEN_TYPE.matcher(declaration);
+            if (type.matches()) {
+                openTypes.put(type.group("scope") + " " + type.group("name"), type.group("kind"));
+            }
+        }
+        // An implementer has to write a new abstract method even if it is experimental.
+        NavigableSet<String> known = stableDeclarations(released.replace("@Experimental ", ""));
+        return stableDeclarations(current.replace("@Experimental ", "")).stream()
+                .filter(declaration -> !known.contains(declaration) && isObligation(declaration, openTypes))
+                .toList();
+    }
+
+    private static boolean isObligation(String declaration, Map<String, String> openTypes) {
+        Matcher type = OPEN_TYPE.matcher(declaration);
+        if (type.matches()) {
+            return openTypes.containsKey(type.group("scope") + " " + type.group("name"));
+        }
+        String[] scopeAndMember = declaration.split(": ", 2);
+        String member = scopeAndMember[1];
+        return switch (openTypes.getOrDefault(scopeAndMember[0], "")) {
+            case "interface" -> member.contains("(") && !member.matches("(default|static|record) .*");
+            case "abstract class" -> member.matches("(protected )?abstract .*\\(.*");
+            default -> false;
+        };
     }
 
     /** A type may gain supertypes at the end of its declaration. */
