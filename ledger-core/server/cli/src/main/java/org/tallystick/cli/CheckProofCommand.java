@@ -30,6 +30,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
+import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import picocli.CommandLine.Command;
@@ -202,7 +203,7 @@ final class CheckProofCommand {
         Optional<AnchorVerdict> anchor = verifyAnchor(verified, parts.evidence());
 
         ProofSchemas schemas = new ProofSchemas(genesis);
-        Optional<String> warning = addSidecarSchemas(client, schemas);
+        Optional<String> warning = addSidecarSchemas(client, verified.proof(), schemas);
         List<String> report = new ArrayList<>(
                 new ProofReport(genesis, engineOf(genesis, engineJars), client.trusted(), verified, schemas).lines());
         warning.ifPresent(report::add);
@@ -290,11 +291,17 @@ final class CheckProofCommand {
         return REFUSED;
     }
 
-    /** Adds the schemas from the sidecar file that {@code prove} writes; returns a warning if they are not proven. */
-    private Optional<String> addSidecarSchemas(LightClient client, ProofSchemas schemas) throws IOException {
+    /** Adds the schemas from the sidecar file that {@code prove} writes; returns a warning if they are missing or not proven. */
+    private Optional<String> addSidecarSchemas(LightClient client, Proof proof, ProofSchemas schemas)
+            throws IOException {
         Path beside = ProofSchemas.sidecarFile(file);
         if (!Files.isRegularFile(beside)) {
-            return Optional.empty();
+            return ProofSchemas.contractsIn(proof).stream()
+                            .allMatch(
+                                    contract -> schemas.decoder(contract.name()).isPresent())
+                    ? Optional.empty()
+                    : Optional.of("Some values are shown as bytes. If the proof came with " + beside
+                            + ", put that file beside it.");
         }
         if (client.verify(read(beside)) instanceof VerificationResult.Verified verified) {
             schemas.addProven(verified.proof());

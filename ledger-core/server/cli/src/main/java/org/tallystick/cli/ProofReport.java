@@ -308,7 +308,7 @@ final class ProofReport {
                     + " and governors of that epoch.");
         }
         lines.add(
-                "The time is the block timestamp, which the validators checked was at most seconds ahead of their clocks.");
+                "The time is the block timestamp, which the validators checked was not far ahead of their own clocks.");
     }
 
     private static String time(long millis) {

@@ -62,7 +62,7 @@ final class ProveCommand implements Remote {
         }
         Path beside = ProofSchemas.sidecarFile(file);
         write(beside, schemas.get().toBytes());
-        return Reply.ok(text + " Keep " + beside + " beside it: that proves the schemas with which it is read.")
+        return Reply.ok(text + " Keep " + beside + " with it: a verifier needs that file to show the values by name.")
                 .with("file", file)
                 .with("schemas", beside);
     }

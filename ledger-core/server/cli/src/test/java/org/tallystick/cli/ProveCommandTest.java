@@ -114,6 +114,9 @@ class ProveCommandTest {
         Path schemas = directory.resolve("bell.proof.schemas");
         Files.writeString(schemas, Files.readString(schemas, ISO_8859_1).replace("times", "euros"), ISO_8859_1);
         assertThat(check("bell.proof")).contains("13 bytes", "proves nothing").doesNotContain("euros");
+
+        Files.delete(schemas);
+        assertThat(check("bell.proof")).contains("shown as bytes", "bell.proof.schemas");
     }
 
     @Test
