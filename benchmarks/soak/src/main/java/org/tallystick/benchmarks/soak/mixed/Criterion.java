@@ -29,19 +29,23 @@ sealed interface Criterion {
     String figureName();
 
     /**
-     * Levelling off: the last third of the run exceeds the middle third by at most 3 %, or by the slack if that is more. The first
+     * Levelling off: the last third of the run exceeds the middle third by at most the tolerance, or by the slack if that is more. The first
      * third is for caches to fill.
      *
      * @param quantile represents a third; above 0, and at most 1
      * @param slack the step in which the resource is allocated or freed
+     * @param tolerance a share of the middle third
      */
-    record Plateau(double quantile, double slack) implements Criterion {
-        private static final double TOLERANCE = 0.03;
+    record Plateau(double quantile, double slack, double tolerance) implements Criterion {
+        /** For threads and files. A leak of one in each epoch or backup fails, however many there are. */
+        static final Plateau COUNT = new Plateau(0.5, 1, 0);
+
+        static final double TOLERANCE = 0.03;
         private static final int MIN_READINGS = 9;
 
         /** Uses the 90th percentile, which follows the peaks of a sawtooth and ignores single spikes. */
         Plateau(double slack) {
-            this(0.9, slack);
+            this(0.9, slack, TOLERANCE);
         }
 
         @Override
@@ -53,7 +57,7 @@ sealed interface Criterion {
             int end = readings.size();
             double middle = percentile(readings.subList(end - 2 * third, end - third));
             double last = percentile(readings.subList(end - third, end));
-            return new Finding(last - middle, Math.max(slack, TOLERANCE * middle));
+            return new Finding(last - middle, Math.max(slack, tolerance * middle));
         }
 
         private double percentile(List<Reading> readings) {

@@ -130,11 +130,20 @@ public final class MixedSoak implements Callable<Integer> {
             }
             for (int node = 0; node < nodeCount; node++) {
                 Files.copy(nodes.log(node), out.resolve(name(node) + ".log"), StandardCopyOption.REPLACE_EXISTING);
+                reportFirstError(nodes, node);
             }
         }
         report.write(out);
         report.lines().forEach(spec.commandLine().getOut()::println);
         return ExitStatus.of(report.passed());
+    }
+
+    /** A node that fails and reopens could otherwise pass, and would start with empty caches. */
+    private void reportFirstError(StandaloneNodes nodes, int node) throws IOException {
+        Files.readAllLines(nodes.log(node)).stream()
+                .filter(line -> line.contains(" ERROR "))
+                .findFirst()
+                .ifPresent(line -> report.addProblem(name(node) + " has logged an error: " + line));
     }
 
     private void require(boolean condition, String message) {

@@ -10,9 +10,9 @@ import org.tallystick.benchmarks.soak.mixed.Criterion.Reading;
 enum Resource {
     RESIDENT_MEMORY("Resident memory", "MiB", new Plateau(0)),
     /** Uses the median, since requests and compactions in progress add to many readings. */
-    LIVE_HEAP("Live heap", "MiB", new Plateau(0.5, 2)),
-    THREADS("Threads", "count", new Plateau(4)),
-    OPEN_FILES("Open files and sockets, except table files", "count", new Plateau(4)),
+    LIVE_HEAP("Live heap", "MiB", new Plateau(0.5, 2, Plateau.TOLERANCE)),
+    THREADS("Threads", "count", Plateau.COUNT),
+    OPEN_FILES("Open files and sockets, except table files", "count", Plateau.COUNT),
     OPEN_TABLE_FILES("Open table files of the store", "count", new Ceiling(256)),
     /** The slack is one segment. */
     JOURNAL("Vote journal", "MiB", new Plateau(4)),

@@ -65,9 +65,11 @@ class CriterionTest {
     }
 
     @Test
-    void aSpikeOfThreadsPassesAndALeakOfOneInThreeMinutesFails() {
+    void aSpikeOfThreadsPassesAndALeakOfOneInEachEpochFails() {
         assertThat(passes(Resource.THREADS, minute -> minute == 50 ? 90 : 55)).isTrue();
-        assertThat(passes(Resource.THREADS, minute -> 55 + Math.floor(minute / 3)))
+        assertThat(passes(Resource.THREADS, minute -> 55 + Math.floor(minute / 8)))
+                .isFalse();
+        assertThat(passes(Resource.OPEN_FILES, minute -> 180 + Math.floor(minute / 8)))
                 .isFalse();
     }
 
