@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.ProofRequest;
+import org.tallystick.api.StateResult;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
@@ -23,6 +24,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.Claim;
 import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
@@ -59,12 +61,12 @@ final class ProofCases {
                 .at(sample.ledger().now());
         LightClient honest = sample.lightClient();
         return List.of(
-                FuzzCase.of("proof", proofs, input -> verify(honest, input)),
+                FuzzCase.of("proof", proofs, input -> requireTrue(verify(honest, input), sample)),
                 FuzzCase.of("proof by a malicious quorum", forged, input -> verify(trusting, input)),
                 FuzzCase.canonical("checkpoint", List.of(genesis, expiring), Checkpoint::toBytes, Checkpoint::read));
     }
 
-    private static void verify(LightClient client, Bytes input) throws MalformedException {
+    private static Proof verify(LightClient client, Bytes input) throws MalformedException {
         Bytes file = FuzzCase.withChecksum(input);
         Proof proof = Proof.read(file);
         FuzzCase.requireSame(file, proof.toBytes());
@@ -83,6 +85,34 @@ final class ProofCases {
         }
         verified.calls(TOKEN);
         assertThat(Checkpoint.read(verified.checkpoint().toBytes())).isEqualTo(verified.checkpoint());
+        return proof;
+    }
+
+    /** With honest validators, everything in a verified proof is true of the ledger. */
+    private static void requireTrue(Proof proof, SampleLedger sample) {
+        long height = proof.subject().height();
+        FinalBlock block = sample.block(height);
+        assertThat(proof.subject()).isEqualTo(block.block().header());
+        for (Claim claim : proof.claims()) {
+            if (claim instanceof Claim.Included included) {
+                assertThat(included.transaction())
+                        .isEqualTo(block.block().transactions().get(included.index()));
+            } else if (claim instanceof Claim.Ended ended) {
+                assertThat(ended.receipt()).isIn(block.receipts());
+            } else if (claim instanceof Claim.Held held) {
+                StateResult stored = sample.await(ledger -> ledger.state().value(held.space(), held.key(), height));
+                assertThat(held.value()).isEqualTo(stored.resultOrThrow());
+            } else if (claim instanceof Claim.Continues continues) {
+                assertThat(continues.root())
+                        .isEqualTo(
+                                sample.block(continues.size()).block().header().historyRoot());
+            } else {
+                Claim.Link link = (Claim.Link) claim;
+                assertThat(link.block())
+                        .isEqualTo(
+                                sample.block(link.height() + 1).block().header().parent());
+            }
+        }
     }
 
     /** Has the effect of a quorum that certifies each mutated header. */
