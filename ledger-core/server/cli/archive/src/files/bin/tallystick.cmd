@@ -2,6 +2,8 @@
 rem Starts the Tallystick CLI. JAVA_HOME selects the Java runtime, and JAVA_OPTS adds JVM options.
 rem TALLYSTICK_CLASSPATH adds the jars of an application. lib\launch.sh explains the JVM options, which are the same.
 setlocal DisableDelayedExpansion
+rem Otherwise a java.exe or findstr.exe in the current folder would be started.
+set "NoDefaultCurrentDirectoryInExePath=1"
 set "jars=%~dp0..\lib\*"
 if defined TALLYSTICK_CLASSPATH set "jars=%jars%;%TALLYSTICK_CLASSPATH:"=%"
 
