@@ -239,9 +239,11 @@ final class ControlSocket {
             } catch (IOException e) {
                 if (System.nanoTime() - startNanos >= startupTimeout.toNanos()) {
                     Path directory = settings.path(Setting.DIRECTORY);
-                    throw Exit.NOT_READY.because(DevnetDirectory.startAdvice(directory)
-                            .orElse("no node of this user runs in " + directory
-                                    + "; start it with tallystick run, or name its directory with -d"));
+                    throw Exit.NOT_READY.because(
+                            DevnetDirectory.startAdvice(directory)
+                                    .orElse(
+                                            "no node of this user runs in " + directory
+                                                    + "; start it with tallystick run, or name its directory with -d. If it is still starting, its log shows the progress"));
                 }
                 TimeUnit.MILLISECONDS.sleep(RETRY_MS);
             }
