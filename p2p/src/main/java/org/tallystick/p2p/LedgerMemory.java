@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * A ledger's shares of the port's frame memory, and the load shedding policy when they are exhausted.
@@ -18,6 +19,8 @@ import java.util.stream.Collectors;
  * {@link #onOverflow}.
  */
 final class LedgerMemory {
+    private static final ThrottledLogger LOG = ThrottledLogger.of(LedgerMemory.class);
+
     /** Frames may be dropped in large numbers, and each search scans all of the port's channels. */
     private static final Duration SEARCH_INTERVAL = Duration.ofMillis(100);
 
@@ -121,9 +124,18 @@ final class LedgerMemory {
         if (!fits) {
             ofLargerNode(PeerChannel::unfinishedBytes, 0)
                     .or(() -> largest(channels, PeerChannel::unfinishedBytes))
-                    .ifPresent(victim -> victim.end(
-                            DisconnectReason.OVERLOAD, "too many bytes of unfinished messages from all peers"));
+                    .ifPresent(this::shedForUnfinished);
         }
+    }
+
+    private void shedForUnfinished(PeerChannel channel) {
+        LOG.in(io.logScope())
+                .warn(
+                        "disconnecting {}, which holds {} KiB of the memory for unfinished messages, because that is full."
+                                + " If the peer is honest, give this node a larger heap",
+                        channel.peer().shortHex(),
+                        channel.unfinishedBytes() >> 10);
+        channel.end(DisconnectReason.OVERLOAD, "too many bytes of unfinished messages from all peers");
     }
 
     /** The largest channel of the node using the most memory on the port, if that exceeds this ledger's usage plus its request. */

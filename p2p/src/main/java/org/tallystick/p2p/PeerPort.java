@@ -68,11 +68,13 @@ public final class PeerPort implements AutoCloseable {
         KnownHosts knownHosts = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::knownHosts));
         rejections = new RecentRejections("peer port", knownHosts, runtime::wallClockMillis, io.logScope());
         sockets = new PortSockets(io, settings, tls);
+        TransportLimits limits =
+                settings.limits().withinHeap(Runtime.getRuntime().maxMemory());
         parts = new PortContext(
                 io,
-                settings.limits(),
+                limits,
                 settings.timings(),
-                PortBudgets.of(settings.limits()),
+                PortBudgets.of(limits),
                 knownHosts,
                 new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::memberHosts)),
                 links.values(),

@@ -1,8 +1,12 @@
 package org.tallystick.p2p;
 
+import org.tallystick.internal.runtime.HeapBudget;
+
 /**
  * The resource limits of a transport. All must be positive. On a {@link PeerPort}, the handshake limit and the two totals are
  * shared by all ledgers, and a ledger may use no more of a total than remains free. The other limits apply per ledger.
+ *
+ * <p>A port lowers the two totals to their shares of the JVM's maximum heap, so that peers cannot exhaust it.
  *
  * @param maxPeers established connections; further ones are rejected with the reason {@code FULL}
  * @param maxHandshakes inbound connections that carry no ledger, and TLS handshakes started per second. The same capacity is
@@ -13,10 +17,10 @@ package org.tallystick.p2p;
  * @param urgentQueueBytes consensus messages queued per peer; at the limit the peer is disconnected
  * @param promptQueueBytes status, requests and announcements queued per peer; at the limit new ones are dropped
  * @param bulkQueueBytes sync responses and gossip queued per peer; at the limit new ones are dropped
- * @param totalQueueBytes bytes queued for all peers; an eighth is reserved for consensus messages, and an eighth is divided
+ * @param totalQueueBytes bytes queued for all peers, at most 12 % of the heap; an eighth is reserved for consensus messages, and an eighth is divided
  *     among the peers. At the limit a slow peer is disconnected if the frame is a consensus message or its receiver has less
  *     queued. The frame is dropped, unless it is a non-consensus message whose receiver is within its guaranteed part
- * @param totalUnfinishedBytes bytes of incomplete messages from all peers; at the limit the largest consumer is disconnected
+ * @param totalUnfinishedBytes bytes of incomplete messages from all peers, at most 11 % of the heap; at the limit the largest consumer is disconnected
  * @param inboundBytesPerSecond the read rate limit per peer, with a one-second burst; above it, credit is delayed
  * @param inboundFramesPerSecond the same limit in frame segments
  * @param transactionStoreBytes the cache of published transactions, which peers request promptly or not at all; the oldest are
@@ -37,7 +41,7 @@ public record TransportLimits(
         long transactionStoreBytes,
         long blockStoreBytes) {
 
-    /** Sized for 64 peers and full blocks in a 1 GiB heap. */
+    /** Sized for 64 peers and blocks of the maximum size. */
     public static final TransportLimits DEFAULT = new TransportLimits(
             64, 128, 256, 72 << 20, 2 << 20, 72 << 20, 288 << 20, 288 << 20, 256 << 20, 200_000, 4 << 20, 8 << 20);
 
@@ -157,6 +161,23 @@ public record TransportLimits(
                 inboundFramesPerSecond,
                 transactionBytes,
                 blockBytes);
+    }
+
+    /** Returns a copy whose totals fit their shares of a heap of the given size in bytes. */
+    TransportLimits withinHeap(long heapBytes) {
+        return new TransportLimits(
+                maxPeers,
+                maxHandshakes,
+                maxAddresses,
+                urgentQueueBytes,
+                promptQueueBytes,
+                bulkQueueBytes,
+                Math.min(totalQueueBytes, HeapBudget.SEND_QUEUES.bytes(heapBytes)),
+                Math.min(totalUnfinishedBytes, HeapBudget.UNFINISHED_FRAMES.bytes(heapBytes)),
+                inboundBytesPerSecond,
+                inboundFramesPerSecond,
+                transactionStoreBytes,
+                blockStoreBytes);
     }
 
     private static void atLeast(String name, long value, long min) {

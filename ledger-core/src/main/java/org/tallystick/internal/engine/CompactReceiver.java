@@ -21,6 +21,7 @@ import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.internal.peers.PeerNetwork;
+import org.tallystick.internal.runtime.HeapBudget;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -113,6 +114,7 @@ public final class CompactReceiver {
     private final KeyedRateLimiter<NodeId> rateLimiter = new KeyedRateLimiter<>(BYTE_LIMIT); // guarded by waiting
     private OptionalLong deferringSince = OptionalLong.empty(); // guarded by waiting
     private volatile long largeTransactionAt;
+    private volatile long maxBytesPerSender = MAX_BURST_BYTES;
 
     /**
      * Creates a receiver.
@@ -149,6 +151,16 @@ public final class CompactReceiver {
     /** Whether large transactions or other large messages are arriving. */
     public boolean isDataArriving() {
         return runtime.nanoTime() - largeTransactionAt < ACTIVE_NANOS || peerNetwork.isReceiving();
+    }
+
+    /**
+     * Limits a validator's incomplete messages to a share of a heap, but allows at least {@code minBytes} and the references of two
+     * blocks with {@code maxTransactions} each.
+     */
+    public void limitToHeap(long heapBytes, long minBytes, int maxTransactions) {
+        long references = 2L * maxTransactions * (BYTES_PER_PART + 2 * Hash.SIZE);
+        long share = HeapBudget.VALIDATOR_MESSAGES.bytes(heapBytes) / 4;
+        maxBytesPerSender = Math.min(MAX_BURST_BYTES, Math.max(minBytes + references, share));
     }
 
     /** Whether a block is about to be complete, since its transactions are arriving. */
@@ -284,7 +296,7 @@ public final class CompactReceiver {
     private void trim(Deque<Waiting> ofSender) {
         long bytes = ofSender.stream().mapToLong(message -> message.bytes).sum();
         while (ofSender.size() > CompactSender.MAX_CACHED_BLOCKS
-                || bytes > MAX_BURST_BYTES
+                || bytes > maxBytesPerSender
                 || isAbandoned(ofSender.peek())) {
             bytes -= ofSender.remove().bytes;
         }

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
+import org.tallystick.internal.runtime.HeapBudget;
 import org.tallystick.internal.sync.PeerTaskQueue;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ConsensusProtocol;
@@ -128,6 +129,14 @@ public final class ConsensusDriver {
         } else {
             post(event);
         }
+    }
+
+    /** Limits queued messages to their shares of a heap, but allows each peer at least {@code minBytesPerPeer}. */
+    public void limitToHeap(long heapBytes, long minBytesPerPeer) {
+        long ofValidators = Math.max(2 * minBytesPerPeer, HeapBudget.VALIDATOR_MESSAGES.bytes(heapBytes));
+        validatorQueue.limitToHeap(Math.max(minBytesPerPeer, ofValidators / 4), ofValidators);
+        long ofOthers = Math.max(minBytesPerPeer, HeapBudget.OTHER_MESSAGES.bytes(heapBytes));
+        nonValidatorQueue.limitToHeap(ofOthers, ofOthers);
     }
 
     /** Sets the limit on queued message bytes per peer. */

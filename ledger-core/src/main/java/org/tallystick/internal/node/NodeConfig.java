@@ -39,6 +39,7 @@ import org.tallystick.spi.transport.Transport;
  * @param runtime provides the node's clock and threads
  * @param code the application's typed clients, and the operator's consent to code
  * @param watermarks the double-sign protection
+ * @param heapBytes the maximum heap, which bounds the buffers that peers and clients can fill
  */
 public record NodeConfig(
         Genesis genesis,
@@ -53,13 +54,14 @@ public record NodeConfig(
         SyncLimits syncLimits,
         RuntimeFactory runtime,
         CodePolicy code,
-        WatermarkConfig watermarks) {
+        WatermarkConfig watermarks,
+        long heapBytes) {
     public NodeConfig {
         contracts = List.copyOf(contracts);
         validatorKeys = List.copyOf(validatorKeys);
     }
 
-    /** Creates a configuration for tests, whose signing watermark is held in memory. */
+    /** Creates a configuration for tests, whose signing watermark is held in memory and whose limits ignore the JVM's heap. */
     public NodeConfig(
             Genesis genesis,
             PrivateKey nodeKey,
@@ -86,7 +88,8 @@ public record NodeConfig(
                 syncLimits,
                 runtime,
                 code,
-                WatermarkConfig.inMemory());
+                WatermarkConfig.inMemory(),
+                Long.MAX_VALUE);
     }
 
     /** Creates a production configuration, with operating system threads, real signatures and default limits. */
@@ -117,7 +120,8 @@ public record NodeConfig(
                 syncLimits,
                 runtimes,
                 code,
-                watermarks);
+                watermarks,
+                Runtime.getRuntime().maxMemory());
     }
 
     /** Returns a copy whose signers and verifier report to a meter. */
@@ -135,7 +139,8 @@ public record NodeConfig(
                 syncLimits,
                 runtime,
                 code,
-                watermarks);
+                watermarks,
+                heapBytes);
     }
 
     /** Checks that the components match the genesis. */

@@ -193,6 +193,7 @@ public final class NodeFactory {
         synchronize();
         repairStore();
         connectPeers();
+        limitMemory();
         announceBlocks();
         pruneStore();
         runEngine();
@@ -398,6 +399,15 @@ public final class NodeFactory {
                 clock::observe,
                 syncLimits(),
                 supervisor.recoveries()));
+    }
+
+    private void limitMemory() {
+        NodeMemory memory =
+                new NodeMemory(config.heapBytes(), driver, router.compactReceiver(), synchronizer, mempool, admission);
+        Runnable apply = () -> memory.apply(chain.head().epochInfo().config());
+        apply.run();
+        committer.onInstalled(apply);
+        committer.addListener(step -> apply.run());
     }
 
     private SyncLimits syncLimits() {

@@ -125,6 +125,10 @@ final class PeerMessageRouter implements NetworkListener {
         sendInitialMessages(peer);
     }
 
+    CompactReceiver compactReceiver() {
+        return messages.receiver();
+    }
+
     /** Called once the network is open and messages can be sent, including to peers that connected earlier. */
     void onNetworkOpen() {
         List<NodeId> waiting;

@@ -23,6 +23,7 @@ import org.tallystick.internal.chain.RecoveryFinalityVerifier;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.chain.StoredBlock;
+import org.tallystick.internal.runtime.HeapBudget;
 import org.tallystick.internal.runtime.TransferTimeout;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.BlockHeader;
@@ -231,6 +232,16 @@ public final class ChainSynchronizer {
     /** Whether the node has yet to pass the block given to {@link #skipBlock}. */
     public boolean isRejoining() {
         return unreproducedHeight > dependencies.chain().head().height();
+    }
+
+    /** Limits queued messages and blocks to their shares of a heap, but allows each peer at least {@code minGossipBytes}. */
+    public void limitToHeap(long heapBytes, long minGossipBytes) {
+        long ofGossip = Math.max(2 * minGossipBytes, HeapBudget.GOSSIPED_BLOCKS.bytes(heapBytes));
+        gossipQueue.limitToHeap(ofGossip / 2, ofGossip);
+        statuses.limitToHeap(MAX_STATUSES_PER_PEER, HeapBudget.STATUSES.bytes(heapBytes));
+        long ofResponses = HeapBudget.SYNC_RESPONSES.bytes(heapBytes);
+        responses.limitToHeap(ofResponses, ofResponses);
+        scheduler.limitBudget(HeapBudget.DOWNLOADS.bytes(heapBytes));
     }
 
     /** Limits the queued bytes of unsolicited blocks per peer. */

@@ -38,13 +38,19 @@ final class DownloadScheduler {
     private final TreeMap<Long, Range> buffered = new TreeMap<>();
     private long bufferedBytes;
     private long expected = MIN_EXPECTED_BYTES;
+    private volatile long budget = BUDGET;
+
+    /** Lowers {@link #BUDGET} to a number of bytes. May be called from any thread. */
+    void limitBudget(long bytes) {
+        budget = Math.min(BUDGET, bytes);
+    }
 
     /** Returns the first unrequested blocks above {@code own}; empty if none are needed or there is no capacity. */
     Optional<Gap> gap(long own, long target, int maxBlocks) {
         long end = Math.min(target, own + WINDOW);
         long from = own + 1;
         boolean hasCapacity = isIdle()
-                || (inFlight.size() < MAX_REQUESTS && bufferedBytes + (inFlight.size() + 1) * expected <= BUDGET);
+                || (inFlight.size() < MAX_REQUESTS && bufferedBytes + (inFlight.size() + 1) * expected <= budget);
         while (from <= end) {
             long next = after(from);
             if (next == from) {
@@ -148,7 +154,7 @@ final class DownloadScheduler {
         buffered.put(range.first(), range);
         bufferedBytes += range.bytes() - (other == null ? 0 : other.bytes());
         expected = Math.max(MIN_EXPECTED_BYTES, Math.max(range.bytes(), expected - expected / 8));
-        while (bufferedBytes > BUDGET && buffered.size() > 1) {
+        while (bufferedBytes > budget && buffered.size() > 1) {
             bufferedBytes -= buffered.pollLastEntry().getValue().bytes();
         }
     }

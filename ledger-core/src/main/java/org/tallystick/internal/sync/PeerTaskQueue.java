@@ -35,6 +35,8 @@ public final class PeerTaskQueue {
     private final Executor thread;
     private final long maxBytesPerPeer;
     private final long maxTotalBytes;
+    private long heapBytesPerPeer = Long.MAX_VALUE; // guarded by this
+    private long heapTotalBytes = Long.MAX_VALUE; // guarded by this
     private final FairQueue<NodeId, Message> messages = new FairQueue<>(Message::cost); // guarded by this
 
     /** Executor tasks, each of which consumes its peer's oldest message. Guarded by this. */
@@ -59,6 +61,12 @@ public final class PeerTaskQueue {
         limitPerPeer = bytes;
     }
 
+    /** Lowers the limits to a share of the heap, in bytes. The total must be at least the limit per peer. */
+    public synchronized void limitToHeap(long bytesPerPeer, long totalBytes) {
+        heapBytesPerPeer = bytesPerPeer;
+        heapTotalBytes = totalBytes;
+    }
+
     /** Enqueues a message, or drops it. */
     public void add(NodeId peer, int bytes, Runnable task) {
         if (enqueue(peer, new Message(bytes + (long) MESSAGE_OVERHEAD, task))) {
@@ -73,11 +81,12 @@ public final class PeerTaskQueue {
 
     /** Returns whether another task must be submitted for the peer. */
     private synchronized boolean enqueue(NodeId peer, Message message) {
-        if (messages.cost(peer) + message.cost() > Math.min(maxBytesPerPeer, limitPerPeer)) {
+        long allowed = Math.min(maxBytesPerPeer, Math.min(heapBytesPerPeer, limitPerPeer));
+        if (messages.cost(peer) + message.cost() > allowed) {
             return false;
         }
         messages.add(peer, message);
-        messages.trim(maxTotalBytes, EVICTION_ORDER);
+        messages.trim(Math.min(maxTotalBytes, heapTotalBytes), EVICTION_ORDER);
         return reserveTask(peer);
     }
 

@@ -41,6 +41,17 @@ class PeerTaskQueueTest {
     }
 
     @Test
+    void aSmallHeapLowersBothLimits() {
+        backlog.limitToHeap(250_000, 350_000);
+        send(1, 10, PART);
+        assertThat(readAll()).hasSize(2);
+
+        send(1, 10, PART);
+        send(2, 10, PART);
+        assertThat(readAll()).hasSize(3).contains(1, 2);
+    }
+
+    @Test
     void boundsEachPeer() {
         send(1, 10, PART);
 

@@ -101,7 +101,8 @@ public final class LedgerNodes implements SimNodes {
                         SimContracts.policy(
                                 parts.consents(),
                                 SimClient.accountId(SimOperators.lateGovernor(parts.crypto(), parts.genesis()))),
-                        new WatermarkConfig(parts.watermarks(), parts.declaredLosses(), Optional.empty())),
+                        new WatermarkConfig(parts.watermarks(), parts.declaredLosses(), Optional.empty()),
+                        /* heapBytes= */ Long.MAX_VALUE),
                 parts.retention(),
                 custodian);
     }

@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,8 +79,7 @@ class EngineFloodTest {
         return new NodeId(MockSigner.numbered(number).publicKey());
     }
 
-    @BeforeEach
-    void open() {
+    private void open(long heapBytes) {
         NodeConfig solo = new SoloLedger().absentValidator().config();
         NodeConfig config = new NodeConfig(
                 solo.genesis(),
@@ -98,7 +96,9 @@ class EngineFloodTest {
                 solo.limits(),
                 solo.syncLimits(),
                 solo.runtime(),
-                solo.code());
+                solo.code(),
+                solo.watermarks(),
+                heapBytes);
         ledger = SoloLedger.open(config, Retention.ARCHIVE);
         validator = solo.genesis().validators().get(1).node();
         node.onConnected(validator);
@@ -127,6 +127,7 @@ class EngineFloodTest {
 
     @Test
     void aVoteWaitsForAFewMessagesOfAFlood() {
+        open(Long.MAX_VALUE);
         node.onConnected(FLOODER);
         send(FLOODER, FLOOD, 200);
 
@@ -136,6 +137,7 @@ class EngineFloodTest {
 
     @Test
     void aPeerGainsNoCapacityByReconnecting() {
+        open(Long.MAX_VALUE);
         for (int i = 0; i < 20; i++) {
             node.onConnected(FLOODER);
             send(FLOODER, 100, 200);
@@ -146,8 +148,21 @@ class EngineFloodTest {
     }
 
     @Test
+    void onASmallHeapAFloodIsDroppedAndAFullBlockIsRead() {
+        open(200 << 20);
+        node.onConnected(FLOODER);
+        send(FLOODER, 7, 4 << 20);
+        send(validator, 2, Parameters.DEFAULT.maxBlockBytes());
+        mayRead.complete(null);
+
+        await().until(() -> read.stream().filter(validator::equals).count() == 2);
+        assertThat(read).filteredOn(FLOODER::equals).hasSizeBetween(1, 2); // one may be with the engine already
+    }
+
+    @Test
     @Tag("slow")
     void theMessagesOfManyPeersTakeBoundedMemory() {
+        open(Long.MAX_VALUE);
         for (int i = 0; i < 32; i++) {
             node.onConnected(peer(20 + i));
             send(peer(20 + i), 2, 8 << 20);

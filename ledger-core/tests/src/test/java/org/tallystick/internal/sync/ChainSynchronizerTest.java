@@ -393,6 +393,19 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     }
 
     @Test
+    void onASmallHeapOversizedGossipIsDroppedUnread() {
+        syncer.limitToHeap(200 << 20, 3 << 20);
+        connect(FIRST, 0);
+
+        syncer.gossip(FIRST, new byte[4 << 20]);
+        syncer.gossip(FIRST, SyncCodec.blocks(0, List.of(chainOf(1, 1))));
+        run(Duration.ofMillis(100));
+
+        assertThat(imported).hasSize(1);
+        assertThat(penalized).isEmpty();
+    }
+
+    @Test
     void peersThatFillTheQueueKeepOutNoAnnouncedBlock() {
         for (int flooder = 10; flooder < 13; flooder++) {
             for (int bytes = 1 << 20; bytes > 0; bytes /= 2) {

@@ -58,6 +58,16 @@ class DownloadSchedulerTest {
     }
 
     @Test
+    void aSmallHeapLowersTheBudget() {
+        DownloadScheduler plan = new DownloadScheduler();
+        plan.limitBudget(8 << 20);
+        for (long from : new long[] {257, 513, 769}) {
+            plan.buffer(range(from, from + 255, 4 << 20));
+        }
+        assertThat(plan.bufferedBytes()).isEqualTo(8 << 20);
+    }
+
+    @Test
     void onlyTheFirstOversizedResponseIsHeldBeyondTheBudget() {
         DownloadScheduler plan = new DownloadScheduler();
         for (long from : new long[] {257, 513, 769, 1}) {

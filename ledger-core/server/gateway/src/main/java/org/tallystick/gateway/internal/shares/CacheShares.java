@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.internal.runtime.CacheSizes;
+import org.tallystick.internal.runtime.HeapBudget;
 import org.tallystick.support.CapacityPool;
 
 /**
@@ -28,7 +29,7 @@ public final class CacheShares {
         /** Rate-limiter entries of clients and groups. */
         USAGES(20_000),
         /** Bytes of deposits and application calls, which stay in memory after their clients disconnect. */
-        BODIES(128 << 20);
+        BODIES((int) HeapBudget.UPLOADS.limit(128 << 20));
 
         private final int quota;
 

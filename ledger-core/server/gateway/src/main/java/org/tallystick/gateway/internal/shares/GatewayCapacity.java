@@ -13,6 +13,7 @@ import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
+import org.tallystick.internal.runtime.HeapBudget;
 
 /**
  * Capacity accounting for a port's connections, streams and memory, each in a {@link GatewayResourcePool}. Each ledger is
@@ -31,8 +32,7 @@ public final class GatewayCapacity {
     /** Up to this size, a request or response is covered by its connection's slot. */
     public static final int FREE_BYTES = 16 << 10;
 
-    private static final int MEMORY_MIB = 32;
-    private static final long MEMORY_BYTES = MEMORY_MIB << 20;
+    private static final long MEMORY_BYTES = HeapBudget.GATEWAY.limit(32 << 20);
     private static final int CONNECTIONS_PER_STREAM = 2;
     /** One client gets at most a fifth of the streams, even while the others are free. */
     private static final int CLIENTS_TO_FILL_STREAMS = 5;
@@ -166,7 +166,7 @@ public final class GatewayCapacity {
             synchronized (GatewayCapacity.this) {
                 releaseBytes();
                 if (size > FREE_BYTES && !tryAcquire(memory, size)) {
-                    throw HttpProblem.busy("in-flight requests and responses fill " + MEMORY_MIB
+                    throw HttpProblem.busy("in-flight requests and responses fill " + (MEMORY_BYTES >> 20)
                             + " MiB, and this client has exhausted its share");
                 }
             }
