@@ -89,6 +89,14 @@ final class LinkChannels {
         return offers.get(tag);
     }
 
+    int offerCount() {
+        return offers.size();
+    }
+
+    void dropOffers() {
+        offers.clear();
+    }
+
     /** A copy of the offers. */
     List<PendingOffer> offers() {
         return List.copyOf(offers.values());

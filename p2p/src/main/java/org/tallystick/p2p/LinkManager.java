@@ -7,6 +7,7 @@ import io.netty.util.concurrent.Future;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.model.Hash;
@@ -130,7 +131,10 @@ final class LinkManager implements LinkEvents {
                 onReady(link);
             }
             case INTRODUCE -> parts.handshake().onIntroduce(link, Frames.read(Wire.Introduce.parser(), body));
-            case OFFER -> parts.handshake().onOffer(link, Frames.read(Wire.Offer.parser(), body));
+            case OFFER -> {
+                parts.handshake().onOffer(link, Frames.read(Wire.Offer.parser(), body));
+                List.of(fromKnownHosts, fromMembers, fromUnknownHosts).forEach(pending -> pending.onOffer(link));
+            }
             case ACCEPT -> parts.handshake().onAccept(link, Frames.read(Wire.Accept.parser(), body));
             case CONFIRM -> parts.handshake().onConfirm(link, Frames.read(Wire.Confirm.parser(), body));
             case CLOSE -> parts.handshake().onClose(link, Frames.read(Wire.Close.parser(), body));

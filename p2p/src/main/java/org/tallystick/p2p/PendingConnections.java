@@ -32,6 +32,9 @@ final class PendingConnections {
     /** The grace period for an established link to open a channel. */
     private static final long GRACE_NANOS = 2_000_000_000;
 
+    /** The pending offers of all links together, which take about 300 bytes each. */
+    static final int MAX_OFFERS = 8 * PeerPort.MAX_LEDGERS;
+
     /** The prefixes /16, /24 and /32. */
     private static final List<Integer> IPV4_PREFIX_BYTES = List.of(2, 3, 4);
 
@@ -130,6 +133,17 @@ final class PendingConnections {
             link.end(DisconnectReason.FULL, text);
         } else {
             link.abort(null, text);
+        }
+    }
+
+    /** Called after any link has received an offer. Above {@link #MAX_OFFERS}, evicts the link that has the most. */
+    void onOffer(PeerLink link) {
+        ToIntFunction<PeerLink> offers = pending -> pending.channels().offerCount();
+        if (networks.containsKey(link)
+                && networks.keySet().stream().mapToInt(offers).sum() > MAX_OFFERS) {
+            PeerLink largest = Collections.max(networks.keySet(), Comparator.comparingInt(offers));
+            evict(largest);
+            largest.channels().dropOffers(); // its socket stays open for the goodbye
         }
     }
 

@@ -64,6 +64,7 @@ final class FakePort {
     private final Map<InetSocketAddress, DialTarget> dialled = new HashMap<>();
     private final RecentRejections rejections;
     private final PortContext parts;
+    final IoThread io;
     private final LinkManager manager;
     private int lastPortKey = 100;
 
@@ -73,7 +74,7 @@ final class FakePort {
 
     FakePort(TransportLimits limits) {
         thread.freezeTime();
-        IoThread io = new IoThread(thread.eventLoop(), runtime);
+        io = new IoThread(thread.eventLoop(), runtime);
         Map<PublicKey, PeerLink> links = new HashMap<>();
         KnownHosts hosts = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::knownHosts));
         Dialer dialer = new Dialer(

@@ -3,9 +3,13 @@ package org.tallystick.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /** Unknown peers open many connections, each from a different address, during an honest node's handshake. */
 class PendingConnectionsTest {
@@ -39,6 +43,31 @@ class PendingConnectionsTest {
         flood(pattern, HELLO_BYTES);
 
         assertThat(link.ended()).isFalse();
+    }
+
+    @Test
+    void tooManyOffersDisplaceTheLinkThatHasTheMost() throws ProtocolViolation {
+        FakePort large = new FakePort();
+        PeerLink honest = large.connectFrom(HONEST, HELLO_BYTES);
+        List<PeerLink> hostile = new ArrayList<>();
+        while (hostile.size() < PendingConnections.MAX_OFFERS / PeerPort.MAX_LEDGERS) {
+            PeerLink link = large.connectFrom(FAR, HELLO_BYTES);
+            for (int i = 0; i < PeerPort.MAX_LEDGERS; i++) {
+                link.channels().addOffer(new PendingOffer(2 * i + 1, Hash.ofWords(0, 0, 0, i), Bytes.EMPTY, 1));
+            }
+            hostile.add(link);
+        }
+        PendingConnections pending = new PendingConnections(large.io, 16, TURN);
+        hostile.forEach(pending::add);
+        pending.add(honest);
+        pending.onOffer(honest);
+        assertThat(hostile).noneMatch(PeerLink::ended);
+
+        honest.channels().addOffer(new PendingOffer(1, Hash.ZERO, Bytes.EMPTY, 1));
+        pending.onOffer(honest);
+
+        assertThat(honest.ended()).isFalse();
+        assertThat(hostile).filteredOn(PeerLink::ended).hasSize(1);
     }
 
     @Test
