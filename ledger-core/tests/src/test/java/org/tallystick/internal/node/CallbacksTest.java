@@ -171,10 +171,14 @@ class CallbacksTest {
         });
         CompletableFuture<Boolean> waiting = new CompletableFuture<>();
         Subscription idle = ledger.chain().subscribe(1_000, block -> {});
-        issue().thenRun(() ->
-                waiting.complete(idle.ended().handle((none, end) -> end != null).join()));
+        CompletableFuture<Void> waitBegun = new CompletableFuture<>();
+        issue().thenRun(() -> {
+            waitBegun.complete(null);
+            waiting.complete(idle.ended().handle((none, end) -> end != null).join());
+        });
         callbacksAdded.complete(null);
         assertThat(blocking).succeedsWithin(SOON);
+        assertThat(waitBegun).as("the second call may be in a later block").succeedsWithin(SOON);
         assertThat(CompletableFuture.runAsync(ledger::close)).succeedsWithin(Duration.ofSeconds(3));
         assertThat(released.getCount()).as("they still block").isEqualTo(1);
         assertThat(disk.isOpen()).isFalse();
