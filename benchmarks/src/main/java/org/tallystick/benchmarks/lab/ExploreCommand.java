@@ -107,8 +107,7 @@ final class ExploreCommand implements Callable<Integer> {
         Map<String, Object> metricsByEngine = new LinkedHashMap<>();
         boolean passed = true;
         for (SimEngine chosen : chosenEngines()) {
-            Explorer.Report report =
-                    Explorer.explore(plan(chosen), soFar -> printLine("%s: %s", chosen.name(), line(soFar)));
+            Explorer.Report report = Explorer.explore(plan(chosen), soFar -> printProgress(chosen, soFar));
             print(chosen, report);
             passed &= report.findings().isEmpty();
             metricsByEngine.put(chosen.name(), metrics(report));
@@ -156,6 +155,12 @@ final class ExploreCommand implements Callable<Integer> {
         long processorNanos = (long) (coreMinutes * TimeUnit.MINUTES.toNanos(1));
         return new Explorer.Plan(
                 chosen, seed, runs, workers, processorNanos, findings, shrinking, exceedsTolerance(), stake);
+    }
+
+    /** Names the failed seeds, which an interrupted run would otherwise lose. */
+    private static void printProgress(SimEngine chosen, Explorer.Report soFar) {
+        List<Long> seeds = soFar.findings().stream().map(Finding::seed).toList();
+        printLine("%s: %s%s", chosen.name(), line(soFar), seeds.isEmpty() ? "" : ", with the seeds " + seeds);
     }
 
     private void print(SimEngine chosen, Explorer.Report report) {
