@@ -199,7 +199,7 @@ class ModulePathIT {
                 .filter(module -> module.name().contains("tallystick"))
                 .toList();
 
-        assertThat(modules).hasSize(19).noneMatch(ModuleDescriptor::isAutomatic);
+        assertThat(modules).hasSize(20).noneMatch(ModuleDescriptor::isAutomatic);
         assertThat(modules.stream().flatMap(module -> module.exports().stream()))
                 .filteredOn(export -> export.source().contains(".internal"))
                 .isNotEmpty()
