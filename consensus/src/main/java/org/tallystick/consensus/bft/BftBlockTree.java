@@ -46,6 +46,7 @@ final class BftBlockTree {
         private int invalidCopies; // counts copies from other senders
         private int invalidDirect;
         private EpochInfo epochInfo;
+        private long ageMillis;
 
         Entry(ProposedBlock block) {
             this.block = block;
@@ -145,6 +146,12 @@ final class BftBlockTree {
         return entry != null && entry.status == Status.VALID;
     }
 
+    /** How far a block's timestamp was behind the local clock when it was found valid, or else 0. */
+    long ageMillis(Hash block) {
+        Entry entry = entries.get(block);
+        return entry == null ? 0 : entry.ageMillis;
+    }
+
     /** Whether a block is, or descends from, a certified block that this node could not reproduce. */
     boolean isUnreproduced(Hash block) {
         Entry entry = entries.get(block);
@@ -219,6 +226,7 @@ final class BftBlockTree {
             entry.spare = null;
             entry.status = Status.VALID;
             entry.epochInfo = valid.epochInfo();
+            entry.ageMillis = valid.ageMillis();
         } else if (result instanceof CheckResult.Untimely untimely) {
             entry.status = Status.UNTIMELY;
             if (!entry.certified) {

@@ -58,9 +58,10 @@ final class EpochProtocol {
         signatureChecks = new BftSignatureChecks(core.committee(), core.out(), requests);
         equivocationDetector = new BftEquivocationDetector(core.committee(), core.codec(), core.out());
         ParentRule parents = new ParentRule(core);
-        voter = new Voter(core, parents);
+        BackdatingRule backdating = new BackdatingRule(core);
+        voter = new Voter(core, parents, backdating);
         certifier = new Certifier(core, voter);
-        proposer = new Proposer(core, parents, voter, requests);
+        proposer = new Proposer(core, parents, backdating, voter, requests);
         finalizer = new BftFinalizer(core);
         fetcher = new Fetcher(core, finalizer, parents);
         notarizationFetcher = new NotarizationFetcher(core);

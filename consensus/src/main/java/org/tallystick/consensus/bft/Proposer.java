@@ -17,6 +17,7 @@ final class Proposer {
 
     private final Core core;
     private final ParentRule parents;
+    private final BackdatingRule backdating;
     private final Voter voter;
     private final LongSupplier requests;
     private long disputedAfter = -1; // the decided view when results were last disputed
@@ -37,10 +38,11 @@ final class Proposer {
     private int concurrency; // the transactions that were pending when the last block became final, including its own
     private int blockCostMillis;
 
-    Proposer(Core core, ParentRule parents, Voter voter, LongSupplier requests) {
+    Proposer(Core core, ParentRule parents, BackdatingRule backdating, Voter voter, LongSupplier requests) {
         this.requests = requests;
         this.core = core;
         this.parents = parents;
+        this.backdating = backdating;
         this.voter = voter;
     }
 
@@ -88,9 +90,12 @@ final class Proposer {
         disputedAfter = core.views().decided();
     }
 
-    /** Rule: The last block. While results are disputed, an empty block after a failed view resets the view timeout. */
-    private boolean needsTimeoutReset() {
-        return disputedAfter == core.views().decided()
+    /**
+     * Rules: The last block, Backdating. While results are disputed, an empty block after a failed view resets the view timeout.
+     * After a backdated proposal it advances ledger time or, if it fails too, shows that the clocks disagree.
+     */
+    private boolean needsBlockAfterFailedView() {
+        return (disputedAfter == core.views().decided() || backdating.hasRefusedSinceDecided())
                 && !core.views().hasUnfinal()
                 && core.views().nullifiedSinceDecided() > 0;
     }
@@ -144,7 +149,7 @@ final class Proposer {
         return (emptyDueView == view && core.views().hasUnfinal())
                 || parents.isHeartbeatDue()
                 || core.isEpochEnding()
-                || needsTimeoutReset();
+                || needsBlockAfterFailedView();
     }
 
     private void requestBuild(long view, NotarizedBlock best, boolean evenIfEmpty) {
@@ -248,7 +253,7 @@ final class Proposer {
                 && parents.isKnownFinal(block.header().parent())
                 && !core.blocks().leadsToBoundary(block.header().parent())
                 && !parents.isHeartbeatDue(block.header())
-                && !needsTimeoutReset();
+                && !needsBlockAfterFailedView();
         if (needless) {
             return; // the pending block was finalized in the meantime
         }

@@ -171,6 +171,11 @@ final class ViewSlot {
         return false;
     }
 
+    /** Whether the voting power that has voted for the proposal exceeds the fault threshold. */
+    boolean hasHonestSupport(Committee committee) {
+        return tally(VoteKind.NOTARIZE).power(proposal.subject()) > committee.maxFaulty();
+    }
+
     /** Marks a validator as an equivocator; false if it was already marked. */
     boolean markEquivocator(int validator) {
         return equivocators.add(validator);

@@ -17,11 +17,13 @@ import org.tallystick.spi.consensus.ProposedBlock;
 final class Voter {
     private final Core core;
     private final ParentRule parents;
+    private final BackdatingRule backdating;
     private BftMessageValidator messageValidator;
 
-    Voter(Core core, ParentRule parents) {
+    Voter(Core core, ParentRule parents, BackdatingRule backdating) {
         this.core = core;
         this.parents = parents;
+        this.backdating = backdating;
     }
 
     /** Sets the component that counts votes. It depends on this one through the {@link Certifier}, so it is created later. */
@@ -42,7 +44,8 @@ final class Voter {
         if (block == null
                 || !(core.blocks().isValid(block.hash()) || mayVoteWithoutExecuting(slot, block))
                 || !parents.allows(slot.view(), block)
-                || isNeedlesslyEmpty(block.header())) {
+                || isNeedlesslyEmpty(block.header())
+                || !backdating.admit(slot, block)) {
             return;
         }
         // Use the validated copy: the proposal may first have arrived with a different body.
@@ -170,9 +173,7 @@ final class Voter {
         boolean isProposedAgain = core.views().viewOf(block.hash()) >= 0;
         boolean isEmptyChild = block.header().transactionCount() == 0
                 && !parents.isKnownFinal(block.header().parent());
-        return (isProposedAgain || isEmptyChild)
-                && slot.tally(VoteKind.NOTARIZE).power(slot.proposal().subject())
-                        > core.committee().maxFaulty();
+        return (isProposedAgain || isEmptyChild) && slot.hasHonestSupport(core.committee());
     }
 
     /** Rule: The last block. An empty block on a parent known final needs a failed view, a heartbeat or an epoch's end. */

@@ -140,7 +140,7 @@ final class MiniLedger {
             return new CheckResult.Untimely(header.timestamp() - now - 5_000);
         }
         valid.put(block.hash(), block);
-        return new CheckResult.Valid(epochInfo);
+        return new CheckResult.Valid(epochInfo, Math.max(0, now - header.timestamp()));
     }
 
     /** Appends a valid block and its ancestors; false when it is final already. */

@@ -308,7 +308,8 @@ public final class BlockProcessor {
         long parentTime =
                 parentOf(check).map(parent -> parent.header().timestamp()).orElse(0L);
         long early = clock.tooEarly(state.header(), parentTime, check.isCertified());
-        return early <= 0 ? new CheckResult.Valid(state.epochInfo()) : new CheckResult.Untimely(early);
+        long age = Math.max(0, clock.host() - state.header().timestamp());
+        return early <= 0 ? new CheckResult.Valid(state.epochInfo(), age) : new CheckResult.Untimely(early);
     }
 
     // Contract versions

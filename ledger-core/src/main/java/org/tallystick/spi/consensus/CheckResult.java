@@ -3,11 +3,18 @@ package org.tallystick.spi.consensus;
 /** The result of {@link Effect.Check}. */
 public sealed interface CheckResult {
     /**
-     * The block is well-formed, executing it gives the header's roots, and its time is right: it may be voted for.
+     * The block is well-formed, executing it gives the header's roots, and its timestamp is not too far ahead: it may be voted for.
      *
      * @param epochInfo the epoch information for its successors
+     * @param ageMillis how far its timestamp is behind this node's clock; 0 if it is not. An engine can use this to refuse
+     *     backdated proposals, but must still make progress if this node's clock is the wrong one.
      */
-    record Valid(EpochInfo epochInfo) implements CheckResult {}
+    record Valid(EpochInfo epochInfo, long ageMillis) implements CheckResult {
+        /** A valid block whose timestamp is not behind this node's clock. */
+        public Valid(EpochInfo epochInfo) {
+            this(epochInfo, 0);
+        }
+    }
 
     /**
      * As {@link Valid}, but its timestamp is too far ahead of this node's clock, so it must not be voted for now. Once

@@ -56,12 +56,16 @@ class ClocksTest {
         cluster.machines().forEach(machine -> machine.clock().setOffset(ahead));
     }
 
-    /** Makes a call at a node and waits until it is final. */
     private void call(int machine) {
+        call(machine, 10 * SECOND);
+    }
+
+    /** Makes a call at a node and waits until it is final. */
+    private void call(int machine, long timeoutNanos) {
         CompletableFuture<SubmitResult> done = new CompletableFuture<>();
         SimMachine at = cluster.machine(machine);
         at.run(() -> at.ledger().account(signer).call(TokenContract.ID, issue).thenAccept(done::complete));
-        assertThat(cluster.runUntil(done::isDone, 10 * SECOND))
+        assertThat(cluster.runUntil(done::isDone, timeoutNanos))
                 .as("%s; %s", at.ledger().health(), cluster.checks().violations())
                 .isTrue();
         assertThat(done.join()).isInstanceOf(SubmitResult.Final.class);
@@ -128,6 +132,43 @@ class ClocksTest {
         assertDifference(0, 0);
         cluster.run(600 * SECOND);
         call(3);
+    }
+
+    @Test
+    void aLeaderCannotBackdateABlockOnAnIdleLedger() {
+        make(Parameters.DEFAULT);
+        start();
+        cluster.machine(3).clock().setOffset(-HOURS);
+        for (int i = 0; i < 8; i++) {
+            cluster.run(60 * SECOND);
+            call(i % 3);
+            assertThat(ahead()).as("call %d", i).isGreaterThan(-5_000);
+        }
+    }
+
+    @Test
+    void aValidatorWhoseClockIsAheadVotesWhenItIsNeeded() {
+        make(Parameters.DEFAULT);
+        cluster.machine(3).clock().setOffset(HOURS);
+        start();
+        cluster.crash(2);
+        for (int i = 0; i < 8; i++) {
+            call(i % 2);
+            assertThat(ahead()).isBetween(-5_000L, 0L);
+        }
+    }
+
+    /** Two faults are one too many for correct timestamps, but not for progress. */
+    @Test
+    void aLedgerContinuesIfAValidatorThatIsNeededAcceptsOnlyOldTimestamps() {
+        make(Parameters.DEFAULT);
+        cluster.machine(3).clock().setOffset(-HOURS);
+        start();
+        cluster.crash(2);
+        cluster.run(60 * SECOND);
+        for (int i = 0; i < 3; i++) {
+            call(i % 2, 60 * SECOND);
+        }
     }
 
     @Test
