@@ -295,6 +295,11 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         return isPartOfKey || isAccount || equals(TIME);
     }
 
+    /** Whether the column is known to have a value in every row. */
+    boolean isAlwaysPresent() {
+        return equals(TIME) || equals(HEIGHT);
+    }
+
     /** Returns the column name to use unless it is already taken. */
     String preferredName() {
         String name = switch (path) {

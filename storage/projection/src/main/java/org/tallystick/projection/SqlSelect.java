@@ -78,7 +78,7 @@ final class SqlSelect {
     }
 
     /** Selects one extra row, to detect whether another page follows. */
-    private String statement(long height) {
+    String statement(long height) {
         String rows =
                 table.name() + " where " + where(height) + " order by " + orderBy() + " limit " + (maxExamined() + 1);
         List<String> columns = new ArrayList<>(List.of("block_height"));
@@ -128,12 +128,21 @@ final class SqlSelect {
         return table.columnOf(condition.field()).isPresent();
     }
 
-    /** Ties are broken by key. Nulls sort highest, as in PostgreSQL indexes. */
+    /** Ties are broken by key. */
     private String orderBy() {
-        String byKey = selection.descending() ? "row_key desc" : "row_key";
-        String direction = selection.descending() ? " desc nulls first" : " nulls last";
-        return order.map(key -> bytewise(key.field(), key.expression()) + direction + ", " + byKey)
+        String direction = selection.descending() ? " desc" : "";
+        String byKey = "row_key" + direction;
+        return order.map(key ->
+                        bytewise(key.field(), key.expression()) + direction + nullOrder(key.field()) + ", " + byKey)
                 .orElse(byKey);
+    }
+
+    /** Nulls sort highest, as in PostgreSQL's indexes. In H2's they sort lowest, so this clause makes it sort all rows. */
+    private String nullOrder(SqlColumn field) {
+        if (field.isAlwaysPresent()) {
+            return "";
+        }
+        return selection.descending() ? " nulls first" : " nulls last";
     }
 
     private int maxExamined() {
@@ -230,7 +239,7 @@ final class SqlSelect {
         String laterValue = expression(new Condition(field, descending ? Comparison.LT : Comparison.GT, last), column);
         String noEarlierValue =
                 expression(new Condition(field, descending ? Comparison.LE : Comparison.GE, last), column);
-        boolean absentFollow = !descending && !field.equals(SqlColumn.TIME); // every event has a time
+        boolean absentFollow = !descending && !field.isAlwaysPresent();
         String orAbsent = absentFollow ? " or " + column + " is null" : "";
         return "((" + laterKey + " or " + laterValue + ") and " + noEarlierValue + orAbsent + ")";
     }

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.Projection;
 import org.tallystick.api.Projection.Comparison;
 import org.tallystick.api.Projection.Filter;
@@ -78,6 +81,26 @@ class SqlSelectTest extends ShelterTables {
                 Optional.of(time),
                 Optional.of(Town.id(Town.FAMILY)));
         rows.put(table(FED), FED, row);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPageOfEventsByTimeDoesNotReadTheWholeLog(boolean descending) throws Exception {
+        for (int id = 0; id < 100; id++) {
+            putEvent(id, 1, NOON.plusSeconds(id / 2));
+        }
+        rows.flush();
+        Selection selection = new Selection(
+                SHELTER.id(), FED.name(), List.of(), Optional.of("time"), descending, Optional.empty(), 5);
+
+        String statement = new SqlSelect(sql, table(FED), selection).statement(2);
+        String plan = sql.query("explain analyze " + statement, row -> row.getString(1))
+                .get(0);
+
+        assertThat(Pattern.compile("scanCount: (\\d+)").matcher(plan).results())
+                .as(plan)
+                .isNotEmpty()
+                .allMatch(count -> Integer.parseInt(count.group(1)) <= 10);
     }
 
     @Test
