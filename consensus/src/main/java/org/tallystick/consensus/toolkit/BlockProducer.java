@@ -45,7 +45,7 @@ final class BlockProducer {
         return isBuilding;
     }
 
-    Optional<ProposedBlock> build(ViewId view, Hash parent) {
+    Optional<ProposedBlock> build(ViewId view, Hash parent, boolean mayBeEmpty) {
         if (isBuilding) {
             return Optional.empty();
         }
@@ -53,12 +53,13 @@ final class BlockProducer {
         if (isRepeated && result.isPresent()) {
             return result.filter(block -> pendingBlocks.find(block.hash()).isPresent());
         }
-        boolean wouldFailAgain = isRepeated && last.demand() == demand && last.mempoolVersion() == mempoolVersion;
-        if (demand != Demand.NONE && !wouldFailAgain && pendingBlocks.isExecuted(parent, false)) {
-            last = new Request(last.id() + 1, view, parent, demand, mempoolVersion);
+        Demand wanted = demand == Demand.ANY_BLOCK && !mayBeEmpty ? Demand.TRANSACTIONS : demand;
+        boolean wouldFailAgain = isRepeated && last.demand() == wanted && last.mempoolVersion() == mempoolVersion;
+        if (wanted != Demand.NONE && !wouldFailAgain && pendingBlocks.isExecuted(parent, false)) {
+            last = new Request(last.id() + 1, view, parent, wanted, mempoolVersion);
             isBuilding = true;
             effects.accept(
-                    new Effect.Build(last.id(), parent, AbstractEngine.engineFields(view), demand == Demand.ANY_BLOCK));
+                    new Effect.Build(last.id(), parent, AbstractEngine.engineFields(view), wanted == Demand.ANY_BLOCK));
         }
         return Optional.empty();
     }

@@ -149,7 +149,16 @@ public final class Replica {
      * ledger has no work. It is empty only if it is needed to finalize an earlier one, here or on a peer.
      */
     public Optional<ProposedBlock> build(Hash parent) {
-        return canSign() ? blockProducer.build(pacemaker.view(), parent) : Optional.empty();
+        return build(parent, true);
+    }
+
+    /**
+     * Like {@link #build(Hash)}, for rules that can finalize the parent without a child.
+     *
+     * @param mayBeEmpty false to wait for transactions even though an earlier block is not final
+     */
+    public Optional<ProposedBlock> build(Hash parent, boolean mayBeEmpty) {
+        return canSign() ? blockProducer.build(pacemaker.view(), parent, mayBeEmpty) : Optional.empty();
     }
 
     /**

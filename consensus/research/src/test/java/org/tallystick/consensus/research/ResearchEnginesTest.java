@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.consensus.research.jolteon.JolteonEngine;
+import org.tallystick.consensus.research.minimmit.MinimmitEngine;
 import org.tallystick.consensus.research.raft.RaftEngine;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.testkit.LongRun;
@@ -57,6 +58,15 @@ class ResearchEnginesTest {
                 SimRun.run(Scenario.random(1, new RaftEngine()), SimCrypto.MOCK, new LedgerNodes(new JolteonEngine()));
 
         assertThat(result.violations()).singleElement().asString().contains("the node was given jolteon");
+    }
+
+    /** Eleven validators on links of 1.2 Mbit/s. An empty block after each full one would double their votes. */
+    @Test
+    @Tag("slow")
+    void minimmitDoesNotCongestSlowLinksWithEmptyBlocks() {
+        ConsensusEngine engine = new MinimmitEngine();
+
+        assertPasses(Scenario.random(1014, engine), engine);
     }
 
     @ParameterizedTest

@@ -19,6 +19,11 @@ final class MinimmitRules extends ProtocolRules {
     static final String NULLIFY = "nullify";
     static final List<String> KINDS = List.of(VOTE, NULLIFY);
 
+    private static final String EMPTY_BLOCK = "empty block";
+
+    /** The share of the view timeout for which a leader without transactions waits for its parent's L-notarization. */
+    private static final double EMPTY_BLOCK_DELAY = 0.25;
+
     private final int m = 2 * f + 1;
 
     MinimmitRules(Replica replica) {
@@ -69,12 +74,17 @@ final class MinimmitRules extends ProtocolRules {
     private void propose(ViewId view) {
         VoteStatement parent = replica.highestCertificate(VOTE, m).statement();
         if (areNullifiedBetween(parent.view(), view)) {
-            replica.build(parent.block())
+            replica.build(parent.block(), !mayBecomeFinal(parent))
                     .ifPresent(block -> replica.propose(
                             VoteStatement.of(VOTE, view, block)
                                     .withReference(parent.view().number()),
                             List.of()));
         }
+    }
+
+    /** Whether the parent's remaining votes may still be in flight, in which case an empty child would be wasted. */
+    private boolean mayBecomeFinal(VoteStatement parent) {
+        return !parent.equals(replica.head()) && !pacemaker.hasExpired(EMPTY_BLOCK, EMPTY_BLOCK_DELAY);
     }
 
     /** Vote for a valid proposal: its parent is M-notarized, and all views since the parent's are nullified. */
