@@ -197,15 +197,21 @@ public final class ForkDetector {
         } else if (own.isEmpty() || own.get().subject().equals(theirs)) {
             probeMiddle(peer, epoch + 1, Math.min(probe.high(), latest));
         } else if (own.get().subject().height() < theirs.height()) {
-            send(peer, new Probe(epoch, epoch, epoch, own.get()));
+            send(peer, new Probe(probe.low(), epoch, epoch, own.get()));
         } else {
-            prove(theirs.height(), epoch)
-                    .filter(proof -> !proof.subject().equals(theirs))
-                    .map(proof -> new ForkEvidence(epoch, proof, probe.last()))
-                    .ifPresent(fork -> {
-                        send(peer, new Report(fork)); // even if it is acknowledged here
-                        onEvidence(peer, fork);
-                    });
+            prove(theirs.height(), epoch).ifPresent(proof -> compareAtSameHeight(peer, probe, proof));
+        }
+    }
+
+    /** Two branches can reach the same configuration at different heights. Their fork is then in an earlier epoch. */
+    private void compareAtSameHeight(NodeId peer, Probe probe, Proof own) {
+        BlockHeader theirs = probe.last().subject();
+        if (!own.subject().configHash().equals(theirs.configHash())) {
+            probeMiddle(peer, probe.low(), probe.epoch() - 1);
+        } else if (!own.subject().equals(theirs)) {
+            ForkEvidence fork = new ForkEvidence(probe.epoch(), own, probe.last());
+            send(peer, new Report(fork)); // even if it is acknowledged here
+            onEvidence(peer, fork);
         }
     }
 

@@ -203,6 +203,23 @@ class ForkDetectorTest {
         }
     }
 
+    /** One branch ends before the other has even begun their common last epoch. */
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({"0, 1", "2, 1", "1, 5"})
+    void branchesThatReachTheSameConfigurationsAtDifferentHeightsReportTheFork(int shared, int epochs) {
+        Node early = new Node().start().grow(1, shared, 1);
+        Node late = early.copy().grow(2, 0, 20).grow(4, epochs, 1);
+
+        early.grow(3, 0, 1).grow(4, epochs, 1).connect(late);
+
+        assertThat(early.ledger.config()).isEqualTo(late.ledger.config());
+        for (Node node : nodes) {
+            assertThat(node.awaitFork().epoch()).isEqualTo(shared);
+            assertThat(node.penalties).isEmpty();
+        }
+    }
+
     @Test
     void aReportSurvivesARestartAndReachesPeersUntilItIsAcknowledged() {
         Node node = new Node().start().grow(1, 0, 1);
