@@ -8,5 +8,5 @@ root=$PWD
 # shellcheck source=.ci/tools.sh
 . .ci/tools.sh
 gradle_program
-exec mvn -B -Pacceptance -pl '!benchmarks,!benchmarks/soak' -Dacceptance.excluded=none -Dit.test=HostsIT,PackagingIT,NewProjectIT -Dfailsafe.failIfNoSpecifiedTests=false \
+exec mvn -B -Pacceptance -Dacceptance.excluded=none -Dit.test=HostsIT,PackagingIT,NewProjectIT -Dfailsafe.failIfNoSpecifiedTests=false \
     -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false "$@" install
