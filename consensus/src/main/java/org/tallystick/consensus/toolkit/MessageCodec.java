@@ -13,6 +13,7 @@ import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SigningDomain;
 import org.tallystick.model.Bytes;
@@ -64,6 +65,13 @@ public final class MessageCodec {
         return SigningDomain.CONSENSUS.message(chainId, out.toArray());
     }
 
+    /** Returns the hash that identifies a statement in a {@link ToolkitMessage.SyncRequest}. */
+    Hash hash(VoteStatement statement) {
+        CanonicalWriter out = new CanonicalWriter(128);
+        write(out, statement);
+        return Sha256.hash(out.toBytes());
+    }
+
     /** Returns the checks that verify all signatures of a set. */
     public List<SignatureCheck> signatureChecks(VoteSet set) {
         Bytes signed = Bytes.wrap(signedBytes(set.statement()));
@@ -87,10 +95,7 @@ public final class MessageCodec {
                     .u64(request.finalHeight())
                     .u8(request.needsBlock() ? 1 : 0)
                     .u16(request.known().size());
-            request.known().forEach((statement, signers) -> {
-                write(out, statement);
-                write(out, signers);
-            });
+            request.known().forEach((statement, signers) -> write(out.hash(statement), signers));
         } else if (message instanceof ToolkitMessage.BlockRequest request) {
             out.u8(BLOCK_REQUEST).hash(request.block());
         } else if (message instanceof ToolkitMessage.BlockResponse response) {
@@ -155,9 +160,9 @@ public final class MessageCodec {
                 if (needsBlock > 1) {
                     throw new MalformedException("a flag is 0 or 1, not " + needsBlock);
                 }
-                Map<VoteStatement, BitSet> known = new LinkedHashMap<>();
+                Map<Hash, BitSet> known = new LinkedHashMap<>();
                 for (int left = readCount(in); left > 0; left--) {
-                    known.put(readStatement(in), readSigners(in));
+                    known.put(in.hash("statement"), readSigners(in));
                 }
                 yield new ToolkitMessage.SyncRequest(finalHeight, needsBlock == 1, known);
             }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.Effect;
 
@@ -52,9 +53,9 @@ final class Retransmitter {
     }
 
     ToolkitMessage.SyncRequest request(boolean needsBlock) {
-        Map<VoteStatement, BitSet> known = new LinkedHashMap<>();
+        Map<Hash, BitSet> known = new LinkedHashMap<>();
         replica.votes().all().stream().limit(ToolkitMessage.Votes.MAX_SETS).forEach(set -> {
-            BitSet signers = known.computeIfAbsent(set.statement(), statement -> new BitSet());
+            BitSet signers = known.computeIfAbsent(replica.codec().hash(set.statement()), statement -> new BitSet());
             set.signers().forEach(signers::set);
         });
         return new ToolkitMessage.SyncRequest(replica.head().height(), needsBlock, known);
@@ -73,7 +74,7 @@ final class Retransmitter {
             }
         }
         List<VoteSet> lacking = response.values().stream()
-                .filter(set -> isLacking(set, request.known().getOrDefault(set.statement(), new BitSet())))
+                .filter(set -> isLacking(set, request))
                 .limit(ToolkitMessage.Votes.MAX_SETS)
                 .toList();
         if (!lacking.isEmpty()) {
@@ -81,7 +82,8 @@ final class Retransmitter {
         }
     }
 
-    private boolean isLacking(VoteSet set, BitSet known) {
+    private boolean isLacking(VoteSet set, ToolkitMessage.SyncRequest request) {
+        BitSet known = request.known().getOrDefault(replica.codec().hash(set.statement()), new BitSet());
         return known.cardinality() < replica.quorum() && !set.signers().stream().allMatch(known::get);
     }
 }

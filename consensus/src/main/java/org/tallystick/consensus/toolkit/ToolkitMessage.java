@@ -46,10 +46,10 @@ public sealed interface ToolkitMessage {
      *
      * @param finalHeight the height of the sender's last final block
      * @param needsBlock whether the sender needs another final block even if it is empty, and does not just have transactions
-     * @param known the signers that the sender has for each statement; at most {@link Votes#MAX_SETS} statements
+     * @param known the signers that the sender has for each statement, by the SHA-256 hash of the statement's encoding; at most
+     *     {@link Votes#MAX_SETS} statements
      */
-    record SyncRequest(long finalHeight, boolean needsBlock, Map<VoteStatement, BitSet> known)
-            implements ToolkitMessage {}
+    record SyncRequest(long finalHeight, boolean needsBlock, Map<Hash, BitSet> known) implements ToolkitMessage {}
 
     /** Requests a block that is not final yet, or only just. */
     record BlockRequest(Hash block) implements ToolkitMessage {}

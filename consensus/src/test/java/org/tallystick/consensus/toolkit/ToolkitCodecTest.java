@@ -40,7 +40,8 @@ class ToolkitCodecTest {
     private static final List<ToolkitMessage> MESSAGES = List.of(
             proposal(FIRST),
             votes(statement(VOTE, FIRST).withReference(-1), 0, 1, 3),
-            new ToolkitMessage.SyncRequest(7, true, Map.of(statement(VOTE, FIRST), BitSet.valueOf(new long[] {5}))),
+            new ToolkitMessage.SyncRequest(
+                    7, true, Map.of(CODEC.hash(statement(VOTE, FIRST)), BitSet.valueOf(new long[] {5}))),
             new ToolkitMessage.BlockRequest(FIRST.hash()),
             new ToolkitMessage.BlockResponse(FIRST));
 

@@ -188,8 +188,9 @@ class ToolkitProtocolTest {
         probe.effects.clear();
 
         probe.receive(
-                3, new ToolkitMessage.SyncRequest(0, true, Map.of(statement(VOTE, FIRST), BitSet.valueOf(new long[] {1
-                }))));
+                3,
+                new ToolkitMessage.SyncRequest(
+                        0, true, Map.of(CODEC.hash(statement(VOTE, FIRST)), BitSet.valueOf(new long[] {1}))));
         assertThat(probe.sent()).isEmpty();
         for (int i = 0; i < 100; i++) {
             probe.receive(3, new ToolkitMessage.SyncRequest(0, true, Map.of()));

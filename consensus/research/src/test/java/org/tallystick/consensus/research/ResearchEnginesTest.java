@@ -69,6 +69,15 @@ class ResearchEnginesTest {
         assertPasses(Scenario.random(1014, engine), engine);
     }
 
+    /** Links on which a call takes several view timeouts, so that the validators keep sending summaries of their votes. */
+    @Test
+    @Tag("slow")
+    void antiEntropyDoesNotCongestSlowLinks() {
+        ConsensusEngine engine = new JolteonEngine();
+
+        assertPasses(Scenario.random(1_052_487, engine), engine);
+    }
+
     @ParameterizedTest
     @MethodSource("engines")
     @Tag("slow")
