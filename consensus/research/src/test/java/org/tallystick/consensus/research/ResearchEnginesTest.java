@@ -78,6 +78,15 @@ class ResearchEnginesTest {
         assertPasses(Scenario.random(1_052_487, engine), engine);
     }
 
+    /** Two of three servers run, and only one of them has the last entry. */
+    @Test
+    @Tag("slow")
+    void aRaftCandidateWithAStaleLogDoesNotPostponeTheElectionOfAnother() {
+        ConsensusEngine engine = new RaftEngine();
+
+        assertPasses(Scenario.random(1_053_113, engine), engine);
+    }
+
     @ParameterizedTest
     @MethodSource("engines")
     @Tag("slow")

@@ -59,9 +59,20 @@ final class RaftRules extends ProtocolRules {
             grantVote(term);
         }
         appendEntries(term);
-        if (pacemaker.hasExpired("election after entry " + lastEntry().height(), 1 + replica.random(term))) {
+        if (pacemaker.hasExpired("election after entry " + lastEntry().height(), electionTimeout(term))) {
             startElection(term.next());
         }
+    }
+
+    /**
+     * In view timeouts. A refused request must not postpone this server's election (5.2), but a new term restarts the timer. So it
+     * is then shorter than the candidate's, which could otherwise keep the only electable server from standing.
+     */
+    private double electionTimeout(ViewId term) {
+        boolean hasRefused = !signed.has(VOTE, term)
+                && !votes.of(REQUEST_VOTE, term).isEmpty()
+                && votes.of(APPEND, term).isEmpty();
+        return (1 + replica.random(term)) / (hasRefused ? 2 : 1);
     }
 
     /** The log ends with the last entry that this server has acknowledged, or with the last committed one. */
