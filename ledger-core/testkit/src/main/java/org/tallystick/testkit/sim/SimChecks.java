@@ -238,14 +238,12 @@ public final class SimChecks implements SimDisk.Observer {
         if (expectsForks()) {
             chains.computeIfAbsent(machine, first -> new TreeMap<>()).put(header.height(), HeaderCodec.hash(header));
         }
-        if (forked) {
-            return; // any other failure is a consequence
-        }
         long height = header.height();
         Hash hash = HeaderCodec.hash(header);
-        Hash known = blocks.putIfAbsent(height, hash);
-        if (known != null && !known.equals(hash) && forensics != null) {
-            forked = true;
+        Hash known = forked ? null : blocks.putIfAbsent(height, hash);
+        forked |= known != null && !known.equals(hash) && forensics != null;
+        if (forked) { // any other failure is a consequence, but a restart is still compared with the disk
+            persisted[machine] = isRepair ? persisted[machine] : height;
             return;
         }
         if (known != null && !known.equals(hash)) {

@@ -298,6 +298,17 @@ class SimulationTest {
                 .isEmpty();
     }
 
+    @Test
+    @Tag("slow")
+    void aNodeThatRestartsAfterAForkIsComparedWithWhatItStoredSince() {
+        BftSimEngine engine = new BftSimEngine();
+        Scenario scenario = Scenario.beyondThreshold(1_021_846, engine);
+
+        assertThat(SimRun.blame(scenario, SimCrypto.MOCK, SimRuns.nodes(), engine)
+                        .violations())
+                .isEmpty();
+    }
+
     /** Were this to pass unnoticed, the checks would be worth nothing: more validators betray than the protocol bears. */
     @Test
     @Tag("slow")
