@@ -11,7 +11,7 @@ import java.util.Map;
 public interface StoreCompactor {
     /** How much work a pass may do for the space that it frees. */
     enum Effort {
-        /** Blocks are being committed. The bytes written must be at most proportional to the bytes freed. */
+        /** Blocks are being committed. The bytes written must be at most proportional to the bytes or files freed. */
         ROUTINE,
         /** Like ROUTINE, on an idle ledger. Buffers and logs that only speed up commits may also be freed. */
         IDLE,

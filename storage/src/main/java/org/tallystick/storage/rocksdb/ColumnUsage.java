@@ -115,6 +115,27 @@ record ColumnUsage(
                 && Arrays.compareUnsigned(file.largestKey(), range.to()) < 0;
     }
 
+    /**
+     * Returns the key ranges, with inclusive ends, of disjoint runs of small files in the last level.
+     *
+     * @param files the number of adjacent files in a run
+     * @param maxFileBytes the size of the largest file that counts as small
+     */
+    List<Range> runsOfSmallFiles(int files, long maxFileBytes) {
+        List<SstFileMetaData> level = lastLevel();
+        List<Range> runs = new ArrayList<>();
+        int first = 0;
+        for (int i = 0; i < level.size(); i++) {
+            if (level.get(i).size() > maxFileBytes) {
+                first = i + 1;
+            } else if (i + 1 - first == files) {
+                runs.add(new Range(level.get(first).smallestKey(), level.get(i).largestKey()));
+                first = i + 1;
+            }
+        }
+        return runs;
+    }
+
     /** Splits the keys that need compaction into ranges with about the given bytes in the last level. */
     List<Range> slices(long maxBytes) {
         byte[] highest = new byte[WriteBatch.MAX_KEY];

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
@@ -240,6 +242,21 @@ final class Database implements AutoCloseable {
             iterator.seekToFirst();
             iterator.status();
             return !iterator.isValid();
+        } catch (RocksDBException unreadable) {
+            return false;
+        }
+    }
+
+    /** Returns whether all rows in a range, including its end, can be read and have valid checksums. */
+    boolean isReadable(ColumnFamily column, Range range) {
+        try (ReadOptions uncached = new ReadOptions().setFillCache(false);
+                org.rocksdb.RocksIterator iterator = rocks.newIterator(column(column), uncached)) {
+            iterator.seek(range.from());
+            while (iterator.isValid() && Arrays.compareUnsigned(iterator.key(), range.to()) < 0) {
+                iterator.next();
+            }
+            iterator.status();
+            return true;
         } catch (RocksDBException unreadable) {
             return false;
         }

@@ -22,6 +22,9 @@ import org.tallystick.spi.storage.StoreReader.Range;
  * <p>A column is compacted once a fixed share of it is garbage, so the bytes written per byte freed do not grow with the store.
  * Where the deleted rows form a known range, only that range is compacted, and its files are merely read. Each step compacts one
  * slice of a column, and only if the disk has space for the output.
+ *
+ * <p>A pass also merges small files. Every restart or early flush adds one to each column whose keys only ascend, and RocksDB
+ * moves a file that overlaps no other to the last level unchanged.
  */
 final class RocksDbCompactor implements StoreCompactor, AutoCloseable {
     private static final long MIB = 1L << 20;
@@ -32,6 +35,11 @@ final class RocksDbCompactor implements StoreCompactor, AutoCloseable {
 
     /** An empty range of this size is compacted whatever the size of its column. */
     private static final long LARGE_RANGE_BYTES = 256 * MIB;
+
+    /** So many adjacent files of at most {@link #SMALL_FILE_BYTES} are merged into one. */
+    private static final int SMALL_FILES_PER_MERGE = 32;
+
+    private static final long SMALL_FILE_BYTES = 256L << 10;
 
     /** The free space for RocksDB's manifest and other small files. */
     private static final long MIN_FREE_BYTES = 256L << 10;
@@ -168,6 +176,11 @@ final class RocksDbCompactor implements StoreCompactor, AutoCloseable {
             if (isWorthwhile(columns)) {
                 addSteps(columns);
             }
+            for (ColumnUsage usage : columns) {
+                for (Range run : usage.runsOfSmallFiles(SMALL_FILES_PER_MERGE, SMALL_FILE_BYTES)) {
+                    steps.add(() -> store.whileOpen(() -> merge(usage.column(), run)));
+                }
+            }
             return Progress.DONE;
         }
 
@@ -254,12 +267,22 @@ final class RocksDbCompactor implements StoreCompactor, AutoCloseable {
             if (!fits(Math.min(MAX_OUTPUT_BYTES, liveBytes) + usage.bufferedBytes())) {
                 return Progress.NO_SPACE;
             }
+            return compactRange(column, slice);
+        }
+
+        /** Merging is optional, so it is skipped for lack of space, and where it would fail and thereby stop all writes. */
+        private Progress merge(ColumnFamily column, Range run) throws RocksDBException {
+            boolean canMerge = fits(SMALL_FILES_PER_MERGE * SMALL_FILE_BYTES) && database.isReadable(column, run);
+            return canMerge ? compactRange(column, run) : Progress.DONE;
+        }
+
+        private Progress compactRange(ColumnFamily column, Range range) throws RocksDBException {
             boolean takesTurns = !database.isForPruning(); // its node is down until it is done
             if (takesTurns && !permit.tryAcquire()) {
                 return Progress.BUSY;
             }
             try {
-                database.rocks().compactRange(database.column(column), slice.from(), slice.to(), options);
+                database.rocks().compactRange(database.column(column), range.from(), range.to(), options);
                 return Progress.DONE;
             } finally {
                 if (takesTurns) {

@@ -1,5 +1,6 @@
 package org.tallystick.storage.rocksdb;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -46,6 +47,13 @@ class RocksDbCompactorTest {
 
     private static byte[] key(long number) {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+    }
+
+    /** Returns incompressible bytes that depend only on the row. */
+    private static byte[] valueOf(int row) {
+        byte[] value = new byte[100];
+        new Random(row).nextBytes(value);
+        return value;
     }
 
     private void fill(LedgerStore store, ColumnFamily column, int rows) {
@@ -142,6 +150,62 @@ class RocksDbCompactorTest {
             awaitSizeBelow(store, before - 1_900L * ROW_BYTES);
             assertThat(bytesWrittenSince(files)).isLessThan(500L * ROW_BYTES);
         }
+    }
+
+    /** Each opening flushes the write-ahead log into a new file, whose keys overlap no other. */
+    private void appendOneRowPerOpening(int firstRow, int openings) {
+        for (int row = firstRow; row < firstRow + openings; row++) {
+            try (LedgerStore store = open()) {
+                WriteBatch batch = new WriteBatch();
+                batch.put(ColumnFamily.BODIES, key(row), valueOf(row));
+                store.commit(batch);
+            }
+        }
+    }
+
+    @Test
+    void theSmallFilesOfManyRestartsAreMergedWithoutRewritingLargeOnes() throws IOException {
+        try (LedgerStore store = open()) {
+            fill(store, ColumnFamily.BODIES, 1_000);
+        }
+        appendOneRowPerOpening(1_000, 40);
+        try (LedgerStore store = open()) {
+            List<Path> files = sortedFiles();
+            assertThat(files).hasSizeGreaterThan(40);
+
+            assertThat(run(start(store, Effort.ROUTINE, Map.of()))).isEqualTo(Progress.DONE);
+
+            await().untilAsserted(() -> assertThat(sortedFiles()).hasSizeLessThan(files.size() - 25));
+            assertThat(bytesWrittenSince(files)).isLessThan(50L * ROW_BYTES);
+            for (int row = 1_000; row < 1_040; row++) {
+                assertThat(store.get(ColumnFamily.BODIES, key(row))).isEqualTo(valueOf(row));
+            }
+        }
+    }
+
+    @Test
+    void aCorruptSmallFileIsNotMergedSoWritesContinue() throws IOException {
+        appendOneRowPerOpening(0, 40);
+        corruptValue(valueOf(5));
+        try (LedgerStore store = open()) {
+            assertThat(run(start(store, Effort.ROUTINE, Map.of()))).isEqualTo(Progress.DONE);
+
+            fill(store, ColumnFamily.BODIES, 200);
+        }
+    }
+
+    /** Flips a bit of a value in the SST file that contains it. */
+    private void corruptValue(byte[] value) throws IOException {
+        for (Path file : sortedFiles()) {
+            byte[] content = Files.readAllBytes(file);
+            int offset = new String(content, ISO_8859_1).indexOf(new String(value, ISO_8859_1));
+            if (offset >= 0) {
+                content[offset] ^= 1;
+                Files.write(file, content);
+                return;
+            }
+        }
+        throw new AssertionError("no file contains the value");
     }
 
     @Test
