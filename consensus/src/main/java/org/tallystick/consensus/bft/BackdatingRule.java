@@ -1,35 +1,32 @@
 package org.tallystick.consensus.bft;
 
-import java.util.BitSet;
-import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
  * The lower bound on a proposal's timestamp (rule: Backdating). Without it, a leader could use the time since the last block to
- * pass a deadline. The bound is suspended when the clocks disagree, so that it cannot halt the ledger.
+ * pass a deadline. The proposals of the other leaders show their clocks, so a wrong local clock cannot halt the ledger.
  */
 final class BackdatingRule {
     /** The largest difference between two clocks that are both within 5 s of the true time. */
     private static final long MAX_CLOCK_SKEW_MILLIS = 10_000;
 
     private final Core core;
+    private final long[] latestAgeMillis; // of each validator's latest proposal; 0 until it has made one
     private long refusedAfter = -1; // the decided view when a proposal was last refused
-    private Hash lastExempted; // the last old block that was admitted because the clocks disagree, or null
 
     BackdatingRule(Core core) {
         this.core = core;
+        latestAgeMillis = new long[core.committee().size()];
     }
 
-    /** Returns whether the timestamp of a view's proposal allows a notarize vote now, and records the decision. */
+    /** Returns whether the timestamp of a view's proposal allows a notarize vote now, and records its age. */
     boolean admit(ViewSlot slot, ProposedBlock block) {
-        long maxAgeMillis = MAX_CLOCK_SKEW_MILLIS + core.parameters().maxViewTimeoutMs();
-        if (core.blocks().ageMillis(block.hash()) <= maxAgeMillis
-                || core.views().viewOf(block.hash()) >= 0 // a boundary that is proposed again
-                || slot.hasHonestSupport(core.committee())) {
-            return true;
+        if (core.views().viewOf(block.hash()) >= 0) {
+            return true; // a boundary that is proposed again, whose age says nothing about this leader's clock
         }
-        if (block.header().parent().equals(lastExempted) || hasHonestProposalFailed()) {
-            lastExempted = block.hash();
+        long ageMillis = core.blocks().ageMillis(block.hash());
+        latestAgeMillis[core.committee().leader(slot.view())] = ageMillis;
+        if (isRecentByAnHonestClock(ageMillis) || slot.hasHonestSupport(core.committee())) {
             return true;
         }
         refusedAfter = core.views().decided();
@@ -41,17 +38,11 @@ final class BackdatingRule {
         return refusedAfter == core.views().decided();
     }
 
-    /** Whether more than f have proposed in views that timed out since the last finalization. */
-    private boolean hasHonestProposalFailed() {
+    /** Whether a block of this age is recent by the clocks of more than f, each as its latest proposal shows it. */
+    private boolean isRecentByAnHonestClock(long ageMillis) {
         Committee committee = core.committee();
-        BitSet proposers = new BitSet();
-        for (ViewSlot slot : core.views().above(core.views().decided())) {
-            int leader = committee.leader(slot.view());
-            boolean hasProposed = slot.tally(VoteKind.NOTARIZE).of(leader) != null;
-            if (hasProposed && slot.nullified() && !slot.isRejected()) {
-                proposers.set(leader);
-            }
-        }
-        return committee.validators().powerOf(proposers::get) > committee.maxFaulty();
+        long maxAgeMillis = MAX_CLOCK_SKEW_MILLIS + core.parameters().maxViewTimeoutMs();
+        long power = committee.validators().powerOf(i -> ageMillis - latestAgeMillis[i] <= maxAgeMillis);
+        return power > committee.maxFaulty();
     }
 }

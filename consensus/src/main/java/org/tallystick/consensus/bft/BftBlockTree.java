@@ -24,8 +24,10 @@ final class BftBlockTree {
         CHECKING,
         /** May be voted for and built on. */
         VALID,
-        /** The timestamp is still too far ahead of the local clock. */
+        /** Valid, except that the timestamp is still too far ahead of the local clock. */
         UNTIMELY,
+        /** The node did not know the parent yet; it is retried shortly. */
+        DEFERRED,
         /** Certified, but this node's execution failed; it is retried periodically. */
         UNREPRODUCED,
         /** Invalid; the copy is dropped when a quorum votes for the block. */
@@ -146,6 +148,12 @@ final class BftBlockTree {
         return entry != null && entry.status == Status.VALID;
     }
 
+    /** Whether a block is valid, except that its timestamp is too far ahead of the local clock. */
+    boolean isUntimely(Hash block) {
+        Entry entry = entries.get(block);
+        return entry != null && entry.status == Status.UNTIMELY;
+    }
+
     /** How far a block's timestamp was behind the local clock when it was found valid, or else 0. */
     long ageMillis(Hash block) {
         Entry entry = entries.get(block);
@@ -249,8 +257,7 @@ final class BftBlockTree {
             }
         } else {
             // UnknownParent: the node's view of the chain lags ours for a moment; unpark() tries again.
-            entry.status = Status.UNTIMELY;
-            entry.checkedAsCertified = true;
+            entry.status = Status.DEFERRED;
             out.timer(Timers.RECHECK, 100);
         }
     }
@@ -263,7 +270,9 @@ final class BftBlockTree {
     /** Retries blocks whose validation was deferred. */
     void unpark() {
         for (Entry entry : entries.values()) {
-            if (entry.status == Status.UNTIMELY || entry.status == Status.UNREPRODUCED) {
+            if (entry.status == Status.UNTIMELY
+                    || entry.status == Status.DEFERRED
+                    || entry.status == Status.UNREPRODUCED) {
                 entry.status = Status.WAITING;
             }
         }

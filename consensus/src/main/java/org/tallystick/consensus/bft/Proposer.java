@@ -92,7 +92,7 @@ final class Proposer {
 
     /**
      * Rules: The last block, Backdating. While results are disputed, an empty block after a failed view resets the view timeout.
-     * After a backdated proposal it advances ledger time or, if it fails too, shows that the clocks disagree.
+     * After a backdated proposal it advances ledger time or, if it fails too, shows this leader's clock.
      */
     private boolean needsBlockAfterFailedView() {
         return (disputedAfter == core.views().decided() || backdating.hasRefusedSinceDecided())

@@ -171,9 +171,14 @@ final class ViewSlot {
         return false;
     }
 
+    /** The voting power that has voted for the proposal. */
+    long support() {
+        return tally(VoteKind.NOTARIZE).power(proposal.subject());
+    }
+
     /** Whether the voting power that has voted for the proposal exceeds the fault threshold. */
     boolean hasHonestSupport(Committee committee) {
-        return tally(VoteKind.NOTARIZE).power(proposal.subject()) > committee.maxFaulty();
+        return support() > committee.maxFaulty();
     }
 
     /** Marks a validator as an equivocator; false if it was already marked. */

@@ -42,7 +42,7 @@ final class Voter {
         }
         ProposedBlock block = core.blocks().get(slot.proposal().block().hash());
         if (block == null
-                || !(core.blocks().isValid(block.hash()) || mayVoteWithoutExecuting(slot, block))
+                || !isVerified(slot, block)
                 || !parents.allows(slot.view(), block)
                 || isNeedlesslyEmpty(block.header())
                 || !backdating.admit(slot, block)) {
@@ -159,6 +159,24 @@ final class Voter {
                 && !slot.certified()
                 && slot.own(VoteKind.NOTARIZE) == null
                 && slot.own(VoteKind.NULLIFY) == null;
+    }
+
+    /** Whether this validator has found a block valid, or may rely on an honest one for the part that it could not confirm. */
+    private boolean isVerified(ViewSlot slot, ProposedBlock block) {
+        return core.blocks().isValid(block.hash())
+                || mayVoteAheadOfClock(slot, block)
+                || mayVoteWithoutExecuting(slot, block);
+    }
+
+    /**
+     * Rule: Slow clock. The others refuse this validator's timestamps as backdated, so it must yield if they need its vote. Ledger
+     * time never moves back, so it yields late, and only to the largest support that some leader of every quorum can reach.
+     */
+    private boolean mayVoteAheadOfClock(ViewSlot slot, ProposedBlock block) {
+        Committee committee = core.committee();
+        return core.blocks().isUntimely(block.hash())
+                && slot.support() >= committee.quorum() - committee.maxFaulty()
+                && core.views().nullifiedSinceDecided() >= committee.size();
     }
 
     /**

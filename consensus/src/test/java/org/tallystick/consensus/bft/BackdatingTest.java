@@ -6,11 +6,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.spi.consensus.CheckResult;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
 
-/** The rule Backdating, seen by validator 0 of 7, of which two may be faulty. */
+/** The rules Backdating and Slow clock, seen by validator 0 of 7, of which two may be faulty. */
 class BackdatingTest {
-    private static final long HOUR = 3_600_000;
+    private static final long MINUTE = 60_000;
+    private static final long HOUR = 60 * MINUTE;
 
     private final Probe probe = Probe.running(7, 0);
     private final ProposedBlock genesis = probe.ledger.head();
@@ -50,37 +53,91 @@ class BackdatingTest {
     }
 
     @Test
-    void theRuleIsSuspendedOnceMoreThanFProposalsHaveFailed() {
-        for (int view = 1; view <= 3; view++) {
+    void oldProposalsOfMoreThanFLeadersOverrideTheLocalClock() {
+        for (int view = 1; view <= 2; view++) {
             propose(view, HOUR);
             assertThat(hasVotedIn(view)).as("view %d", view).isFalse();
             nullify(view);
         }
-        propose(4, HOUR);
-        assertThat(hasVotedIn(4)).isTrue();
+        propose(3, HOUR);
+        assertThat(hasVotedIn(3)).isTrue();
     }
 
     @ParameterizedTest
-    @CsvSource({"3600000,true", "0,false"})
-    void theSuspensionEndsWithATimelyBlock(long parentAgeMillis, boolean getsVote) {
+    @CsvSource({"0,3600000,false", "60000,80000,true", "60000,80001,false"})
+    void failedProposalsExcuseOnlyTheirOwnAge(long failedAgeMillis, long ageMillis, boolean getsVote) {
         for (int view = 1; view <= 3; view++) {
-            propose(view, HOUR);
+            propose(view, failedAgeMillis);
             nullify(view);
         }
-        ProposedBlock parent = propose(4, parentAgeMillis);
+        propose(4, ageMillis);
+        assertThat(hasVotedIn(4)).isEqualTo(getsVote);
+    }
+
+    @Test
+    void anOldParentDoesNotExcuseAnOlderChild() {
+        for (int view = 1; view <= 3; view++) {
+            propose(view, MINUTE);
+            nullify(view);
+        }
+        ProposedBlock parent = propose(4, MINUTE);
         probe.receive(1, probe.certificate(Probe.finalize(4, parent), 1, 2, 3, 4, 5));
         probe.now++;
         ProposedBlock child = probe.block(5, parent, 5);
         probe.now += HOUR;
         probe.receive(5, probe.proposal(5, 4, child));
-        assertThat(hasVotedIn(5)).isEqualTo(getsVote);
+        assertThat(hasVotedIn(5)).isFalse();
     }
 
     @Test
-    void viewsThatFailWithoutAProposalDoNotSuspendTheRule() {
+    void onlyTheLatestProposalOfALeaderCounts() {
+        propose(1, HOUR);
+        nullify(1);
+        propose(2, HOUR);
+        IntStream.rangeClosed(2, 7).forEach(this::nullify);
+        propose(8, 0);
+        IntStream.rangeClosed(8, 9).forEach(this::nullify);
+        propose(10, HOUR);
+        assertThat(hasVotedIn(10)).isFalse();
+    }
+
+    @Test
+    void viewsThatFailWithoutAProposalExcuseNothing() {
         IntStream.rangeClosed(1, 5).forEach(this::nullify);
         propose(6, HOUR);
         assertThat(hasVotedIn(6)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7,3,true", "7,2,false", "5,3,false"})
+    void aBlockFromTheFutureNeedsHonestSupportAndAFailedViewPerValidator(int failed, int votes, boolean getsVote) {
+        IntStream.rangeClosed(1, failed).forEach(this::nullify);
+        int view = failed + 1;
+        ProposedBlock block = propose(view, -HOUR);
+        IntStream.range(2, votes + 1).forEach(i -> probe.receive(i, probe.vote(i, Probe.notarize(view, block))));
+        assertThat(hasVotedIn(view)).isEqualTo(getsVote);
+    }
+
+    @Test
+    void oneFastClockOfThreeCannotAdvanceLedgerTime() {
+        Probe small = Probe.running(3, 0);
+        IntStream.rangeClosed(1, 3)
+                .forEach(view -> small.receive(1, small.certificate(Subject.nullify(view), 0, 1, 2)));
+        ProposedBlock block = small.block(4, small.ledger.head(), 4);
+        small.now -= HOUR;
+        small.receive(1, small.proposal(4, 0, block));
+        assertThat(small.status().view()).isEqualTo(4);
+        assertThat(small.votes(VoteKind.NOTARIZE)).isEmpty();
+    }
+
+    @Test
+    void honestSupportDoesNotReplaceExecution() {
+        IntStream.rangeClosed(1, 7).forEach(this::nullify);
+        probe.autoCheck = false;
+        ProposedBlock block = propose(8, 0);
+        probe.handle(new EngineEvent.Checked(block.hash(), new CheckResult.UnknownParent()));
+        IntStream.of(2, 3).forEach(i -> probe.receive(i, probe.vote(i, Probe.notarize(8, block))));
+        assertThat(hasVotedIn(8)).isFalse();
     }
 
     @Test

@@ -17,8 +17,8 @@ public sealed interface CheckResult {
     }
 
     /**
-     * As {@link Valid}, but its timestamp is too far ahead of this node's clock, so it must not be voted for now. Once
-     * a block is certified the timestamp is waived.
+     * As {@link Valid}, but its timestamp is too far ahead of this node's clock, so it must not be voted for now, unless
+     * an honest validator has. Once a block is certified the timestamp is waived.
      *
      * @param waitMillis the time until the timestamp becomes acceptable
      */

@@ -158,9 +158,8 @@ class ClocksTest {
         }
     }
 
-    /** Two faults are one too many for correct timestamps, but not for progress. */
     @Test
-    void aLedgerContinuesIfAValidatorThatIsNeededAcceptsOnlyOldTimestamps() {
+    void aLeaderCannotBackdateByWithholdingVotesWhileAnotherValidatorIsDown() {
         make(Parameters.DEFAULT);
         cluster.machine(3).clock().setOffset(-HOURS);
         start();
@@ -168,6 +167,22 @@ class ClocksTest {
         cluster.run(60 * SECOND);
         for (int i = 0; i < 3; i++) {
             call(i % 2, 60 * SECOND);
+            assertThat(ahead()).as("call %d", i).isBetween(-20_000L, 0L);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aLedgerContinuesIfNoTwoClocksOfAQuorumAgree(int caller) {
+        make(Parameters.DEFAULT);
+        cluster.machine(1).clock().setOffset(120_000);
+        cluster.machine(3).clock().setOffset(-120_000);
+        start();
+        cluster.crash(2);
+        cluster.run(300 * SECOND);
+        for (int i = 0; i < 3; i++) {
+            call(caller, 120 * SECOND);
+            assertThat(ahead()).as("call %d", i).isNotPositive();
         }
     }
 
