@@ -11,7 +11,7 @@ import org.tallystick.model.Parameters;
  */
 public record BuildInfo(String version, int protocol, String javaVersion) {
     /** A constant survives shading, unlike a manifest or a resource. A test compares it with the POM. */
-    private static final String VERSION = "0.9.0";
+    private static final String VERSION = "0.10.0-SNAPSHOT";
 
     /** Returns the versions in this process. */
     public static BuildInfo current() {
