@@ -70,6 +70,7 @@ public sealed interface Health {
                     ValidatorsOffline,
                     Diagnosis.Finding,
                     StoreCorruption,
+                    HistoryGap,
                     ClockDifference,
                     MissingVersion,
                     ReleasePending,
@@ -303,6 +304,25 @@ public sealed interface Health {
                             ? "validators' clocks were ahead, or the genesis is dated ahead: until that time has come, count"
                                     + " valid-until from the timestamp of Ledger.head()."
                             : "validators' clocks are behind, or this host was suspended; then this ends within a minute.");
+        }
+    }
+
+    /**
+     * The node lacks blocks that its retention covers, because it skipped them with a snapshot. It fetches them from any peer
+     * that has them. The latest eight gaps are reported.
+     *
+     * <p>Remedy: Wait. If the gap does not shrink, connect a peer that has the blocks; see
+     * {@code ledger-core/docs/run/operating.md#the-history-has-a-gap}.
+     *
+     * @param from the lowest missing height
+     * @param to the highest missing height
+     */
+    record HistoryGap(long from, long to) implements Warning {
+        @Override
+        public String suggestion() {
+            return "This node lacks the transactions and receipts of " + new BlockRange(from, to)
+                    + ", which it skipped with a snapshot. It fetches them from its peers. If the gap does not shrink,"
+                    + " connect a peer that has them.";
         }
     }
 

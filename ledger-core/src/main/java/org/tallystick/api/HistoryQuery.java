@@ -162,7 +162,7 @@ public final class HistoryQuery<V> {
                         change.height(),
                         change.time()))
                 .toList();
-        return new KeyHistory<>(changes, encoded.next(), encoded.recordedFrom());
+        return new KeyHistory<>(changes, encoded.next(), encoded.recordedFrom(), encoded.gaps());
     }
 
     private V decode(Bytes value, long height) {

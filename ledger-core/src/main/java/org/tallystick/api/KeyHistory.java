@@ -9,21 +9,30 @@ import java.util.Optional;
  *
  * @param changes newest first. A page can have fewer changes than its limit, or none, and still have a {@code next}
  * @param next the cursor for {@link HistoryQuery#after}; empty if this node has no older change of the key
- * @param recordedFrom the lowest block height whose changes the node has; 0 if it has all of them
+ * @param recordedFrom the lowest block height whose changes the node has
+ * @param gaps the blocks above that height whose changes the node lacks, because it skipped them with a snapshot; lowest first.
+ *     Every page lists all of them
  * @param <V> the values of the table
  */
-public record KeyHistory<V>(List<KeyChange<V>> changes, Optional<String> next, long recordedFrom) {
-    /** Copies the list. */
+public record KeyHistory<V>(
+        List<KeyChange<V>> changes, Optional<String> next, long recordedFrom, List<BlockRange> gaps) {
+    /** Copies the lists. */
     public KeyHistory {
         changes = List.copyOf(changes);
+        gaps = List.copyOf(gaps);
         Objects.requireNonNull(next, "next");
     }
 
+    /** Creates a page of a history without gaps. */
+    public KeyHistory(List<KeyChange<V>> changes, Optional<String> next, long recordedFrom) {
+        this(changes, next, recordedFrom, List.of());
+    }
+
     /**
-     * Returns whether the node lacks the changes below {@link #recordedFrom}, because it has pruned those blocks or skipped
-     * them with a snapshot. The key may then have older changes, and a current value, even if no page shows any.
+     * Returns whether the node lacks the changes of any block, below {@link #recordedFrom} or in a {@linkplain #gaps gap}. The
+     * key may then have changes, and a current value, that no page shows.
      */
     public boolean isTruncated() {
-        return recordedFrom > 0;
+        return recordedFrom > 0 || !gaps.isEmpty();
     }
 }

@@ -11,7 +11,10 @@ import org.tallystick.model.SignedTransaction;
  * node is closed, futures fail with {@link LedgerClosedException}.
  */
 public interface LedgerChain {
-    /** Returns the height of the first retained block; above 0 after pruning or snapshot sync. */
+    /**
+     * Returns the lowest height from which this node has every block. Pruning raises it. Snapshot sync raises it until the
+     * {@linkplain Health.HistoryGap gap} is filled; the blocks below the gap remain readable.
+     */
     long firstRetained();
 
     /** Returns the final block at a height, or empty if there is none yet. */

@@ -21,6 +21,7 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.KeyChange;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.LedgerClosedException;
@@ -160,7 +161,7 @@ public final class RemoteLedger implements LedgerClient {
     /**
      * {@inheritDoc}
      *
-     * <p>If a gateway has pruned the end of the history, the client asks the others. If none has reached the cursor's block, the
+     * <p>If a gateway lacks blocks that the page covers, the client asks the others. If none has reached the cursor's block, the
      * request fails with {@link GatewayException}.
      */
     @Override
@@ -169,13 +170,17 @@ public final class RemoteLedger implements LedgerClient {
         Bytes body = WireCodec.encode(out -> WireCodec.write(query, out));
         return read(GatewayCall.post(path, body, (in, context) -> WireCodec.readHistoryAnswer(in))
                         .large()
-                        .conclusiveIf(answer -> answer.page()
-                                .filter(page -> page.next().isPresent() || !page.isTruncated())
-                                .isPresent()))
+                        .conclusiveIf(answer ->
+                                answer.page().filter(RemoteLedger::omitsNothing).isPresent()))
                 .thenApply(answer -> {
                     query.resolve(codecs.schemas()); // only now are the schemas known to be current
                     return query.decode(answer.pageOrThrow());
                 });
+    }
+
+    private static boolean omitsNothing(KeyHistory<Bytes> page) {
+        long oldest = page.changes().stream().mapToLong(KeyChange::height).min().orElse(0);
+        return page.next().isPresent() ? page.gaps().stream().allMatch(gap -> gap.to() < oldest) : !page.isTruncated();
     }
 
     /** A gateway also reports a query that is too slow as out of resources, and another may be faster. */

@@ -85,7 +85,13 @@ public final class CertifiedBlockImporter implements BlockImporter {
         processor.onLedgerThread(() -> {
             // otherwise the chain has caught up in the meantime
             if (snapshot.header().height() > chain.head().height()) {
-                committer.install(snapshot, prefixes);
+                BlockState head = chain.head(); // it may have advanced since the offer was verified
+                chain.ancestorAtHead(snapshot)
+                        .filter(ancestor -> !ancestor.equals(head.hash()))
+                        .ifPresentOrElse(
+                                ancestor -> onFork.accept(
+                                        new Failure.Diverged(head.height(), "history", ancestor, head.hash())),
+                                () -> committer.install(snapshot, prefixes));
             }
             done.accept(new Result.Done());
         });

@@ -3,8 +3,11 @@ package org.tallystick.internal.chain;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.tallystick.api.BlockRange;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.execution.BlockState;
@@ -83,6 +86,29 @@ public record AncestryVerifier(StoreReader store) {
             }
         }
         return followsParents(lowest, height, block);
+    }
+
+    /** Returns the unverified roots of the subtrees in the paths that span the gaps above a height. */
+    Map<BlockRange, Hash> subtreesAbove(long height) {
+        Map<BlockRange, Hash> roots = new HashMap<>();
+        for (long size : snapshotsAbove(height)) {
+            for (Claim claim : StorageException.unlessCorrupt(() -> read(size))
+                    .map(Proof::claims)
+                    .orElse(List.of())) {
+                if (claim instanceof Claim.Continues older && older.size() > 0 && older.size() <= size) {
+                    // Generating the path again shows which subtree each of its hashes belongs to.
+                    Deque<Hash> path = new ArrayDeque<>(older.path());
+                    MerkleProofs.consistency(
+                            (from, to) -> {
+                                roots.put(new BlockRange(from, to - 1), path.pollLast());
+                                return Hash.ZERO;
+                            },
+                            older.size(),
+                            size);
+                }
+            }
+        }
+        return roots;
     }
 
     private boolean isAuthentic(BlockHeader header, History history, BlockHeader descendant) {

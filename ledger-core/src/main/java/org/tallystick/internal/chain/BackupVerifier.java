@@ -98,7 +98,7 @@ public record BackupVerifier(
         private final LedgerStore store;
         private final ChainReader reader;
         private final long head;
-        private final long retainedFrom;
+        private final Columns.Retained retained;
         private final List<RecoveryNotice> unaccepted = new ArrayList<>();
         private LedgerConfig config;
         private long headers;
@@ -111,13 +111,19 @@ public record BackupVerifier(
             this.store = store;
             this.reader = new ChainReader(store);
             this.head = head;
-            this.retainedFrom = Columns.Retained.read(store).from();
+            this.retained = Columns.Retained.read(store);
             this.config = verifier.genesis().config();
         }
 
         /** Returns the recoveries that lack the operator's consent. */
         List<RecoveryNotice> run() throws MalformedException {
-            require(reader.header(0).isPresent() && retainedFrom <= head + 1, "its range of blocks is wrong");
+            require(
+                    reader.header(0).isPresent()
+                            && Math.max(
+                                            retained.contiguousFrom(),
+                                            Columns.unexecuted(store).end())
+                                    <= head + 1,
+                    "its range of blocks is wrong");
             store.scan(ColumnFamily.HEADERS, Columns.height(0), Columns.height(head + 1), (key, value) -> {
                 require(key.length == Long.BYTES, "a header has no height");
                 checkBlock(reader.header(Columns.toHeight(key)).orElseThrow());
@@ -174,8 +180,9 @@ public record BackupVerifier(
                                 .isEmpty(),
                         "block " + height + " violates the rules of the engine");
             }
-            if (has(ColumnFamily.BODIES, height)) {
-                checkBody(header, hash);
+            if (retained.contains(height)) {
+                bodies++;
+                transactions += header.transactionCount();
             }
             if (endsEpoch) {
                 enterNextEpoch(header);
@@ -195,22 +202,6 @@ public record BackupVerifier(
                     && !hash.equals(trusted.block())
                     && !verifier.recoveries().contains(recovery.id())) {
                 unaccepted.add(recovery);
-            }
-        }
-
-        /** An archive node keeps its old blocks below the gap that a snapshot leaves, where {@link StoreVerifier} skips them. */
-        private void checkBody(BlockHeader header, Hash hash) {
-            bodies++;
-            transactions += header.transactionCount();
-            if (header.height() < retainedFrom) {
-                BlockRecordChecker checker = new BlockRecordChecker(
-                        store,
-                        verifier.genesis(),
-                        () -> EpochTransitionStore.after(store, header).orElse(config),
-                        (of, its, certificate) -> Optional.empty());
-                List<String> corrupt = checker.examine(header.height(), Optional.of(hash), true, Optional.empty())
-                        .corrupt();
-                require(corrupt.isEmpty(), "in block " + header.height() + ", " + corrupt);
             }
         }
 
@@ -280,10 +271,8 @@ public record BackupVerifier(
             requireCount(ColumnFamily.BODIES, bodies);
             requireCount(ColumnFamily.RECEIPTS, bodies);
             // Pruning a corrupt block leaves the locations of its transactions behind.
-            Backup.removeIf(store, ColumnFamily.TRANSACTIONS, (id, location) -> {
-                long height = Columns.toHeight(location);
-                return height < retainedFrom && !has(ColumnFamily.BODIES, height);
-            });
+            Backup.removeIf(
+                    store, ColumnFamily.TRANSACTIONS, (id, location) -> !retained.contains(Columns.toHeight(location)));
             requireCount(ColumnFamily.TRANSACTIONS, transactions);
             for (LongFunction<byte[]> key : List.<LongFunction<byte[]>>of(Columns::config, EpochTransitionStore::key)) {
                 require(

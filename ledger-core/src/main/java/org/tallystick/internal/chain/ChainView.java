@@ -14,7 +14,7 @@ import org.tallystick.spi.storage.LedgerStore;
  * A consistent snapshot of the store, with the block at which it was taken. Thread-safe until closed.
  *
  * @param head the last final block
- * @param lowest the lowest height whose post-state is readable
+ * @param lowest no post-state below this height is readable
  */
 public record ChainView(LedgerStore.Snapshot snapshot, BlockState head, long lowest) implements AutoCloseable {
     /** Reads a state value as of the last final block. */
@@ -22,11 +22,15 @@ public record ChainView(LedgerStore.Snapshot snapshot, BlockState head, long low
         return StateRows.read(snapshot, key);
     }
 
-    /** Returns the state as of a height between {@link #lowest} and {@link #head}. */
+    /** Returns the first height at or above the given one whose post-state is neither pruned nor skipped by a snapshot. */
+    public long nextWithState(long height) {
+        return Columns.unexecuted(snapshot).roundUp(Math.max(height, lowest));
+    }
+
+    /** Returns the state as of a height up to the head that {@linkplain #nextWithState has one}. */
     public StateReads stateAt(long height) {
-        if (height < lowest || height > head.height()) {
-            throw new IllegalArgumentException(
-                    "the state is kept from block " + lowest + " to " + head.height() + ", not of " + height);
+        if (height > head.height() || nextWithState(height) != height) {
+            throw new IllegalArgumentException("the state after block " + height + " is not stored");
         }
         if (height == head.height()) {
             return this::state;

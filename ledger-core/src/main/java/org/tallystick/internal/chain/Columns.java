@@ -23,7 +23,10 @@ final class Columns {
     /** META: the hashes of the values that the latest recovery has overwritten. */
     static final byte[] BEFORE_RECOVERY = Bytes.utf8("before-recovery").toArray();
 
-    /** META: the lowest unpruned height. */
+    /** META: the blocks that snapshots have skipped. */
+    static final byte[] UNEXECUTED = Bytes.utf8("unexecuted").toArray();
+
+    /** META: the pruning boundary, and the gaps above it. */
     static final byte[] RETAINED = Bytes.utf8("kept").toArray();
 
     /** META: the first block that a lagging projection needs. */
@@ -75,24 +78,61 @@ final class Columns {
     }
 
     /**
-     * The pruning boundary for transactions, receipts and index entries.
+     * Returns the blocks that this node has not executed: one range for each snapshot, ending with its block. Backfill does not
+     * change them, since key history and historical state come only from execution.
+     */
+    static BlockRanges unexecuted(StoreReader store) {
+        String what = "list of unexecuted blocks";
+        return ChainReader.read(
+                        store,
+                        ColumnFamily.META,
+                        UNEXECUTED,
+                        () -> what,
+                        value -> CanonicalReader.whole(value, what, BlockRanges::read))
+                .orElse(BlockRanges.NONE);
+    }
+
+    /**
+     * The blocks whose transactions, receipts and index entries are stored.
      *
-     * @param from the lowest height for which they are retained
+     * @param boundary all lower blocks are pruned. Only retention raises it, and nothing lowers it
+     * @param gaps the blocks from the boundary on that snapshots have skipped, and that are not backfilled yet
      * @param removedBytes the total size of the pruned records
      */
-    record Retained(long from, long removedBytes) {
+    record Retained(long boundary, BlockRanges gaps, long removedBytes) {
+        boolean contains(long height) {
+            return height >= boundary && !gaps.contains(height);
+        }
+
+        /** Returns the lowest height from which all blocks are stored. */
+        long contiguousFrom() {
+            return Math.max(boundary, gaps.end());
+        }
+
+        Retained prunedBelow(long height, long bytes) {
+            return new Retained(height, gaps.without(0, height), removedBytes + bytes);
+        }
+
+        Retained withGaps(BlockRanges others) {
+            return new Retained(boundary, others, removedBytes);
+        }
+
         byte[] encode() {
-            return new CanonicalWriter(16).u64(from).u64(removedBytes).toArray();
+            return gaps.write(new CanonicalWriter(64).u64(boundary))
+                    .u64(removedBytes)
+                    .toArray();
         }
 
         static Retained read(StoreReader store) {
             return ChainReader.read(store, ColumnFamily.META, RETAINED, () -> "lowest height kept", Retained::decode)
-                    .orElse(new Retained(0, 0));
+                    .orElse(new Retained(0, BlockRanges.NONE, 0));
         }
 
         private static Retained decode(Bytes value) throws MalformedException {
             return CanonicalReader.whole(
-                    value, "lowest height kept", in -> new Retained(in.u64("lowest height"), in.u64("removed bytes")));
+                    value,
+                    "lowest height kept",
+                    in -> new Retained(in.u64("lowest height"), BlockRanges.read(in), in.u64("removed bytes")));
         }
     }
 }

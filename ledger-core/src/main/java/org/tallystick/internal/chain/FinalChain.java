@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongConsumer;
+import org.tallystick.api.BlockRange;
 import org.tallystick.api.LedgerState.BlockChanges;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.ConfigCodec;
@@ -137,8 +138,9 @@ public final class FinalChain {
                 SnapshotInstaller.resume(store, Snapshot.Plan.decode(installing));
             }
             FinalChain chain = new FinalChain(store, genesis, retention, helper, salt, logsChanges);
-            if (chain.head.height() > 0) { // at height 0, snapshot sync may still reuse the staged chunks
-                new SnapshotStagingArea(store).clear();
+            SnapshotStagingArea stage = new SnapshotStagingArea(store);
+            if (!stage.isJoining(chain.head.height())) { // otherwise snapshot sync may still reuse the staged chunks
+                stage.clear();
             }
             return chain;
         } catch (MalformedException | IllegalArgumentException e) {
@@ -178,12 +180,12 @@ public final class FinalChain {
 
     /**
      * Replaces the state with a downloaded snapshot of a later block; durable on return. Views block during the installation.
-     * After a crash, it is completed at the next startup.
+     * After a crash, it is completed at the next startup. No history is removed, and the skipped blocks become a {@linkplain #gaps gap}.
      */
     public BlockState install(Snapshot snapshot, List<TriePrefix> prefixes) {
         headLock.writeLock().lock();
         try {
-            pruner.removeUpTo(head.height()); // only an archive node needs blocks below a gap
+
             SnapshotInstaller.run(store, snapshot, prefixes);
             load();
             return head;
@@ -192,6 +194,14 @@ public final class FinalChain {
         } finally {
             headLock.writeLock().unlock();
         }
+    }
+
+    /** Returns the snapshot's ancestor at the head's height, if its headers or the downloaded block hashes reach that far. */
+    public Optional<Hash> ancestorAtHead(Snapshot snapshot) {
+        long depth = snapshot.header().height() - head.height() - 1;
+        return depth < snapshot.below().size()
+                ? Optional.of(HeaderCodec.hash(snapshot.below().get((int) depth)))
+                : HistoryPage.blockIn(store, snapshot.history(), head.height());
     }
 
     private static void initialize(LedgerStore store, Genesis genesis) {
@@ -238,7 +248,7 @@ public final class FinalChain {
         batch.put(ColumnFamily.CERTIFICATES, Columns.height(target.height()), certificate.toArray());
         putHead(batch, target.height(), target.history());
         changeLog.extend(batch, path);
-        StateHistory.Step historyStep = stateHistory.extend(batch, changes, cache, target.height(), retainedFrom());
+        StateHistory.Step historyStep = stateHistory.extend(batch, changes, cache, target.height(), pruningBoundary());
         Runnable pruned = pruner.prune(batch, target.header(), historyStep.removedBytes());
         // The lock makes the store, the caches and the head change together for anybody who takes a view.
         headLock.writeLock().lock();
@@ -333,15 +343,30 @@ public final class FinalChain {
     public ChainView view() {
         headLock.readLock().lock();
         try {
-            return new ChainView(store.snapshot(), head, stateHistory.lowest(head.height(), retainedFrom()));
+            return new ChainView(store.snapshot(), head, stateHistory.lowest(head.height(), pruningBoundary()));
         } finally {
             headLock.readLock().unlock();
         }
     }
 
-    /** Returns the lowest height whose transactions and receipts are retained. */
+    /** Returns the lowest height from which all transactions and receipts are stored. Older ones may be, below a gap. */
     public long retainedFrom() {
-        return pruner.retained().from();
+        return pruner.retained().contiguousFrom();
+    }
+
+    /** Returns the height below which retention has deleted all blocks. */
+    public long pruningBoundary() {
+        return pruner.retained().boundary();
+    }
+
+    /** Returns false if a block is pruned or in a gap. */
+    public boolean retains(long height) {
+        return pruner.retained().contains(height);
+    }
+
+    /** Returns the blocks that snapshots have skipped, and that are neither backfilled nor pruned yet; lowest first. */
+    public List<BlockRange> gaps() {
+        return pruner.retained().gaps().list();
     }
 
     /** Returns the number of bytes pruned. The store reclaims the disk space gradually. */
@@ -400,7 +425,7 @@ public final class FinalChain {
      * @param withBody whether the block was unpruned when it was checked
      */
     public void commitRepair(long height, boolean withBody, WriteBatch changes) {
-        if (!withBody || height >= retainedFrom()) { // otherwise it was pruned in the meantime
+        if (!withBody || retains(height)) { // otherwise it was pruned in the meantime
             store.commit(changes);
         }
     }
@@ -411,20 +436,19 @@ public final class FinalChain {
     }
 
     /**
-     * Backfills full blocks directly below the lowest unpruned block; durable on return. Must be called by the thread that
-     * extends the chain.
+     * Stores the verified blocks of a part of a gap; durable on return. Must be called by the thread that extends the chain.
      *
-     * @param from the lowest height added
-     * @param below the expected lowest unpruned height
-     * @return false, without changes, if that height has moved
+     * @return false, without changes, if pruning has reached them in the meantime
      */
-    public boolean backfill(long from, long below, WriteBatch blocks) {
-        if (below != retainedFrom()) {
+    public boolean backfill(BlockRange range, WriteBatch blocks) {
+        Columns.Retained before = pruner.retained();
+        if (range.from() < before.boundary()) {
             return false;
         }
-        Runnable lowered = pruner.moveBoundary(blocks, from, 0);
+        new HistoryTree(store).completeAbove(blocks, range, head.height() + 1);
+        Runnable filled = pruner.update(blocks, before.withGaps(before.gaps().without(range.from(), range.to() + 1)));
         store.commit(blocks);
-        lowered.run();
+        filled.run();
         return true;
     }
 

@@ -56,9 +56,9 @@ public final class HistoryCheck {
 
     /** A snapshot leaves the last header of each skipped epoch, without proof that it is an ancestor. */
     private boolean isFromEpochProof(BlockHeader header) {
-        return StorageException.unlessCorrupt(() -> Optional.of(new ChainReader(store)
-                                .mayBeUnconfirmedTransition(header)
-                        && header.height() < Columns.Retained.read(store).from()))
+        return StorageException.unlessCorrupt(
+                        () -> Optional.of(new ChainReader(store).mayBeUnconfirmedTransition(header)
+                                && !Columns.Retained.read(store).contains(header.height())))
                 .orElse(false);
     }
 

@@ -65,6 +65,19 @@ public record HistoryPage(MerkleFrontier before, List<Hash> blocks) {
                 .filter(page -> page.before.size() / SIZE == height / SIZE);
     }
 
+    /** Returns a block's hash in an authentic tree, if the stored pages lead down to it. */
+    static Optional<Hash> blockIn(StoreReader store, MerkleFrontier tree, long height) {
+        Optional<HistoryPage> page = lastOf(store, tree);
+        while (page.isPresent() && page.get().before.size() > height) {
+            page = lastOf(store, page.get().before);
+        }
+        return page.flatMap(found -> found.block(height));
+    }
+
+    private static Optional<HistoryPage> lastOf(StoreReader store, MerkleFrontier tree) {
+        return read(store, tree.size() - 1).filter(page -> page.isLastOf(tree));
+    }
+
     public void write(LedgerStore store) {
         store.commit(new WriteBatch().put(ColumnFamily.META, key(before.size()), encode()));
     }

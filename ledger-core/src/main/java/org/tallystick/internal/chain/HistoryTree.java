@@ -2,9 +2,12 @@ package org.tallystick.internal.chain;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.tallystick.api.BlockRange;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.execution.BlockState;
@@ -15,6 +18,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
+import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
@@ -53,6 +57,36 @@ record HistoryTree(StoreReader store) {
             put(batch, level, from >>> level, peak);
             from += 1L << level;
         }
+    }
+
+    /** Adds the subtrees that backfilled leaves complete in a tree of the given size. Each leaf is in the batch or in the store. */
+    void completeAbove(WriteBatch batch, BlockRange leaves, long size) {
+        Map<Bytes, Hash> added = new HashMap<>();
+        batch.changes().stream()
+                .filter(change -> change.column() == ColumnFamily.HISTORY)
+                .forEach(change -> added.put(Bytes.wrap(change.key()), Hash.of(change.value())));
+        for (int level = 1; size >>> level > 0; level++) {
+            for (long index = leaves.from() >>> level; index <= leaves.to() >>> level; index++) {
+                Optional<Hash> left = node(added, level - 1, 2 * index);
+                Optional<Hash> right = node(added, level - 1, 2 * index + 1);
+                if (left.isPresent()
+                        && right.isPresent()
+                        && node(added, level, index).isEmpty()) {
+                    Hash node = MerkleTree.nodeHash(left.get(), right.get());
+                    added.put(Bytes.wrap(key(level, index)), node);
+                    put(batch, level, index, node);
+                }
+            }
+        }
+    }
+
+    private Optional<Hash> node(Map<Bytes, Hash> added, int level, long index) {
+        byte[] key = key(level, index);
+        return Optional.ofNullable(added.get(Bytes.wrap(key)))
+                .or(() -> StorageException.unlessCorrupt(
+                                () -> Optional.ofNullable(store.get(ColumnFamily.HISTORY, key)))
+                        .filter(stored -> stored.length == Hash.SIZE)
+                        .map(Hash::of));
     }
 
     private static void put(WriteBatch batch, int level, long index, Hash node) {

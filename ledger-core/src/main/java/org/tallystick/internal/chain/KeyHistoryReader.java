@@ -99,15 +99,17 @@ public final class KeyHistoryReader {
         after.ifPresent(this::requireOnChain);
         long head = view.head().height();
         long lowest = KeyHistoryStore.lowest(view.snapshot(), head);
+        BlockRanges gaps = Columns.unexecuted(view.snapshot()).without(0, lowest);
         long highest = after.map(Cursor::seenHeight).orElse(head);
         // The cursor's own block may have no further change, and one more row shows whether another page follows.
         int maxRows = limit + 2;
         List<IndexRow> rows = KeyHistoryStore.find(view.snapshot(), key.hash(), highest, lowest, maxRows);
         boolean hasMore = !addBlocks(rows, after) || (rows.size() == maxRows && reached.seenHeight() >= 0);
         if (after.isEmpty() && !(hasMore && changes.isEmpty())) {
-            requireMatchesState(lowest);
+            requireMatchesState(Math.max(lowest, gaps.end()));
         }
-        return new KeyHistory<>(changes, hasMore ? Optional.of(reached.toString()) : Optional.empty(), lowest);
+        return new KeyHistory<>(
+                changes, hasMore ? Optional.of(reached.toString()) : Optional.empty(), lowest, gaps.list());
     }
 
     private void requireOnChain(Cursor cursor) {
@@ -208,10 +210,11 @@ public final class KeyHistoryReader {
     }
 
     /** Lost index rows must not look like a shorter history. */
-    private void requireMatchesState(long lowest) {
+    private void requireMatchesState(long completeFrom) {
         Optional<Bytes> newest =
                 changes.isEmpty() ? Optional.empty() : changes.get(0).value();
-        boolean isKnown = !changes.isEmpty() || lowest == 0;
+        boolean isKnown =
+                completeFrom <= (changes.isEmpty() ? 0 : changes.get(0).height());
         if (isKnown && !newest.equals(Optional.ofNullable(view.state(key)))) {
             throw ChainReader.corrupt("history of key " + key.hash(), null);
         }

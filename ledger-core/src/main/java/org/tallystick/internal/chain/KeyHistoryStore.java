@@ -19,8 +19,8 @@ import org.tallystick.support.ThrottledLogger;
  * Stores the history of keys. The writes of a block are appended as {@linkplain KeyHistoryPage pages}, and an index has one small
  * row per key and block, which names the key's first page. Writing needs no reads. Stateless.
  *
- * <p>Every block has at least one page, and the blocks with pages have no gaps. The first page therefore shows where the history
- * starts.
+ * <p>The first page shows where the history starts. From there on, every block has a page unless it is
+ * {@linkplain Columns#unexecuted unexecuted}.
  */
 final class KeyHistoryStore {
     static final List<ColumnFamily> COLUMNS = List.of(ColumnFamily.KEY_WRITES, ColumnFamily.KEY_INDEX);
@@ -133,7 +133,7 @@ final class KeyHistoryStore {
 
     /** Returns the lowest retained block that has a history, or the block after the head if none has. */
     static long lowest(StoreReader store, long head) {
-        long low = Columns.Retained.read(store).from();
+        long low = Columns.Retained.read(store).boundary();
         long high = head + 1;
         try {
             return Math.min(
@@ -142,15 +142,17 @@ final class KeyHistoryStore {
         } catch (StorageException e) {
             e.requireCorrupt(); // the histories that do not reach this page remain readable
         }
+        BlockRanges unexecuted = Columns.unexecuted(store);
         while (low < high) {
             long middle = (low + high) >>> 1;
-            if (hasFirstPage(store, middle)) {
+            long executed = unexecuted.nextOutside(middle);
+            if (executed > head || hasFirstPage(store, executed)) {
                 high = middle;
             } else {
                 low = middle + 1;
             }
         }
-        return high;
+        return unexecuted.nextOutside(high);
     }
 
     /** A corrupt page counts as present, so that a read that reaches it fails. */

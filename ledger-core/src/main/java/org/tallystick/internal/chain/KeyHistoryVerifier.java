@@ -21,6 +21,7 @@ final class KeyHistoryVerifier {
     private final StoreFindings findings;
     private final long head;
     private final boolean comparesWithState;
+    private long lastGapEnd; // a key may have changed in a gap
     private long pages;
     private long indexRows;
     private boolean isIntact = true;
@@ -35,7 +36,11 @@ final class KeyHistoryVerifier {
     void run() {
         try {
             long lowest = KeyHistoryStore.lowest(store, head);
-            for (long height = lowest; height <= head || isCommittedEarly(height); height++) {
+            BlockRanges gaps = Columns.unexecuted(store);
+            lastGapEnd = gaps.end();
+            for (long height = gaps.nextOutside(lowest);
+                    height <= head || isCommittedEarly(height);
+                    height = gaps.nextOutside(height + 1)) {
                 checkBlock(height);
             }
             if (isIntact) {
@@ -82,7 +87,8 @@ final class KeyHistoryVerifier {
                 report(height, "has a missing or wrong index row for key " + write.key());
             }
         }
-        if (comparesWithState && order > 0 && height <= head && isNewest(write.key(), height) && !isCurrent(write)) {
+        boolean isComparable = comparesWithState && height >= lastGapEnd && height <= head;
+        if (isComparable && order > 0 && isNewest(write.key(), height) && !isCurrent(write)) {
             report(height, "differs from the current value of key " + write.key());
         }
     }

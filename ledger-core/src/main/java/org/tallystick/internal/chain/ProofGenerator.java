@@ -80,8 +80,17 @@ public final class ProofGenerator {
         try (ChainView view = chain.view()) {
             return size > view.head().height()
                     ? Optional.empty()
-                    : new HistoryTree(view.snapshot()).inclusion(height, size);
+                    : new ProofGenerator(view, ContractSet.NONE).path(height, size);
         }
+    }
+
+    /** Returns a block's Merkle path to the history root of a later one, also across a gap. */
+    private Optional<List<Hash>> path(long height, long size) {
+        return history.inclusion(height, size)
+                .or(() -> reader.header(size)
+                        .flatMap(attested -> new BackfilledHistory(view.snapshot(), attested).link(height))
+                        .filter(link -> reader.hash(height).equals(Optional.of(link.block())))
+                        .map(Claim.Link::path));
     }
 
     private ProofResult generate(ProofRequest request) {
@@ -301,7 +310,7 @@ public final class ProofGenerator {
         }
         Optional<Ancestor> ancestor = Optional.empty();
         if (attested != height) {
-            Optional<List<Hash>> path = history.inclusion(height, attested);
+            Optional<List<Hash>> path = path(height, attested);
             if (path.isEmpty()) {
                 return new ProofResult.Pruned("the history up to block " + height + " is not stored on this node");
             }

@@ -2,6 +2,7 @@ package org.tallystick.internal.chain;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.BlockCodec;
@@ -25,8 +26,6 @@ final class Pruner {
     /** Maximum number of blocks pruned per new block, which bounds the work in a commit. */
     static final int MAX_PER_BLOCK = 4;
 
-    private static final int MAX_PER_BATCH = 16;
-
     private static final int MAX = Integer.MAX_VALUE;
 
     private final LedgerStore store;
@@ -41,7 +40,6 @@ final class Pruner {
         this.retained = Columns.Retained.read(store);
     }
 
-    /** Returns the lowest unpruned height, and the bytes pruned below it. */
     Columns.Retained retained() {
         return retained;
     }
@@ -56,28 +54,30 @@ final class Pruner {
         if (alsoRemoved == 0 && retention.keepsAllBlocks()) {
             return () -> {};
         }
-        Columns.Retained next = new Columns.Retained(retained.from(), retained.removedBytes() + alsoRemoved);
-        for (int i = 0; i < MAX_PER_BLOCK && !shouldRetain(retention, next.from(), Optional.empty(), head); i++) {
-            next = new Columns.Retained(next.from() + 1, next.removedBytes() + remove(batch, next.from()));
+        Columns.Retained next = retained.prunedBelow(retained.boundary(), alsoRemoved);
+        LongPredicate isExpired = height -> !shouldRetain(retention, height, Optional.empty(), head);
+        for (int i = 0; i < MAX_PER_BLOCK && isExpired.test(next.boundary()); i++) {
+            next = pruneLowest(batch, next, isExpired);
         }
-        Columns.Retained after = next;
-        if (!after.equals(retained)) {
-            batch.put(ColumnFamily.META, Columns.RETAINED, after.encode());
-        }
-        return () -> retained = after;
+        return update(batch, next);
     }
 
-    /** Prunes all blocks up to a height in separate batches, unless pruning is disabled. */
-    void removeUpTo(long height) {
-        while (!retention.keepsAllBlocks() && retained.from() <= height) {
-            WriteBatch batch = new WriteBatch();
-            Columns.Retained next = retained;
-            for (int i = 0; i < MAX_PER_BATCH && next.from() <= height; i++) {
-                next = new Columns.Retained(next.from() + 1, next.removedBytes() + remove(batch, next.from()));
-            }
-            store.commit(batch.put(ColumnFamily.META, Columns.RETAINED, next.encode()));
-            retained = next;
+    /** Moves the boundary past its block, which has expired, or past all expired heights of the gap that starts there. */
+    Columns.Retained pruneLowest(WriteBatch batch, Columns.Retained before, LongPredicate isExpired) {
+        long low = before.boundary() + 1;
+        long high = before.gaps().nextOutside(before.boundary());
+        if (high < low) {
+            return before.prunedBelow(low, remove(batch, before.boundary()));
         }
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (isExpired.test(middle)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return before.prunedBelow(low, 0);
     }
 
     /**
@@ -95,31 +95,12 @@ final class Pruner {
         return head.timestamp() - header.timestamp() <= policy.age().get().toMillis();
     }
 
-    /** Adds a new pruning boundary to a batch that removes the given bytes. Returns a callback to run after the commit. */
-    Runnable moveBoundary(WriteBatch batch, long from, long removedBytes) {
-        Columns.Retained next = new Columns.Retained(from, retained.removedBytes() + removedBytes);
-        batch.put(ColumnFamily.META, Columns.RETAINED, next.encode());
+    /** Adds the record of the stored blocks to a batch that changes them. Returns a callback to run after the commit. */
+    Runnable update(WriteBatch batch, Columns.Retained next) {
+        if (!next.equals(retained)) {
+            batch.put(ColumnFamily.META, Columns.RETAINED, next.encode());
+        }
         return () -> retained = next;
-    }
-
-    /** Returns whether a block's transactions are stored, even if they are corrupt. */
-    boolean hasBody(long height) {
-        try {
-            return store.get(ColumnFamily.BODIES, Columns.height(height)) != null;
-        } catch (StorageException e) {
-            e.requireCorrupt();
-            return true;
-        }
-    }
-
-    /** Returns the first height at or above the given one whose transactions are stored. A corrupt row counts as that height's. */
-    Optional<Long> firstBody(long height) {
-        try {
-            return reader.first(ColumnFamily.BODIES, height);
-        } catch (StorageException e) {
-            e.requireCorrupt();
-            return Optional.of(height);
-        }
     }
 
     /**
@@ -129,7 +110,8 @@ final class Pruner {
     private BlockHeader header(long height, BlockHeader head) {
         for (long at = height; at < head.height(); at++) {
             long here = at;
-            Optional<BlockHeader> header = StorageException.unlessCorrupt(() -> reader.header(here));
+            Optional<BlockHeader> header = StorageException.unlessCorrupt(() -> reader.header(here)
+                    .or(() -> reader.first(ColumnFamily.HEADERS, here).flatMap(reader::header)));
             if (header.isPresent()) {
                 return header.get();
             }
@@ -138,7 +120,7 @@ final class Pruner {
     }
 
     /** Adds the deletion of a block to a batch, and returns its size in bytes. */
-    long remove(WriteBatch batch, long height) {
+    private long remove(WriteBatch batch, long height) {
         byte[] key = Columns.height(height);
         Optional<byte[]> body = read(ColumnFamily.BODIES, key);
         Optional<byte[]> receipts = read(ColumnFamily.RECEIPTS, key);

@@ -2,6 +2,7 @@ package org.tallystick.internal.chain;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.tallystick.api.Retention;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.spi.storage.ColumnFamily;
@@ -26,10 +27,6 @@ public final class PruningBacklog {
     private final boolean isExhaustive;
     private final BlockHeader head;
 
-    /** Blocks from before a snapshot sync are deleted from here upwards. Their genesis block marks them, and is deleted last. */
-    private long orphansFrom = 1;
-
-    private boolean hasOrphans;
     private long stateLimit = -1; // fixed once the blocks are deleted, so that new blocks do not prolong the work
     private boolean isHeld;
 
@@ -39,9 +36,6 @@ public final class PruningBacklog {
         this.retention = retention;
         this.isExhaustive = isExhaustive;
         this.head = chain.head().header();
-        this.hasOrphans = !retention.keepsAllBlocks()
-                && chain.retainedFrom() > 0
-                && chain.pruner().hasBody(0);
     }
 
     /**
@@ -51,7 +45,7 @@ public final class PruningBacklog {
      */
     public boolean deleteNext(long neededFrom) {
         isHeld = false;
-        return deleteOrphans(neededFrom) || deleteBlocks(neededFrom) || deleteHistoricalState();
+        return deleteBlocks(neededFrom) || deleteHistoricalState();
     }
 
     /** Returns whether the last call has retained expired blocks because they are needed. */
@@ -64,11 +58,8 @@ public final class PruningBacklog {
         if (retention.keepsAllBlocks()) {
             return Map.of();
         }
-        Range range = hasOrphans
-                ? new Range(Columns.height(1), Columns.height(orphansFrom))
-                : new Range(Columns.height(0), Columns.height(chain.retainedFrom()));
-        Range ofHistory = new Range(Columns.height(0), Columns.height(chain.retainedFrom()));
-        return Map.of(ColumnFamily.BODIES, range, ColumnFamily.RECEIPTS, range, ColumnFamily.KEY_WRITES, ofHistory);
+        Range range = new Range(Columns.height(0), Columns.height(chain.pruningBoundary()));
+        return Map.of(ColumnFamily.BODIES, range, ColumnFamily.RECEIPTS, range, ColumnFamily.KEY_WRITES, range);
     }
 
     private boolean isExpired(long height, long neededFrom) {
@@ -79,52 +70,35 @@ public final class PruningBacklog {
         return height < neededFrom;
     }
 
-    /** Deletes the blocks below the pruning boundary that a node without pruning has retained when it installed a snapshot. */
-    private boolean deleteOrphans(long neededFrom) {
-        WriteBatch batch = new WriteBatch();
-        long bytes = 0;
-        for (int count = 0; hasOrphans && count < MAX_BLOCKS && bytes < MAX_BYTES; count++) {
-            long height = chain.pruner()
-                    .firstBody(orphansFrom)
-                    .filter(first -> first < chain.retainedFrom())
-                    .orElse(0L);
-            if (!isExpired(height, neededFrom)) {
-                break;
-            }
-            bytes += chain.pruner().remove(batch, height);
-            hasOrphans = height > 0;
-            orphansFrom = height + 1;
-        }
-        return commit(batch, chain.retainedFrom(), bytes, () -> {});
-    }
-
     private boolean deleteBlocks(long neededFrom) {
         WriteBatch batch = new WriteBatch();
-        long first = chain.retainedFrom();
-        long from = first;
-        long bytes = 0;
-        while (from - first < MAX_BLOCKS && bytes < MAX_BYTES && isExpired(from, neededFrom)) {
-            bytes += chain.pruner().remove(batch, from++);
+        Columns.Retained next = chain.pruner().retained();
+        long maxRemoved = next.removedBytes() + MAX_BYTES;
+        LongPredicate isExpired = height -> isExpired(height, neededFrom);
+        for (int i = 0; i < MAX_BLOCKS && next.removedBytes() < maxRemoved && isExpired.test(next.boundary()); i++) {
+            next = chain.pruner().pruneLowest(batch, next, isExpired);
         }
-        return commit(batch, from, bytes, () -> {});
+        return commit(batch, next, () -> {});
     }
 
     private boolean deleteHistoricalState() {
         StateHistory history = chain.stateHistory();
         long height = chain.head().height();
         if (stateLimit < 0) {
-            stateLimit = retention.oldState() ? history.lowest(height, chain.retainedFrom()) : height;
+            stateLimit = retention.oldState() ? history.lowest(height, chain.pruningBoundary()) : height;
         }
         WriteBatch batch = new WriteBatch();
         StateHistory.Step step = history.sweep(batch, stateLimit, height, MAX_STATE_ROWS, isExhaustive);
-        return commit(batch, chain.retainedFrom(), step.removedBytes(), step.committed());
+        Columns.Retained retained = chain.pruner().retained();
+        return commit(batch, retained.prunedBelow(retained.boundary(), step.removedBytes()), step.committed());
     }
 
-    private boolean commit(WriteBatch batch, long retainedFrom, long removedBytes, Runnable committed) {
+    private boolean commit(WriteBatch batch, Columns.Retained next, Runnable committed) {
+        Runnable moved = chain.pruner().update(batch, next);
         if (batch.changes().isEmpty()) {
             return false;
         }
-        Runnable moved = chain.pruner().moveBoundary(batch, retainedFrom, removedBytes);
+
         chain.excludingViews(() -> {
             store.commit(batch);
             moved.run();

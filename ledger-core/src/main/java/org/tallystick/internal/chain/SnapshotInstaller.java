@@ -3,7 +3,10 @@ package org.tallystick.internal.chain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.api.BlockRange;
+import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.HeaderCodec;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.state.StateRows;
@@ -21,7 +24,7 @@ import org.tallystick.spi.storage.WriteBatch;
 
 /**
  * Replaces the current state with a downloaded snapshot, in atomic steps. The plan is persisted first, so that the installation
- * is redone at startup after a crash.
+ * is redone at startup after a crash. Blocks, receipts, key history and historical state all remain.
  */
 final class SnapshotInstaller {
     private static final int DELETES_PER_BATCH = 10_000;
@@ -30,9 +33,12 @@ final class SnapshotInstaller {
     private final LedgerStore store;
     private final Snapshot.Plan plan;
     private final StateRows rows; // of the state being installed
+    private final long oldHead;
     private StateTree tree;
 
-    private SnapshotInstaller(LedgerStore store, Snapshot.Plan plan) {
+    private SnapshotInstaller(LedgerStore store, Snapshot.Plan plan) throws MalformedException {
+        this.oldHead =
+                Columns.Head.decode(store.get(ColumnFamily.META, Columns.HEAD)).height();
         this.store = store;
         this.plan = plan;
         this.rows = new StateRows(store);
@@ -40,21 +46,21 @@ final class SnapshotInstaller {
     }
 
     /** Persists the plan, then executes it. */
-    static void run(LedgerStore store, Snapshot snapshot, List<TriePrefix> prefixes) {
+    static void run(LedgerStore store, Snapshot snapshot, List<TriePrefix> prefixes) throws MalformedException {
         Snapshot.Plan plan = new Snapshot.Plan(snapshot, List.copyOf(prefixes));
         store.commit(new WriteBatch().put(ColumnFamily.META, Columns.INSTALLING, plan.encode()));
         new SnapshotInstaller(store, plan).install();
     }
 
     /** Executes a plan that was persisted before the node stopped. */
-    static void resume(LedgerStore store, Snapshot.Plan plan) {
+    static void resume(LedgerStore store, Snapshot.Plan plan) throws MalformedException {
         new SnapshotInstaller(store, plan).install();
     }
 
     private void install() {
-        removeState();
-        KeyHistoryStore.clear(store); // it cannot have a gap
         SnapshotStagingArea stage = new SnapshotStagingArea(store);
+        StateDiffWriter.write(store, plan, oldHead);
+        removeState();
         for (TriePrefix place : plan.prefixes()) {
             add(stage.get(place));
         }
@@ -135,7 +141,10 @@ final class SnapshotInstaller {
         }
     }
 
-    private static void putStep(WriteBatch batch, EpochTransition step) {
+    private void putStep(WriteBatch batch, EpochTransition step) {
+        if (step.last().height() <= oldHead) {
+            return; // the node has executed this block, whereas a proof's header is unconfirmed
+        }
         putHeader(batch, step.last());
         batch.put(
                 ColumnFamily.CERTIFICATES,
@@ -178,11 +187,23 @@ final class SnapshotInstaller {
         HistoryTree.initialize(batch, snapshot.history());
         HistoryTree.append(batch, snapshot.history(), leaf);
         FinalChain.putHead(batch, snapshot.header().height(), snapshot.history().append(leaf));
-        long removed = Columns.Retained.read(store).removedBytes();
+        BlockRange skipped = new BlockRange(oldHead + 1, snapshot.header().height());
+        Columns.Retained retained = Columns.Retained.read(store);
         batch.put(
                 ColumnFamily.META,
                 Columns.RETAINED,
-                new Columns.Retained(snapshot.header().height() + 1, removed).encode());
+                retained.withGaps(retained.gaps().append(skipped)).encode());
+        BlockRanges unexecuted = Columns.unexecuted(store)
+                .without(
+                        0,
+                        Math.min(
+                                retained.boundary() - 1,
+                                StateHistoryExtent.read(store).lowest(0)))
+                .append(skipped);
+        batch.put(
+                ColumnFamily.META,
+                Columns.UNEXECUTED,
+                unexecuted.write(new CanonicalWriter(64)).toArray());
         batch.delete(ColumnFamily.META, Columns.INSTALLING);
         store.commit(batch);
     }

@@ -28,6 +28,18 @@ import org.tallystick.spi.storage.WriteBatch;
 public record SnapshotStagingArea(LedgerStore store) {
     private static final int DELETES_PER_BATCH = 10_000;
 
+    private static final byte[] JOINING = {0};
+
+    /** Records, until {@link #clear}, that a new node seeks a snapshot. After a restart it continues, although it has blocks. */
+    public void markJoining() {
+        store.commit(new WriteBatch().put(ColumnFamily.SNAPSHOT, JOINING, JOINING));
+    }
+
+    /** Returns whether a node that opens at this height is still new. */
+    public boolean isJoining(long height) {
+        return height == 0 || store.get(ColumnFamily.SNAPSHOT, JOINING) != null;
+    }
+
     /** Stores a chunk whose hash has been verified. */
     public void put(TriePrefix prefix, Hash hash, StateChunk chunk) {
         byte[] records = chunk.encode();

@@ -91,6 +91,7 @@ final class StateHistoryReplay {
 
     private void undoBlocks(long head, long lowest) {
         ColumnCursor cursor = new ColumnCursor(store, SCRATCH, UNDO_KEY);
+        BlockRanges unexecuted = Columns.unexecuted(store);
         for (long height = head; height >= lowest; height--) {
             List<StateTree.Change> changes = new ArrayList<>();
             while (cursor.peek() != null && ~Columns.toHeight(cursor.peek().key()) == height + 1) {
@@ -105,7 +106,8 @@ final class StateHistoryReplay {
             apply(changes);
             Optional<Hash> root = new ChainReader(store).header(height).map(BlockHeader::stateRoot);
             BackupVerifier.require(
-                    root.equals(Optional.of(tree.root())), "the state after block " + height + " is wrong");
+                    unexecuted.roundUp(height) > height || root.equals(Optional.of(tree.root())),
+                    "the state after block " + height + " is wrong");
         }
     }
 

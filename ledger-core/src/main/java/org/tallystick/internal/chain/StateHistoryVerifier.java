@@ -33,7 +33,7 @@ final class StateHistoryVerifier {
     void run(long head, long blocksFrom) {
         try {
             StateHistoryExtent extent = StateHistoryExtent.read(store);
-            long lowest = extent.lowest(blocksFrom);
+            long lowest = Columns.unexecuted(store).roundUp(extent.lowest(blocksFrom));
             walk(extent, lowest);
             if (rows != extent.rows() || (sum & Long.MAX_VALUE) != extent.sum()) {
                 findings.oldState("there are " + rows + " old values, not the " + extent.rows() + " that were written");

@@ -48,7 +48,7 @@ public final class StoreVerifier {
     /** Checks every record of the historical state and of the history of keys, and adds errors to the findings. */
     public static void oldState(StoreReader store, long head, StoreFindings findings) {
         new StateHistoryVerifier(store, findings)
-                .run(head, Columns.Retained.read(store).from());
+                .run(head, Columns.Retained.read(store).boundary());
         new KeyHistoryVerifier(store, findings, head).run();
     }
 
@@ -96,15 +96,16 @@ public final class StoreVerifier {
     }
 
     /**
-     * Scans all headers upwards. If the node started from a snapshot, headers below the pruning boundary may be missing; the
+     * Scans all headers upwards. If the node started from a snapshot, the headers of skipped blocks may be missing; the
      * history tree cannot be rebuilt after such a gap.
      */
     private void checkChain(Genesis genesis, Columns.Head head) {
-        long keptFrom = Columns.Retained.read(store).from();
+        Columns.Retained retained = Columns.Retained.read(store);
         Optional<MerkleFrontier> history = Optional.of(MerkleFrontier.EMPTY);
         Optional<Hash> parent = Optional.of(Hash.ZERO);
         for (long height = 0; height <= head.height(); height++) {
-            if (height < keptFrom && store.get(ColumnFamily.HEADERS, Columns.height(height)) == null) {
+            if (!retained.contains(height) && store.get(ColumnFamily.HEADERS, Columns.height(height)) == null) {
+                long keptFrom = retained.gaps().nextOutside(Math.max(height, retained.boundary()));
                 height = Math.min(
                         new ChainReader(store)
                                 .first(ColumnFamily.HEADERS, height)
@@ -126,7 +127,7 @@ public final class StoreVerifier {
                             genesis,
                             () -> EpochTransitionStore.after(store, here).orElse(genesis.config()),
                             (of, its, certificate) -> Optional.empty())
-                    .examine(height, Optional.of(hash), height >= keptFrom, Optional.empty())
+                    .examine(height, Optional.of(hash), retained.contains(height), Optional.empty())
                     .corrupt()
                     .forEach(what -> findings.block(at, what));
             history = history.map(tree -> tree.append(BlockState.historyLeaf(hash)));

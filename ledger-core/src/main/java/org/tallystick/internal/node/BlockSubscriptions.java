@@ -51,9 +51,9 @@ final class BlockSubscriptions {
 
     Subscription add(Position from, BlockListener listener) {
         long fromHeight = from.nextHeight();
-        long firstKept = supervisor.node().chain().retainedFrom();
-        if (fromHeight < firstKept) {
-            throw new BlocksPrunedException(fromHeight, firstKept);
+        NodeParts node = supervisor.node();
+        if (!node.repairer().isBackfilling(fromHeight) && !node.chain().retains(fromHeight)) {
+            throw new BlocksPrunedException(fromHeight, node.chain().retainedFrom());
         }
         Feed feed = new Feed(from, listener);
         feeds.add(feed);
@@ -118,7 +118,10 @@ final class BlockSubscriptions {
                 BlockState head = chain.head();
                 if (terminated) {
                     return;
-                } else if (next < chain.retainedFrom()) {
+                } else if (node.repairer().isBackfilling(next)) {
+                    runtime.schedule(RETRY_DELAY, this::readNext);
+                    return;
+                } else if (!chain.retains(next)) {
                     terminate(new BlocksPrunedException(next, chain.retainedFrom()));
                     return;
                 } else if (seen.cursor().check(head.ref()) == ChainCursor.Status.DIVERGED) {

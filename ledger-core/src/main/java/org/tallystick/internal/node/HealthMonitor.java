@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.api.BlockRange;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.StallReport;
 import org.tallystick.api.StoreCorruption;
@@ -81,6 +82,7 @@ record HealthMonitor(
 
     private static final long STUCK_NANOS = 1_000_000_000;
     private static final int BLOCKS_BEHIND = 8;
+    private static final int MAX_GAPS = 8;
 
     /**
      * Called twice per second, and rarely while the ledger is idle. Sends status changes to peers, and a validator's heartbeat
@@ -416,6 +418,10 @@ record HealthMonitor(
         if (!knownCorruption.isNone()) {
             warnings.add(knownCorruption);
         }
+        List<BlockRange> gaps = chain.gaps();
+        gaps.stream()
+                .skip(Math.max(0, gaps.size() - MAX_GAPS))
+                .forEach(gap -> warnings.add(new Health.HistoryGap(gap.from(), gap.to())));
         long steps = Math.round(clock.skewMillis() / (double) CLOCK_STEP.toMillis());
         if (steps < 0 || (steps > 0 && !areBlocksStale())) {
             warnings.add(new Health.ClockDifference(CLOCK_STEP.multipliedBy(steps)));

@@ -227,7 +227,8 @@ public final class NodeFactory {
         skipsHistory = supervisor
                 .code()
                 .snapshotFallback()
-                .shouldTryOnOpen(chain.head().height(), lacksVersion, clock.now());
+                .shouldTryOnOpen(
+                        new SnapshotStagingArea(store).isJoining(chain.head().height()), lacksVersion, clock.now());
         tree = new BlockTree(chain);
         LedgerConfig activeConfig = chain.head().epochInfo().config();
         List<Signer> keys = config.validatorKeys().stream()
@@ -324,10 +325,11 @@ public final class NodeFactory {
         return new RejoinPolicy() {
             @Override
             public boolean allowsRejoin(ValidatorSet validators) {
+                boolean isValidator = !config.validatorKeys().isEmpty()
+                        && validators.indexOf(self).isPresent();
                 return config.syncLimits().allowsRejoin()
                         && config.engine().certifiesHonestExecution()
-                        && !config.validatorKeys().isEmpty()
-                        && validators.indexOf(self).isPresent();
+                        && (isValidator || synchronizer.isJoining());
             }
 
             @Override
@@ -431,6 +433,7 @@ public final class NodeFactory {
                 supervisor.knownCorruption(),
                 genesis.validators().size() < 2);
         chain.onCorruption(repairer::repairBlock);
+        fetcher.onNewPeer(repairer::backfill);
     }
 
     private void connectPeers() {
@@ -512,7 +515,7 @@ public final class NodeFactory {
             supervisor.recent().restart(chain);
             permissioning.refresh();
             supervisor.onFinalBlocks();
-            repairer.addOldBlocks();
+            repairer.backfill();
             processor.requireVersions(chain.head());
         });
         committer.addListener(step -> {
@@ -646,7 +649,7 @@ public final class NodeFactory {
         peers.connect(network);
         router.onNetworkOpen();
         lifecycle.started();
-        repairer.addOldBlocks();
+        repairer.backfill();
     }
 
     private void startMaintenance(NodeParts parts) {

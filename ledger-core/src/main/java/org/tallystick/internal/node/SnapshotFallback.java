@@ -25,11 +25,11 @@ final class SnapshotFallback {
      *
      * @param now the current ledger time
      */
-    synchronized boolean shouldTryOnOpen(long height, boolean lacksVersion, long now) {
-        if (isFirstNode && height == 0 && allowsSnapshot) {
+    synchronized boolean shouldTryOnOpen(boolean isJoining, boolean lacksVersion, long now) {
+        if (isFirstNode && isJoining && allowsSnapshot) {
             openedEmptyAt = now;
         }
-        boolean skips = nextNodeSkips || (allowsSnapshot && lacksVersion && height == 0);
+        boolean skips = nextNodeSkips || (allowsSnapshot && lacksVersion && isJoining);
         isFirstNode = false;
         nextNodeSkips = false;
         return skips;

@@ -267,11 +267,12 @@ public final class QueryService {
             if (height > head) {
                 return notFinal.apply("block " + height + " is not final here; the last is " + head);
             }
-            if (height < view.lowest()) {
+            long available = view.nextWithState(height);
+            if (height < available) {
                 return notKept.apply(
-                        view.lowest(),
-                        "the state after block " + height + " is not stored on this node; available: block "
-                                + view.lowest() + (view.lowest() == head ? " only" : " and later"));
+                        available,
+                        "the state after block " + height + " is not stored on this node; available: block " + available
+                                + (available == head ? " only" : " and later"));
             }
             BlockHeader header = view.header(height);
             Instant time = Instant.ofEpochMilli(header.timestamp());

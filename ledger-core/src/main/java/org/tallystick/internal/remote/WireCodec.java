@@ -25,6 +25,7 @@ import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.internal.chain.BlockRanges;
 import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -387,6 +388,7 @@ public final class WireCodec {
         }
         writeOptional(page.next(), cursor -> writeMessage(cursor, out), out);
         out.u64(page.recordedFrom());
+        new BlockRanges(page.gaps()).write(out);
     }
 
     public static HistoryAnswer readHistoryAnswer(CanonicalReader in) throws MalformedException {
@@ -399,7 +401,8 @@ public final class WireCodec {
         KeyHistory<Bytes> page = new KeyHistory<>(
                 in.list(in.u16("changes"), WireCodec::readChange),
                 readOptional(in, WireCodec::readLine),
-                in.u64("first height"));
+                in.u64("first height"),
+                BlockRanges.read(in).list());
         return new HistoryAnswer(Optional.of(page), false, "");
     }
 

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
+import org.tallystick.api.BlockRange;
+import org.tallystick.api.Health;
 import org.tallystick.api.StoreReport;
+import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.chain.BlockRecordChecker;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.StoreFindings;
@@ -50,6 +53,8 @@ public final class BlockRepairTask {
     private boolean seen; // whether the corruption at this height has been recorded
     private boolean requestSingleBlock; // whether to request only this height
     private int writes;
+    private int blocksPerRequest = BLOCKS_PER_REQUEST;
+    private Optional<Health.Failure> fork = Optional.empty();
     private WriteBatch added = new WriteBatch(); // full blocks that are not written yet
     private int blocksAdded; // among them
 
@@ -73,7 +78,7 @@ public final class BlockRepairTask {
      * @param expected the block hash at that height
      * @param floor the final height
      * @param store a local source that is tried before the peers
-     * @param backfills whether to backfill below the lowest unpruned block; the walk then also stops when no peer has a block,
+     * @param backfills whether the range is in a gap; the walk then also stops when no peer has a block,
      *     or at the retention limit
      */
     record Plan(long from, Hash expected, long floor, LongFunction<Optional<StoredBlock>> store, boolean backfills) {}
@@ -100,6 +105,11 @@ public final class BlockRepairTask {
         return unrepaired.report(dependencies.chain().head().height());
     }
 
+    /** Returns the failure if the blocks below a gap have turned out to be on another branch. */
+    Optional<Health.Failure> fork() {
+        return fork;
+    }
+
     /** Starts or continues. */
     void run() {
         for (int i = 0; i < BLOCKS_PER_RUN; i++) {
@@ -117,7 +127,7 @@ public final class BlockRepairTask {
 
     /** Returns whether the current height is done. */
     private boolean processHeight() {
-        boolean withBody = plan.backfills() || height >= dependencies.chain().retainedFrom();
+        boolean withBody = plan.backfills() || dependencies.chain().retains(height);
         Optional<StoredBlock> other = Optional.ofNullable(received.remove(height));
         boolean isGiven = other.isPresent();
         if (other.isEmpty() && !seen) {
@@ -134,7 +144,7 @@ public final class BlockRepairTask {
             sourcePeer.filter(unused -> isGiven).ifPresent(failures::remove);
             return add(block);
         }
-        // A partial block below the retained range would remain permanently, since only complete blocks are pruned.
+        // A partial block in a gap would remain permanently, since only complete blocks are pruned.
         boolean changes = !plan.backfills() && !block.changes().changes().isEmpty();
         if (changes && writes < MAX_WRITES) {
             other.flatMap(unused -> sourcePeer).ifPresent(failures::remove);
@@ -160,6 +170,19 @@ public final class BlockRepairTask {
 
     /** Adds a block whose missing records have all arrived. */
     private boolean add(BlockRecordChecker.Examined block) {
+        if (dependencies.chain().retains(height - 1)) {
+            Hash parent = block.header().orElseThrow().parent();
+            fork = dependencies
+                    .records()
+                    .indexedHeader(height - 1)
+                    .map(HeaderCodec::hash)
+                    .filter(own -> !own.equals(parent))
+                    .map(own -> new Health.Failure.Diverged(height - 1, "history", parent, own));
+            if (fork.isPresent()) {
+                finish();
+                return false;
+            }
+        }
         for (WriteBatch.Change change : block.changes().changes()) {
             added.put(change.column(), change.key(), change.value());
         }
@@ -173,12 +196,11 @@ public final class BlockRepairTask {
 
     private void flush(Runnable then) {
         WriteBatch blocks = added;
-        long from = height + 1;
-        long below = from + blocksAdded;
+        BlockRange range = new BlockRange(height + 1, height + blocksAdded);
         added = new WriteBatch();
         blocksAdded = 0;
         dependencies.ledgerThread().execute(() -> {
-            boolean continues = dependencies.chain().backfill(from, below, blocks);
+            boolean continues = dependencies.chain().backfill(range, blocks);
             dependencies.thread().execute(continues ? then : done);
         });
     }
@@ -219,7 +241,7 @@ public final class BlockRepairTask {
             }
         });
         int blocks = 1;
-        while (!requestSingleBlock && blocks < BLOCKS_PER_REQUEST && isUnreadable(height - blocks, withBody)) {
+        while (!requestSingleBlock && blocks < blocksPerRequest && isUnreadable(height - blocks, withBody)) {
             blocks++;
         }
         long from = height - blocks + 1;
@@ -244,13 +266,17 @@ public final class BlockRepairTask {
                         : !dependencies
                                 .records()
                                 .isReadable(
-                                        below,
-                                        withBody
-                                                && below >= dependencies.chain().retainedFrom()));
+                                        below, withBody && dependencies.chain().retains(below)));
     }
 
     private void onResponse(long from, List<StoredBlock> response) {
         received.clear();
+        // A truncated response lacks the highest blocks, which are needed first.
+        response.stream()
+                .mapToLong(StoredBlock::size)
+                .max()
+                .ifPresent(largest -> blocksPerRequest =
+                        (int) Math.min(BLOCKS_PER_REQUEST, 1 + BYTES_PER_BATCH / Math.max(1, largest)));
         for (int i = 0; i < response.size() && from + i <= height; i++) {
             received.put(from + i, response.get(i));
         }

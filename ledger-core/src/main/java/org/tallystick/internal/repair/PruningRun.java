@@ -50,9 +50,9 @@ final class PruningRun {
         if (backlog == null) {
             backlog = chain.backlog(retention, effort == Effort.FULL);
         }
-        long firstRetained = chain.retainedFrom();
+        long boundary = chain.pruningBoundary();
         hasBacklog = backlog.deleteNext(neededFrom);
-        deletedBlocks += chain.retainedFrom() - firstRetained;
+        deletedBlocks += chain.pruningBoundary() - boundary;
         long removed = chain.removedBytes() - removedAtStart;
         if (!hasBacklog || removed - removedAtLastPass > removed / GROWTH_DIVISOR) {
             isPassDue = true;
@@ -94,6 +94,6 @@ final class PruningRun {
             case PINNED -> Optional.of(Obstacle.SNAPSHOT);
             case MORE, BUSY, DONE -> isHeld() ? Optional.of(Obstacle.PROJECTION) : Optional.empty();
         };
-        return new PruneResult(bytesBefore, bytesAfter, chain.retainedFrom(), obstacle);
+        return new PruneResult(bytesBefore, bytesAfter, chain.pruningBoundary(), obstacle);
     }
 }

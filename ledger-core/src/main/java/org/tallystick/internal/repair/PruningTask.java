@@ -224,7 +224,7 @@ public final class PruningTask {
             LOG.info(
                     "pruned {} blocks; blocks are retained from block {} on",
                     run.deletedBlocks(),
-                    chain.retainedFrom());
+                    chain.pruningBoundary());
         }
         respond();
         boolean awaitsIdleRun = run.effort() != Effort.IDLE && !retention.keepsAllBlocks();

@@ -10,14 +10,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.tallystick.api.BlockRange;
 import org.tallystick.api.Health.Failure;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.RepairReport;
 import org.tallystick.api.StoreReport;
+import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.chain.ChainReader;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
@@ -35,6 +38,9 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.ThrottledLogger;
 
 /**
@@ -42,8 +48,9 @@ import org.tallystick.support.ThrottledLogger;
  * the entire store. A block is checked at most once per minute, so requests for a block that no peer has cannot overload the
  * node.
  *
- * <p>Corrupt state cannot be repaired record by record: the node fails and its store is replaced. Old blocks are then
- * backfilled from the quarantined store, or from peers where that is corrupt. Thread-safe.
+ * <p>Corrupt state cannot be repaired record by record: the node fails and its store is replaced.
+ *
+ * <p>The gaps that snapshots leave are backfilled from a quarantined store, or else from peers. Thread-safe.
  */
 public final class StoreRepairer {
     private static final ThrottledLogger LOG = ThrottledLogger.of(StoreRepairer.class);
@@ -54,6 +61,11 @@ public final class StoreRepairer {
     private static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
 
     private static final Duration FULL_CHECK_INTERVAL = Duration.ofHours(1);
+    private static final Backoff BACKFILL_BACKOFF = new Backoff(Duration.ofSeconds(2), RETRY_DELAY);
+
+    /** Backfill yields to other jobs after this many blocks. */
+    private static final int BLOCKS_PER_BACKFILL = 4_096;
+
     private static final int MAX_JOBS = 1_024;
     private static final int BLOCKS_PER_RUN = 512;
     private static final long FULL_CHECK = -1;
@@ -74,6 +86,10 @@ public final class StoreRepairer {
     private boolean checkedRecently; // guarded by jobs
     private final Supplier<Optional<LedgerStore.Snapshot>> quarantine;
     private volatile Optional<LedgerStore.Snapshot> reading = Optional.empty(); // written only on the executor thread
+    private final BackgroundTask backfillTask;
+    private final AtomicInteger failedBackfills = new AtomicInteger();
+    private volatile long backfillBelow = Long.MAX_VALUE; // in this pass, no source had the gaps from here on
+    private volatile long unavailableBelow; // the gaps below this height could not be filled
     private boolean busy; // on the thread
     private boolean retryScheduled; // on the thread
     private boolean historyChecked; // on the thread; by the run in progress
@@ -99,6 +115,10 @@ public final class StoreRepairer {
         this.quarantine = quarantine;
         this.known = known;
         this.isAlone = isAlone;
+        this.backfillTask = BackgroundTask.builder(
+                        RetryPolicy.of(BACKFILL_BACKOFF, "fetches skipped blocks"), runtime, thread)
+                .minInterval(INITIAL_DELAY)
+                .buildAsync(this::backfillRound);
     }
 
     /** Checks the entire store, and repairs corruption. */
@@ -106,15 +126,33 @@ public final class StoreRepairer {
         return startJob(FULL_CHECK).copy();
     }
 
-    /** Called at startup to backfill missing old blocks from a quarantined store. */
-    public void addOldBlocks() {
-        if (lacksOldBlocks()) {
-            runtime.schedule(INITIAL_DELAY, () -> startJob(OLD_BLOCKS)); // once peers are connected
+    /** Backfills the gaps, if there are any. Called at startup, after a snapshot, and when a peer connects. */
+    public void backfill() {
+        if (!chain.gaps().isEmpty()) {
+            failedBackfills.set(0);
+            runtime.schedule(INITIAL_DELAY, backfillTask::wake); // once further peers are connected
         }
     }
 
-    private boolean lacksOldBlocks() {
-        return chain.retainedFrom() > 0 && chain.shouldRetain(chain.retainedFrom() - 1, Optional.empty());
+    /** Returns whether a block is in a gap that this node has not yet failed to fill. */
+    public boolean isBackfilling(long height) {
+        return height >= Math.max(unavailableBelow, chain.pruningBoundary()) && !chain.retains(height);
+    }
+
+    /** A pass goes through the gaps from the newest to the oldest, one job a round. */
+    private CompletableFuture<Duration> backfillRound() {
+        if (nextGap().isPresent()) {
+            return startJob(OLD_BLOCKS).thenApply(report -> Duration.ZERO);
+        }
+        backfillBelow = Long.MAX_VALUE;
+        return CompletableFuture.completedFuture(
+                chain.gaps().isEmpty()
+                        ? BackgroundTask.UNTIL_WOKEN
+                        : BACKFILL_BACKOFF.delay(failedBackfills.incrementAndGet()));
+    }
+
+    private Optional<BlockRange> nextGap() {
+        return chain.gaps().stream().filter(gap -> gap.to() < backfillBelow).reduce((older, newer) -> newer);
     }
 
     /** Repairs a block that could not be read. */
@@ -226,37 +264,41 @@ public final class StoreRepairer {
                 : dependencies.records().indexedHeader(height + 1).map(BlockHeader::parent);
     }
 
-    /** After a snapshot replaces the store, earlier blocks remain in the quarantined store. */
+    /** Fills the top of the next gap. A gap ends below a stored block, or with a snapshot's own header, so its hash is known. */
     private void addOldBlocks(CompletableFuture<RepairReport> future) {
-        long from = chain.retainedFrom() - 1;
-        Optional<Hash> expected = lacksOldBlocks() ? hashOf(from, chain.head()) : Optional.empty();
-        Optional<LedgerStore.Snapshot> old = expected.isEmpty() ? Optional.empty() : openOld();
-        if (old.isEmpty()) {
-            completeJob(
-                    OLD_BLOCKS,
-                    future,
-                    new RepairReport(new StoreFindings().report(chain.head().height()), List.of(), 0));
+        RepairReport none =
+                new RepairReport(new StoreFindings().report(chain.head().height()), List.of(), 0);
+        Optional<BlockRange> gap = nextGap();
+        Optional<Hash> expected = gap.flatMap(next -> hashOf(next.to(), chain.head())
+                .or(() -> dependencies.records().indexedHeader(next.to()).map(HeaderCodec::hash)));
+        if (expected.isEmpty()) {
+            gap.ifPresent(this::postpone);
+            completeJob(OLD_BLOCKS, future, none);
             return;
         }
-        reading = old;
-        ChainReader reader = new ChainReader(old.get());
-        BlockRepairTask.Plan way =
-                new BlockRepairTask.Plan(from, expected.get(), 0, height -> readable(reader, height), true);
+        long top = gap.get().to();
+        long floor = Math.max(gap.get().from(), top - BLOCKS_PER_BACKFILL + 1);
+        reading = openOld();
+        Optional<ChainReader> old = reading.map(ChainReader::new);
+        BlockRepairTask.Plan plan = new BlockRepairTask.Plan(
+                top, expected.get(), floor, height -> old.flatMap(reader -> readable(reader, height)), true);
         BlockRepairTask[] walk = new BlockRepairTask[1];
-        walk[0] = new BlockRepairTask(dependencies, way, () -> {
+        walk[0] = new BlockRepairTask(dependencies, plan, () -> {
             closeOld();
-            LOG.info("restored missing blocks below {}, down to block {}", from + 1, chain.retainedFrom());
-            if (!walk[0].unrepaired().clean()) {
-                LOG.warn(
-                        "no connected peer has the next one: {}",
-                        walk[0].unrepaired().findings());
+            if (chain.retains(gap.get().from())) {
+                LOG.info("fetched the skipped blocks down to block {}", floor);
+            } else if (!chain.retains(top)) {
+                postpone(gap.get());
             }
-            if (lacksOldBlocks()) {
-                runtime.schedule(RETRY_DELAY, () -> startJob(OLD_BLOCKS)); // other peers may have connected by then
-            }
-            completeHistory(chain.historyCheck(), walk[0], () -> onWalkFinished(OLD_BLOCKS, walk[0], future));
+            completeJob(OLD_BLOCKS, future, none);
+            walk[0].fork().ifPresent(lifecycle::fail);
         });
         walk[0].run();
+    }
+
+    private void postpone(BlockRange gap) {
+        backfillBelow = gap.from();
+        unavailableBelow = Math.max(unavailableBelow, gap.to() + 1);
     }
 
     private static Optional<StoredBlock> readable(ChainReader reader, long height) {
@@ -324,9 +366,7 @@ public final class StoreRepairer {
         }
         StoreReport all = found.report(chain.head().height());
         RepairReport report = report(all, walk.unrepaired(), ofBlocks);
-        if (jobKey != OLD_BLOCKS) {
-            recordResult(jobKey, walk, report);
-        }
+        recordResult(jobKey, walk, report);
         completeJob(jobKey, future, report);
         if (ofState > 0 && !isAlone) {
             int first = (int) Math.min(ofBlocks, all.findings().size() - 1L);
@@ -417,6 +457,7 @@ public final class StoreRepairer {
             closed = true;
             left = Map.copyOf(jobs);
         }
+        backfillTask.close();
         left.values().forEach(future -> future.completeExceptionally(reason));
         closeOld();
     }

@@ -27,8 +27,8 @@ public final class BlockFetcher {
     /** Above the synchronizer's request ids, since its responses come from the same peers. */
     private static final long FIRST_ID = 1L << 62;
 
-    /** One for this fetcher and one for the synchronizer, which may query the same peer. Any more are unsolicited. */
-    private static final int MAX_UNREAD = 2;
+    /** One each for this fetcher, block sync and snapshot sync, which may query the same peer. Any more are unsolicited. */
+    private static final int MAX_UNREAD = 3;
 
     private record PendingRequest(long id, NodeId peer, Consumer<Optional<List<StoredBlock>>> done) {}
 
@@ -40,6 +40,7 @@ public final class BlockFetcher {
     private volatile Optional<PendingRequest> inFlight = Optional.empty(); // written only on the executor thread
     private final AtomicInteger unread = new AtomicInteger();
     private long lastId = FIRST_ID;
+    private volatile Runnable peerListener = () -> {};
 
     /** @param thread a serial executor */
     public BlockFetcher(NodeRuntime runtime, Executor thread, ChainSynchronizer.Sender sender) {
@@ -51,6 +52,12 @@ public final class BlockFetcher {
     /** Adds a connected peer. Thread-safe. */
     public void connected(NodeId peer) {
         thread.execute(() -> peers.add(peer));
+        peerListener.run();
+    }
+
+    /** Sets the listener for new peers, which must not block. Thread-safe. */
+    public void onNewPeer(Runnable listener) {
+        peerListener = listener;
     }
 
     /** Removes a disconnected peer. Thread-safe. */

@@ -25,8 +25,8 @@ import org.tallystick.spi.transport.Topic;
 import org.tallystick.support.ThrottledLogger;
 
 /**
- * Serves final blocks and snapshot chunks to peers, up to a few megabytes per response. A peer may have two concurrent
- * requests, since it may sync and repair at the same time; further requests are dropped. {@link SyncRequestScheduler} limits
+ * Serves final blocks and snapshot chunks to peers, up to a few megabytes per response. A peer may have three concurrent
+ * requests, for block sync, snapshot sync and repair; further requests are dropped. {@link SyncRequestScheduler} limits
  * the total serving time.
  */
 public final class BlockServer {

@@ -20,18 +20,15 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.chain.RecoveryFinalityVerifier;
-import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.chain.StoredBlock;
 import org.tallystick.internal.runtime.HeapBudget;
 import org.tallystick.internal.runtime.TransferTimeout;
-import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
-import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -68,9 +65,6 @@ public final class ChainSynchronizer {
     private static final long MAX_STATUSES_PER_PEER = 1 << 20;
     private static final long MAX_GOSSIP_BYTES = 2 * MAX_WAITING_PER_PEER;
     private static final long MAX_RESPONSE_BYTES = DownloadScheduler.MAX_REQUESTS * MAX_WAITING_PER_PEER;
-
-    /** The delay before retrying snapshot discovery if no peer offered one. */
-    private static final Duration SNAPSHOT_RETRY_DELAY = Duration.ofMinutes(2);
 
     /** Sends the synchronizer's requests. */
     public interface Sender {
@@ -121,7 +115,7 @@ public final class ChainSynchronizer {
             RecoveryConsent consent) {}
 
     private final Dependencies dependencies;
-    private final SnapshotTrust trust;
+    private final SnapshotSynchronizer snapshots;
     private final Executor thread;
     private final ImportPipeline pipeline; // on the thread
     private final ValidatorLiveness liveness = new ValidatorLiveness();
@@ -129,8 +123,7 @@ public final class ChainSynchronizer {
     private final DownloadScheduler scheduler = new DownloadScheduler(); // on the thread
     private final Set<NodeId> requestedPeers =
             ConcurrentHashMap.newKeySet(); // responses from other peers are dropped unread
-    // number of outstanding snapshot responses per peer
-    private final Map<NodeId, Integer> outstanding = new ConcurrentHashMap<>();
+
     private final PeerTaskQueue statuses;
     private final PeerTaskQueue gossipQueue; // other unsolicited messages
     private final PeerTaskQueue responses; // separate, so that other messages cannot crowd these out
@@ -140,32 +133,26 @@ public final class ChainSynchronizer {
     private final Map<NodeId, Long> requestedAt = new HashMap<>(); // on the thread
     private long bestBytesPerSecond; // on the thread; a decaying maximum over the responses
     private volatile long credible;
-    private boolean maySnapshotSync = true; // on the thread; whether a new node may start from a snapshot
-    private boolean maySnapshotResync = true; // on the thread; whether to try a snapshot when blocks are pruned
-    private volatile boolean blocksRemoved;
-    private volatile long unreproducedHeight; // of the last final block that only a snapshot can pass
-    private long rejoinHeight; // on the thread; equals unreproducedHeight once its delay has passed
-    private long retryHeight; // on the thread; equals unreproducedHeight once that block may be imported again
-    private volatile Optional<String> lastSnapshotProblem = Optional.empty(); // of an attempt that is being repeated
-    private volatile SnapshotDownloader snapshotDownloader;
-    private HistoryDownloader historyDownloader; // on the thread; null until the state is downloaded
 
     public ChainSynchronizer(Dependencies dependencies) {
         this.dependencies = dependencies;
-        this.trust = new SnapshotTrust(dependencies);
+
         this.thread = dependencies.runtime().serial("sync");
         // a status may be sent only once
         this.statuses = new PeerTaskQueue(thread, MAX_STATUSES_PER_PEER, Long.MAX_VALUE);
         this.gossipQueue = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_GOSSIP_BYTES);
         this.responses = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_RESPONSE_BYTES);
         this.pipeline = new ImportPipeline(dependencies, thread, this::isFinal, scheduler, this::backOff, this::fetch);
+        this.snapshots = new SnapshotSynchronizer(dependencies, thread, claims, pipeline::isIdle, this::fetch);
     }
 
     public void connected(NodeId peer) {
         thread.execute(() -> {
             claims.connected(peer);
             liveness.connected(peer);
-            trust.checkpointAhead().ifPresent(checkpoint -> fetch());
+            if (isBelowCheckpoint()) {
+                fetch();
+            }
         });
     }
 
@@ -175,9 +162,7 @@ public final class ChainSynchronizer {
             claims.disconnected(peer);
             liveness.disconnected(peer);
             dependencies.runtime().markActive();
-            if (snapshotDownloader != null) {
-                snapshotDownloader.disconnected(peer);
-            }
+            snapshots.disconnected(peer);
             scheduler.of(peer).ifPresent(request -> failRequest(request, "it disconnected"));
         });
     }
@@ -221,17 +206,17 @@ public final class ChainSynchronizer {
      * @param retryAfter when to resume importing if no peer offers a snapshot; empty for never
      */
     public void skipBlock(long height, Duration delay, Optional<Duration> retryAfter) {
-        unreproducedHeight = height;
-        retryAfter.ifPresent(wait -> later(wait, () -> retryHeight = Math.max(retryHeight, height)));
-        later(delay, () -> {
-            rejoinHeight = Math.max(rejoinHeight, height);
-            fetch();
-        });
+        snapshots.skipBlock(height, delay, retryAfter);
+    }
+
+    /** Whether this is a new node that expects a snapshot, so that the blocks which it executes meanwhile are dispensable. */
+    public boolean isJoining() {
+        return snapshots.isJoining();
     }
 
     /** Whether the node has yet to pass the block given to {@link #skipBlock}. */
     public boolean isRejoining() {
-        return unreproducedHeight > dependencies.chain().head().height();
+        return snapshots.isRejoining();
     }
 
     /** Limits queued messages and blocks to their shares of a heap, but allows each peer at least {@code minGossipBytes}. */
@@ -263,12 +248,12 @@ public final class ChainSynchronizer {
 
     /** Whether the node has yet to reach its operator's checkpoint. */
     public boolean isBelowCheckpoint() {
-        return trust.checkpointAhead().isPresent();
+        return snapshots.isBelowCheckpoint();
     }
 
     /** Returns whether peers are far ahead and have all pruned the next block that this node needs. */
     public boolean blocksRemoved() {
-        return blocksRemoved;
+        return snapshots.blocksRemoved();
     }
 
     /** Schedules a task on the sync thread. */
@@ -301,36 +286,12 @@ public final class ChainSynchronizer {
     }
 
     private void fetch() {
-        long own = dependencies.chain().head().height();
-        long without =
-                claims.heightIfPruned(own + 1, dependencies.config().get().validators());
         credible = claims.credible(dependencies.config().get().validators());
-        blocksRemoved = without > 0;
-        long target = Math.max(without, claims.greatest(own));
-        if (snapshotDownloader != null) {
+        snapshots.update();
+        if (snapshots.pausesImport()) {
             return;
         }
-        if (isRejoining()) {
-            if (rejoinHeight >= unreproducedHeight && pipeline.isIdle()) {
-                startSnapshotSync();
-            }
-            return;
-        }
-        boolean starts = maySnapshotSync
-                && (own == 0 || dependencies.limits().skipsHistory())
-                && target > Math.max(own, dependencies.limits().snapshotGap());
-        boolean restarts = blocksRemoved
-                && maySnapshotResync
-                && pipeline.isIdle()
-                && dependencies.limits().snapshotGap() < Long.MAX_VALUE;
-        if ((starts || restarts || trust.checkpointAhead().isPresent())
-                && dependencies
-                        .finality()
-                        .apply(dependencies.config().get().parameters())
-                        .supportsLightClients()) {
-            startSnapshotSync();
-            return;
-        }
+        long target = claims.greatest(dependencies.chain().head().height());
         pipeline.next();
         scheduler
                 .blocking(pipeline.reach(), target, blocksPerRequest)
@@ -347,108 +308,14 @@ public final class ChainSynchronizer {
         }
     }
 
-    /** Starts or restarts snapshot sync. Later blocks are then synced normally. */
-    private void startSnapshotSync() {
-        maySnapshotSync = false;
-        maySnapshotResync = false;
-        snapshotDownloader =
-                new SnapshotDownloader(trust.fromHead(), trust, dependencies.stage(), new DownloaderPort());
-        snapshotDownloader.run();
-    }
-
-    private void endSnapshotSync() {
-        lastSnapshotProblem = snapshotDownloader
-                .problem()
-                .filter(problem -> isRejoining()
-                        || isBelowCheckpoint()
-                        || (blocksRemoved && problem.equals(SnapshotTrust.UNPROVEN_HISTORY)));
-        snapshotDownloader = null;
-        historyDownloader = null;
-        outstanding.clear();
-        later(SNAPSHOT_RETRY_DELAY, () -> {
-            maySnapshotResync = true;
-            fetch();
-        });
-        fetch();
-    }
-
     /** The progress of a snapshot download; empty when there is none. */
     public Optional<SnapshotProgress> snapshot() {
-        SnapshotDownloader now = snapshotDownloader;
-        return now == null ? Optional.empty() : Optional.of(now.progress());
+        return snapshots.progress();
     }
 
-    /** Returns why snapshot sync does not advance, if so. A failed attempt is reported until another has found a snapshot. */
+    /** Returns why snapshot sync does not advance, if the node depends on it. */
     public Optional<String> snapshotProblem() {
-        SnapshotDownloader now = snapshotDownloader;
-        return now == null
-                ? lastSnapshotProblem.filter(problem -> blocksRemoved)
-                : now.problem()
-                        .or(() -> lastSnapshotProblem.filter(
-                                problem -> now.progress().height() == 0));
-    }
-
-    private final class DownloaderPort implements SnapshotDownloader.Port {
-        @Override
-        public void send(NodeId to, byte[] request) {
-            outstanding.merge(to, 1, Integer::sum);
-            dependencies.sender().request(to, request);
-        }
-
-        @Override
-        public void penalize(NodeId peer, String reason) {
-            dependencies.sender().penalize(peer, reason);
-        }
-
-        @Override
-        public long bulkBytesReceived(NodeId peer) {
-            return dependencies.sender().bulkBytesReceived(peer);
-        }
-
-        @Override
-        public Set<NodeId> ahead() {
-            long own = dependencies.chain().head().height();
-            long farEnough = (blocksRemoved || isRejoining())
-                    ? Math.max(own + 1, unreproducedHeight)
-                    : Math.max(own + 1, dependencies.limits().snapshotGap());
-            return claims.atLeast(
-                    trust.checkpointAhead().map(Checkpoint::height).orElse(farEnough));
-        }
-
-        @Override
-        public void later(Duration delay, Runnable task) {
-            ChainSynchronizer.this.later(delay, task);
-        }
-
-        @Override
-        public void complete(Snapshot snapshot, List<TriePrefix> prefixes) {
-            historyDownloader = new HistoryDownloader(
-                    snapshot,
-                    dependencies.chain().head().height() + 1,
-                    dependencies.stage().store(),
-                    this,
-                    () -> install(snapshot, prefixes));
-            historyDownloader.run();
-        }
-
-        private void install(Snapshot snapshot, List<TriePrefix> prefixes) {
-            dependencies
-                    .importer()
-                    .install(snapshot, prefixes, result -> thread.execute(ChainSynchronizer.this::endSnapshotSync));
-        }
-
-        @Override
-        public void onNoOffer() {
-            if (isRejoining() && retryHeight == unreproducedHeight) {
-                unreproducedHeight = 0;
-                retryHeight = 0;
-            }
-            LOG.info(
-                    (isBelowCheckpoint() || isRejoining())
-                            ? "no peer offers a snapshot that follows from the trusted block; retrying"
-                            : "no peer offers a snapshot; fetching all blocks");
-            endSnapshotSync();
-        }
+        return snapshots.problem();
     }
 
     private void sendRequest(NodeId peer, DownloadScheduler.Gap gap) {
@@ -456,6 +323,7 @@ public final class ChainSynchronizer {
                 new DownloadScheduler.PendingRequest(++lastId, peer, gap.from(), gap.to());
         scheduler.onRequested(request);
         requestedPeers.add(peer);
+        snapshots.expectResponse(peer);
         requestedAt.put(peer, dependencies.runtime().nanoTime());
         TransferTimeout timeout = new TransferTimeout(
                 this::later,
@@ -498,9 +366,7 @@ public final class ChainSynchronizer {
     }
 
     public void response(NodeId peer, byte[] payload) {
-        boolean isOwed = outstanding.containsKey(peer);
-        outstanding.computeIfPresent(peer, (by, responsesLeft) -> responsesLeft > 1 ? responsesLeft - 1 : null);
-        if (!isOwed && !requestedPeers.contains(peer)) {
+        if (!snapshots.takeExpected(peer) && !requestedPeers.contains(peer)) {
             return; // late or unsolicited
         }
         responses.add(peer, payload.length, () -> {
@@ -511,12 +377,8 @@ public final class ChainSynchronizer {
                     if (request.isPresent() && message.id() == request.get().id()) {
                         accept(request.get(), message.blocks());
                     }
-                } else if (snapshotDownloader != null && response instanceof SyncCodec.OfferMessage offer) {
-                    snapshotDownloader.onOffer(peer, offer);
-                } else if (historyDownloader != null && response instanceof SyncCodec.PartMessage page) {
-                    historyDownloader.onResponse(peer, page);
-                } else if (snapshotDownloader != null && response instanceof SyncCodec.PartMessage part) {
-                    snapshotDownloader.onResponse(peer, part);
+                } else {
+                    snapshots.onResponse(peer, response);
                 }
             } catch (MalformedException e) {
                 dependencies.sender().penalize(peer, e.getMessage());
@@ -558,7 +420,7 @@ public final class ChainSynchronizer {
         gossipQueue.add(peer, payload.length, () -> {
             try {
                 List<StoredBlock> stored = SyncCodec.readBlocks(payload).blocks();
-                if (isOld(stored) || isRejoining() || trust.checkpointAhead().isPresent()) {
+                if (isOld(stored) || snapshots.pausesImport() || isBelowCheckpoint()) {
                     return; // not worth checking a certificate
                 }
                 Range range = Range.read(peer, stored)

@@ -43,8 +43,8 @@ final class HistoryDownloader {
         this.onEnd = onEnd;
         this.peers = new ArrayDeque<>(port.ahead());
         this.remaining = snapshot.history();
-        boolean headersSuffice = remaining.size() - snapshot.below().size() <= ownBlocks;
-        this.lowest = headersSuffice ? remaining.size() : Math.max(ownBlocks, remaining.size() - MAX_BLOCKS);
+        boolean headersSuffice = remaining.size() - snapshot.below().size() < ownBlocks;
+        this.lowest = headersSuffice ? remaining.size() : Math.max(ownBlocks - 1, remaining.size() - MAX_BLOCKS);
     }
 
     /** Passes the turn to the next peer; repeats every round until the download ends. */

@@ -24,7 +24,7 @@ final class PeerHeights {
     private static final long SMALL_RESPONSE_BYTES = 1 << 20;
 
     /** A peer that lacks a requested block is assumed to have pruned it if it is this far ahead. */
-    private static final int PRUNED_DISTANCE = 64;
+    static final int PRUNED_DISTANCE = 64;
 
     private static final class Claim {
         private long height;
@@ -174,18 +174,33 @@ final class PeerHeights {
      * of the voting power, which may be Byzantine, reports it as pruned.
      */
     long heightIfPruned(long height, ValidatorSet validators) {
-        PowerByHeight pruned = new PowerByHeight(validators);
-        for (Map.Entry<NodeId, Claim> entry : claims.entrySet()) {
-            Claim claim = entry.getValue();
+        for (Claim claim : claims.values()) {
             boolean mayRespond = !claim.inBackoff || claim.failures < TOLERATED_FAILURES;
             if (claim.height >= height && claim.prunedUpTo < height && mayRespond) {
                 return 0;
             }
-            if (claim.prunedUpTo >= height) {
-                pruned.add(entry.getKey(), claim.reportedHeight);
-            }
         }
+        return heightOfPruning(height, validators);
+    }
+
+    /** Like {@link #heightIfPruned}, whatever the other peers claim to have. */
+    long heightOfPruning(long height, ValidatorSet validators) {
+        PowerByHeight pruned = new PowerByHeight(validators);
+        claims.forEach((peer, claim) -> {
+            if (claim.prunedUpTo >= height) {
+                pruned.add(peer, claim.reportedHeight);
+            }
+        });
         return pruned.credibleHeight();
+    }
+
+    boolean isPrunedByAny(long height) {
+        return claims.values().stream().anyMatch(claim -> claim.prunedUpTo >= height);
+    }
+
+    /** Returns whether no connected peer reports a lower height. */
+    boolean haveAllReached(long height) {
+        return claims.values().stream().allMatch(claim -> claim.reportedHeight >= height);
     }
 
     /** Puts a peer into backoff, which ends early on a new report. Returns the duration if the peer is still connected. */

@@ -38,6 +38,9 @@ import org.tallystick.support.ThrottledLogger;
  * wastes one response, and an unresponsive one {@link #REQUEST_TIMEOUT}. Downloaded chunks survive restarts. Confined to one
  * thread.
  *
+ * <p>An offer proves a block, but not that its peer will send the state. A snapshot that stalls is therefore abandoned, and its
+ * peers go to the back of the queue. The attempt ends once all peers have had their chance.
+ *
  * <p>A snapshot many epochs ahead is reached through a series of epoch proofs. All peers continue from the furthest verified
  * epoch. Former validators may have forged that one, so a peer that contradicts it starts over with a cursor of its own.
  */
@@ -60,6 +63,7 @@ final class SnapshotDownloader {
         private ChunkRequest inFlight;
         private long id;
         private int failures;
+        private int queuedAt; // the number of abandoned snapshots when it connected, or when its own was abandoned
         private boolean paused;
         private boolean banned;
         private EpochCursor cursor; // used once it is on its own branch
@@ -95,6 +99,11 @@ final class SnapshotDownloader {
             return 0;
         }
 
+        /** Returns the lowest height at which a snapshot is of use. It may rise during the download. */
+        default long minHeight() {
+            return 0;
+        }
+
         /** Returns the peers that report being far enough ahead. */
         Set<NodeId> ahead();
 
@@ -104,7 +113,7 @@ final class SnapshotDownloader {
         /** Called when all chunks are downloaded. */
         void complete(Snapshot snapshot, List<TriePrefix> prefixes);
 
-        /** Called when no peer offers a snapshot. */
+        /** Called when no peer offers a useful snapshot, or none sends its state. */
         void onNoOffer();
     }
 
@@ -120,6 +129,10 @@ final class SnapshotDownloader {
     private EpochCursor furthest;
     private Optional<String> lastRejection = Optional.empty();
     private int lastProgressRound;
+    private int chosenRound;
+    private int abandoned;
+    private int abandonedSinceProgress;
+    private long maxRoundsPerSnapshot = ROUNDS_WITHOUT_OFFER;
     private volatile Optional<String> problem = Optional.empty();
     private Checkpoint newest; // newest among all offers; null until the first
     private long lastId;
@@ -166,23 +179,53 @@ final class SnapshotDownloader {
         boolean isOfferArriving = rounds <= MAX_ROUNDS_WITH_TRANSFER
                 && servers.values().stream().anyMatch(server -> server.isOfferPending);
         requestOffers();
+        offers.values().removeIf(this::isTooOld);
         if (chosen == null && !offers.isEmpty() && rounds > 2) {
             choose();
         }
-        if (chosen == null && rounds > ROUNDS_WITHOUT_OFFER && problem.isPresent() && !isOfferArriving) {
+        if (chosen != null && isSlow()) {
+            maxRoundsPerSnapshot *= 2;
+            abandon();
+        } else if (chosen != null && (isTooOld(chosen) || isUnavailable() || isOutvoted() || isStalled())) {
+            abandon();
+        }
+        boolean lacksOffers = rounds > ROUNDS_WITHOUT_OFFER && !isOfferArriving;
+        boolean hasTriedAll = abandonedSinceProgress >= Math.max(1, servers.size());
+        if (chosen == null && problem.isPresent() && (lacksOffers || hasTriedAll)) {
             ended = true;
             port.onNoOffer();
             return;
         }
-        if (chosen != null && (isUnavailable() || isOutvoted())) {
-            LOG.info(
-                    "too few peers serve the snapshot of block {}; looking for another",
-                    chosen.header().height());
-            abandon();
-        }
         replaceSlowest();
         assign();
         port.later(ROUND, this::run);
+    }
+
+    /** Ends the attempt without a call to the port. */
+    void cancel() {
+        ended = true;
+    }
+
+    private boolean isTooOld(Snapshot offer) {
+        return offer.header().height() < Math.max(trust.trusted().height() + 1, port.minHeight());
+    }
+
+    /** A chunk that is arriving gets more time, since the link may be slow. */
+    private boolean isStalled() {
+        boolean isArriving =
+                servers.values().stream().anyMatch(server -> server.inFlight != null && server.failures == 0);
+        return queueRound - Math.max(chosenRound, lastProgressRound)
+                > (isArriving ? MAX_ROUNDS_WITH_TRANSFER : ROUNDS_WITHOUT_OFFER);
+    }
+
+    /**
+     * Returns whether peers that may all be Byzantine have used up their time, while another offer waits. That time doubles, so
+     * an honest peer eventually gets enough.
+     */
+    private boolean isSlow() {
+        return queueRound - chosenRound > maxRoundsPerSnapshot
+                && offers.size() > 1
+                && !includesHonestValidator(this::serves);
     }
 
     /** Of the peers that would send an epoch proof, one per round competes with the peer that sent the last. */
@@ -228,6 +271,7 @@ final class SnapshotDownloader {
     private Server newServer() {
         Server server = new Server();
         server.cursor = new EpochCursor(trust);
+        server.queuedAt = chosen == null ? abandoned : abandoned + 1;
         server.queueRound = queueRound;
         return server;
     }
@@ -289,6 +333,11 @@ final class SnapshotDownloader {
     }
 
     private void abandon() {
+        LOG.info("abandoning the snapshot of block {}", chosen.header().height());
+        abandoned++;
+        abandonedSinceProgress++;
+        servers.values().stream().filter(this::serves).forEach(server -> server.queuedAt = abandoned);
+        progress = new SnapshotProgress(0, 0, progress.bytes());
         chosen = null;
         rounds = 0;
         offers.clear();
@@ -301,9 +350,11 @@ final class SnapshotDownloader {
     }
 
     private void choose() {
+        chosenRound = queueRound;
         chosen = Collections.max(
                 offers.values(),
                 Comparator.comparing(this::hasHonestServer)
+                        .thenComparing(this::queuePosition, Comparator.reverseOrder())
                         .thenComparingLong(this::rank)
                         .thenComparingLong(offer -> offer.header().height()));
         LOG.info(
@@ -313,6 +364,14 @@ final class SnapshotDownloader {
         progress = new SnapshotProgress(chosen.header().height(), 0, 0);
         enqueue(new ChunkRequest(TriePrefix.TOP, chosen.header().stateRoot(), 1));
         checkComplete();
+    }
+
+    private int queuePosition(Snapshot offer) {
+        return servers.values().stream()
+                .filter(server -> !server.banned && offer.hash().equals(server.block))
+                .mapToInt(server -> server.queuedAt)
+                .min()
+                .orElse(Integer.MAX_VALUE);
     }
 
     /** Ranks an offer by its number of servers. Unresponsive ones count only if there are no others. */
@@ -341,13 +400,12 @@ final class SnapshotDownloader {
     }
 
     private void arrived(ChunkRequest part, long bytes) {
-        lastProgressRound = queueRound;
         progress = new SnapshotProgress(
                 progress.height(), Math.min(1, progress.share() + part.share()), progress.bytes() + bytes);
     }
 
     private void assign() {
-        if (chosen == null) {
+        if (chosen == null || ended) {
             return;
         }
         long inFlight = servers.values().stream()
@@ -442,7 +500,7 @@ final class SnapshotDownloader {
                 return;
             }
             Snapshot snapshot = server.requestedFrom.snapshot(verified, message, stage);
-            if (snapshot.header().height() <= trust.trusted().height()) {
+            if (isTooOld(snapshot)) {
                 return; // unusable, but a lagging peer is not misbehaving
             }
             if (newest == null || verified.checkpoint().height() > newest.height()) {
@@ -490,6 +548,7 @@ final class SnapshotDownloader {
         }
         ChunkRequest wanted = server.inFlight;
         if (message.gone()) {
+            server.queuedAt = abandoned + 1;
             server.block = null;
             release(server);
             assign();
@@ -538,6 +597,8 @@ final class SnapshotDownloader {
             throw new MalformedException("records that do not match the state");
         }
         stage.put(wanted.prefix(), wanted.hash(), chunk);
+        lastProgressRound = queueRound;
+        abandonedSinceProgress = 0;
         done.add(wanted.prefix());
         long bytes = records.stream().mapToLong(record -> record.length).sum();
         arrived(wanted, bytes);

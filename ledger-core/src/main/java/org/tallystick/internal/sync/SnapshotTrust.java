@@ -13,8 +13,12 @@ import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.proof.VerificationResult.Verified;
 
-/** The trust roots for snapshot sync: the node's last block, the operator's checkpoint, and accepted recoveries. */
-record SnapshotTrust(ChainSynchronizer.Dependencies tools) implements SnapshotDownloader.TrustPolicy {
+/**
+ * The trust roots for one attempt at snapshot sync: the node's last block, the operator's checkpoint, and accepted recoveries.
+ *
+ * @param head the last block when the attempt began
+ */
+record SnapshotTrust(ChainSynchronizer.Dependencies tools, BlockState head) implements SnapshotDownloader.TrustPolicy {
     static final String UNPROVEN_HISTORY = "no peer proves that its snapshot continues this node's blocks";
 
     @Override
@@ -24,18 +28,16 @@ record SnapshotTrust(ChainSynchronizer.Dependencies tools) implements SnapshotDo
 
     /** The operator's checkpoint, while the node is below it. Until then, former validators could forge its next blocks. */
     Optional<Checkpoint> checkpointAhead() {
-        return tools.limits()
-                .checkpoint()
-                .filter(trusted -> trusted.height() > tools.chain().head().height());
+        return tools.limits().checkpoint().filter(trusted -> trusted.height() > head.height());
     }
 
     LightClient fromHead() {
-        BlockState head = tools.chain().head();
+
         return client(new Checkpoint(
                 head.header().chainId(),
                 head.height(),
                 head.hash(),
-                tools.config().get()));
+                head.epochInfo().config()));
     }
 
     /** Returns why the node rejects a proof, if so. Fails the node if a trusted one shows that its own blocks are on another branch. */
@@ -49,7 +51,7 @@ record SnapshotTrust(ChainSynchronizer.Dependencies tools) implements SnapshotDo
         if (ahead.isPresent() && !offer.proof().blockAt(ahead.get().height()).equals(ahead.map(Checkpoint::block))) {
             return Optional.of("no peer proves that its snapshot continues the checkpoint's block");
         }
-        BlockState head = tools.chain().head();
+
         Hash own = head.history().root();
         for (Claim claim : offer.proof().claims()) {
             if (claim instanceof Claim.Continues history
@@ -82,7 +84,7 @@ record SnapshotTrust(ChainSynchronizer.Dependencies tools) implements SnapshotDo
             return Optional.empty();
         } else if (offer.proof().attested().height() < checkpoint.height()) {
             return Optional.of("a peer offers only a block below the checkpoint");
-        } else if (firstEpoch > epoch && tools.config().get().epoch() <= epoch) {
+        } else if (firstEpoch > epoch && head.epochInfo().config().epoch() <= epoch) {
             return missingConsent(offer); // an earlier proof has passed the checkpoint
         }
         List<Hash> recoveries =

@@ -16,11 +16,11 @@ import org.tallystick.support.RateLimiter;
 
 /**
  * Fair, rate-limited scheduler for peer requests on one thread. After a five-second burst, it serves for at most a quarter of
- * the time. A peer whose last response took long is deprioritised, so throttling affects the peers that cause it. At most two
+ * the time. A peer whose last response took long is deprioritised, so throttling affects the peers that cause it. At most three
  * requests per peer are accepted; further ones are dropped. Thread-safe.
  */
 final class SyncRequestScheduler {
-    private static final int MAX_PER_PEER = 2;
+    private static final int MAX_PER_PEER = 3;
     private static final int ELAPSED_PER_SERVED = 4;
     private static final long BURST_NANOS = Duration.ofSeconds(5).toNanos();
 

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import org.tallystick.api.BlockRange;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.KeyHistory;
@@ -60,10 +62,16 @@ final class HistoryCommand implements Remote {
             lines.add(lineOf(change, value));
             documents.add(documentOf(change, value));
         }
+        page.gaps()
+                .forEach(gap ->
+                        lines.add("This node has no changes from " + gap + ", which it skipped with a snapshot."));
         lines.addAll(notesOn(page));
         Reply reply = Reply.ok(String.join("\n", lines))
                 .with("changes", documents)
                 .with("recordedFrom", Long.toString(page.recordedFrom()))
+                .with(
+                        "gaps",
+                        page.gaps().stream().map(HistoryCommand::documentOf).toList())
                 .with("truncated", page.isTruncated());
         return page.next().map(next -> reply.with("next", next)).orElse(reply);
     }
@@ -105,13 +113,17 @@ final class HistoryCommand implements Remote {
         return document;
     }
 
+    private static Map<String, Object> documentOf(BlockRange gap) {
+        return new TreeMap<>(Map.of("from", Long.toString(gap.from()), "to", Long.toString(gap.to())));
+    }
+
     private List<String> notesOn(KeyHistory<Bytes> page) {
         if (page.next().isPresent()) {
             return List.of("For older changes, add --after " + page.next().get());
-        } else if (page.isTruncated()) {
+        } else if (page.recordedFrom() > 0) {
             return List.of("This node has no changes from before block " + page.recordedFrom()
                     + ". For those, use a node that has executed and retained all blocks.");
-        } else if (page.changes().isEmpty()) {
+        } else if (page.changes().isEmpty() && !page.isTruncated()) {
             return List.of(after == null ? "This key was never written." : "There are no older changes.");
         }
         return List.of();

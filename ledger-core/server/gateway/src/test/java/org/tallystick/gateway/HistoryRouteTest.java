@@ -184,7 +184,7 @@ class HistoryRouteTest extends GatewayFixture {
         Receipt red = receipts.get(0);
         assertThat(last.toString()).isEqualTo("""
                     {"changes":[{"height":"%d","time":%s,"origin":"TRANSACTION","transaction":"%s","sender":"%s",\
-                    "removed":false,"value":{"_type":"Car","colour":"red"}}],"recordedFrom":"0","truncated":false}""".formatted(
+                    "removed":false,"value":{"_type":"Car","colour":"red"}}],"recordedFrom":"0","gaps":[],"truncated":false}""".formatted(
                         red.height(),
                         json(get("/v1/blocks/" + red.height())).at("/block/time"),
                         red.transactionId(),

@@ -320,7 +320,7 @@ public class BackupVerifierTest {
     @Tag("slow")
     void recordsCannotHideBelowAForgedPruningBoundary() {
         grow(false);
-        byte[] boundary = new Columns.Retained(checkpoint.height(), 0).encode();
+        byte[] boundary = new Columns.Retained(checkpoint.height(), BlockRanges.NONE, 0).encode();
         for (ColumnFamily column : List.of(ColumnFamily.RECEIPTS, ColumnFamily.HISTORY)) {
             for (WriteBatch.Change row : rowsOf(original, column)) {
                 assertRejected(
@@ -421,7 +421,7 @@ public class BackupVerifierTest {
     /** Removes the blocks from a height up to the head's parent, as if a snapshot had skipped them. */
     private static void skipBlocks(LedgerStore store, long from, long head) {
         WriteBatch batch = new WriteBatch()
-                .put(ColumnFamily.META, Columns.RETAINED, new Columns.Retained(head, 0).encode())
+                .put(ColumnFamily.META, Columns.RETAINED, new Columns.Retained(head, BlockRanges.NONE, 0).encode())
                 .put(
                         ColumnFamily.META,
                         StateHistoryExtent.KEY,

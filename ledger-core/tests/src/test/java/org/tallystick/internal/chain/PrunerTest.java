@@ -10,7 +10,6 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
-import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
@@ -63,20 +62,6 @@ class PrunerTest {
         assertThat(rows(ColumnFamily.BODIES)).isEqualTo(256);
         grow(chain, 310);
         assertThat(StoreVerifier.full(store, GENESIS).findings()).isEmpty();
-    }
-
-    @Test
-    void blocksFromBeforeASnapshotSyncAreDeletedOncePruningIsEnabled() {
-        grow(FinalChain.open(store, GENESIS, Retention.ALL_BLOCKS), 300);
-        store.commit(new WriteBatch().put(ColumnFamily.META, Columns.RETAINED, new Columns.Retained(30, 0).encode()));
-        FinalChain chain = FinalChain.open(store, GENESIS, Retention.ALL_BLOCKS);
-
-        assertThat(chain.backlog(Retention.ALL_BLOCKS, true).deleteNext(Long.MAX_VALUE))
-                .isFalse();
-        deleteBacklog(chain, Retention.ofBlocks(256), Long.MAX_VALUE);
-
-        assertThat(rows(ColumnFamily.BODIES)).isEqualTo(256);
-        assertThat(rows(ColumnFamily.RECEIPTS)).isEqualTo(256);
     }
 
     @Test

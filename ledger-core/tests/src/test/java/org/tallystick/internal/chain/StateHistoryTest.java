@@ -14,6 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.BlockRange;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.execution.BlockState;
@@ -146,7 +147,8 @@ class StateHistoryTest {
         open(LEAST);
         grow(900, random);
         open(Retention.ARCHIVE);
-        assertThat(chain.backfill(0, chain.retainedFrom(), new WriteBatch())).isTrue();
+        assertThat(chain.backfill(new BlockRange(0, chain.retainedFrom() - 1), new WriteBatch()))
+                .isFalse();
         assertThat(chain.retainedFrom()).isZero();
         try (ChainView view = chain.view()) {
             assertThat(view.lowest()).isPositive();

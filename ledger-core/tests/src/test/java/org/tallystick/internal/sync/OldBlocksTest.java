@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.api.BlockRange;
 import org.tallystick.api.Retention;
+import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.internal.chain.BlockRanges;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.node.NodeFactory;
 import org.tallystick.model.Bytes;
@@ -39,7 +43,8 @@ class OldBlocksTest extends RepairTestBase {
                 }
             }
         }
-        byte[] kept = java.nio.ByteBuffer.allocate(16).putLong(snapshot + 1).array();
+        BlockRanges skipped = new BlockRanges(List.of(new BlockRange(1, snapshot)));
+        byte[] kept = skipped.write(new CanonicalWriter(64).u64(0)).u64(0).toArray();
         begin.put(ColumnFamily.META, Bytes.utf8("kept").toArray(), kept);
         try (LedgerStore store = disk.open(chainId, FinalChain.SCHEMA_VERSION)) {
             store.commit(begin);
@@ -48,14 +53,18 @@ class OldBlocksTest extends RepairTestBase {
 
     private static boolean isKeptFrom(long snapshot, ColumnFamily column, byte[] key, byte[] value) {
         return switch (column) {
-            case HEADERS -> numberIn(key, 0) > snapshot - 5;
-            case BODIES, RECEIPTS -> numberIn(key, 0) > snapshot;
+            case HEADERS -> !isSkipped(numberIn(key, 0), snapshot - 5);
+            case BODIES, RECEIPTS -> !isSkipped(numberIn(key, 0), snapshot);
             case CERTIFICATES -> numberIn(key, 0) >= snapshot;
-            case BLOCK_HASHES -> numberIn(value, 0) > snapshot - 5;
+            case BLOCK_HASHES -> !isSkipped(numberIn(value, 0), snapshot - 5);
             case TRANSACTIONS -> numberIn(value, 0) > snapshot;
-            case HISTORY -> key[0] > 0 ? key[0] > 3 : numberIn(key, 1) >= snapshot;
+            case HISTORY -> key[0] > 3 || !isSkipped(((numberIn(key, 1) + 1) << key[0]) - 1, snapshot - 1);
             default -> true;
         };
+    }
+
+    private static boolean isSkipped(long height, long last) {
+        return height > 0 && height <= last;
     }
 
     private static long numberIn(byte[] bytes, int offset) {
@@ -71,12 +80,12 @@ class OldBlocksTest extends RepairTestBase {
         openNode();
         peers.connect(FIRST, RepairTestBase::honestly);
         assertThat(node.chain().block(40).get(10, TimeUnit.SECONDS)).isEmpty();
-        await().until(() -> node.chain().block(0).get(10, TimeUnit.SECONDS).isPresent());
+        await().until(() -> node.chain().block(1).get(10, TimeUnit.SECONDS).isPresent());
         assertThat(repair().found().findings()).isEmpty();
         assertThat(peers.queriedPeers).hasSize(2); // those of 20 and 19 came together
         node.close();
         disk.corrupt(ColumnFamily.META, Bytes.utf8("kept").toArray(), value -> {
-            assertThat(value).isEqualTo(new byte[16]);
+            assertThat(value).isEqualTo(new byte[20]);
             return null; // the others never had it
         });
         assertWhole();
@@ -90,7 +99,7 @@ class OldBlocksTest extends RepairTestBase {
         beginAnewFrom(40);
         openNode();
         peers.connect(FIRST, RepairTestBase::honestly);
-        await().until(() -> node.chain().block(0).get(10, TimeUnit.SECONDS).isPresent());
+        await().until(() -> node.chain().block(1).get(10, TimeUnit.SECONDS).isPresent());
         assertThat(peers.queriedPeers).hasSize(10);
     }
 
@@ -130,7 +139,7 @@ class OldBlocksTest extends RepairTestBase {
         assertThat(NodeFactory.verify(disk, GENESIS, true).clean()).isTrue();
         openNode();
         peers.connect(FIRST, RepairTestBase::honestly);
-        await().until(() -> node.chain().block(0).get(10, TimeUnit.SECONDS).isPresent());
+        await().until(() -> node.chain().block(1).get(10, TimeUnit.SECONDS).isPresent());
         assertThat(repair().found().findings()).isEmpty();
     }
 }

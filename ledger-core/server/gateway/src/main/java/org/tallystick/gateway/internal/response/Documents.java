@@ -3,6 +3,7 @@ package org.tallystick.gateway.internal.response;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.api.BlockRange;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.LedgerAttachments;
@@ -230,9 +231,13 @@ public final class Documents {
             boolean removed,
             Optional<Object> value) {}
 
-    /** A page of a key's history. If it is {@code truncated}, the node lacks the changes below {@code recordedFrom}. */
+    /** A page of a key's history. If it is {@code truncated}, the node lacks the changes below {@code recordedFrom} or in {@code gaps}. */
     public record KeyHistoryDocument(
-            List<KeyChangeDocument> changes, Optional<String> next, long recordedFrom, boolean truncated) {}
+            List<KeyChangeDocument> changes,
+            Optional<String> next,
+            long recordedFrom,
+            List<BlockRange> gaps,
+            boolean truncated) {}
 
     /** The changes that a proposal would make if approved now, or the reason why it would fail. */
     public record PreviewDocument(

@@ -79,7 +79,7 @@ public final class HistoryRoute {
                     change.isRemoval(),
                     entry.value().map(value -> ValueJson.write(entry.table().value(), value))));
         }
-        return new KeyHistoryDocument(changes, page.next(), page.recordedFrom(), page.isTruncated());
+        return new KeyHistoryDocument(changes, page.next(), page.recordedFrom(), page.gaps(), page.isTruncated());
     }
 
     static Table requireTable(SchemaDecoder decoder, String name) {

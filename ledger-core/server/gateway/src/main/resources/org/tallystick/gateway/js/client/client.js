@@ -101,7 +101,8 @@ import { encodeCall } from './values.js';
  * @typedef {object} KeyHistory
  * @property {KeyChange[]} changes newest first
  * @property {string} [next] absent on the last page
- * @property {boolean} truncated whether the node lacks the changes below `recordedFrom`
+ * @property {boolean} truncated whether the node lacks the changes below `recordedFrom` or in `gaps`
+ * @property {{from: string, to: string}[]} gaps the blocks that the node skipped with a snapshot, both ends included
  * @property {string} recordedFrom the lowest height whose changes the node has
  */
 

@@ -400,6 +400,7 @@ export const EN = {
   'history.newest': 'Newest changes',
   'history.none': 'This key was never written.',
   'history.complete': 'There are no older changes.',
+  'history.gap': 'This node skipped blocks {from} to {to} with a snapshot, and has no changes from them.',
   'history.truncated':
     'This node has no changes from before block {block}. Older changes may exist; use a node that retains all blocks.',
 

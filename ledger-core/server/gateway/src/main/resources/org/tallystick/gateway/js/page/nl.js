@@ -408,6 +408,7 @@ export const NL = {
   'history.newest': 'Nieuwste wijzigingen',
   'history.none': 'Deze sleutel is nooit geschreven.',
   'history.complete': 'Er zijn geen oudere wijzigingen.',
+  'history.gap': 'Deze node sloeg blok {from} tot en met {to} over met een snapshot en mist de wijzigingen daarin.',
   'history.truncated':
     'Deze node heeft geen wijzigingen van vóór blok {block}. Er kunnen oudere zijn; gebruik een node die alle blokken bewaart.',
 

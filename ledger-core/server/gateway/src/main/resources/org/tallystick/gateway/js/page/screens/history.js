@@ -116,7 +116,7 @@ function ending({ changes, next, truncated, recordedFrom }, pathAfter, isFirstPa
     return el('p', link(pathAfter(next), t('history.older')));
   }
   if (truncated) {
-    return note('warn', phrase('history.truncated', { block: blockLink(recordedFrom) }));
+    return recordedFrom !== '0' && note('warn', phrase('history.truncated', { block: blockLink(recordedFrom) }));
   }
   return el('p.soft', t(isFirstPage && changes.length === 0 ? 'history.none' : 'history.complete'));
 }
@@ -134,6 +134,7 @@ async function currentPage(contract, name, key, after) {
   return [
     key !== undefined && facts([t('history.key'), show(schema, tableOf(schema, name).key, key)]),
     after && el('p', link(historyPath(contract, name, key), t('history.newest'))),
+    ...page.gaps.map((gap) => note('warn', phrase('history.gap', gap))),
     page.changes.length > 0 && changesTable(schema, name, page.changes),
     ending(page, (next) => historyPath(contract, name, key, next), !after),
   ];

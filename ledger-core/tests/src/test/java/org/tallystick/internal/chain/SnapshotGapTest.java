@@ -1,0 +1,247 @@
+package org.tallystick.internal.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.BlockRange;
+import org.tallystick.api.KeyHistory;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofResult;
+import org.tallystick.api.Retention;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.HeaderCodec;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.merkle.MerkleFrontier;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.state.StateRows;
+import org.tallystick.internal.trie.StateChunk;
+import org.tallystick.internal.trie.TriePrefix;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.spi.storage.ColumnFamily;
+import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.testkit.node.ChainWorkload;
+import org.tallystick.testkit.store.InMemoryStorage;
+
+/** What a chain holds after snapshots, and while their gaps are backfilled or pruned. */
+class SnapshotGapTest {
+    private static final Genesis GENESIS = ChainWorkload.genesis();
+    private static final Bytes CERTIFICATE = Bytes.utf8("final");
+    private static final int KEYS = 400;
+
+    private final LedgerStore sourceStore = newStore();
+    private final FinalChain source = FinalChain.open(sourceStore, GENESIS);
+    private final LedgerStore store = newStore();
+    private FinalChain chain = FinalChain.open(store, GENESIS, Retention.ofAge(Duration.ofDays(7 * 365)));
+
+    private static LedgerStore newStore() {
+        return new InMemoryStorage().open(GenesisCodec.chainId(GENESIS), FinalChain.SCHEMA_VERSION);
+    }
+
+    private static HashedKey key(int number) {
+        return HashedKey.of(new StateKey(
+                "work",
+                Bytes.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(number).array())));
+    }
+
+    private static void grow(FinalChain growing, long height) {
+        while (growing.head().height() < height) {
+            growing.extend(ChainWorkload.next(growing.head()), CERTIFICATE);
+        }
+    }
+
+    private void executeUpTo(long height) {
+        grow(source, height);
+        grow(chain, height);
+    }
+
+    private void skipTo(long height) throws MalformedException {
+        chain.install(stageSnapshot(height), List.of(TriePrefix.TOP));
+    }
+
+    private Snapshot stageSnapshot(long height) throws MalformedException {
+        grow(source, height);
+        BlockHeader header = source.head().header();
+        List<byte[]> records = new ArrayList<>();
+        sourceStore.scan(
+                ColumnFamily.STATE,
+                new byte[0],
+                null,
+                (key, row) -> records.add(StateRows.record(sourceStore, key, row)));
+        new SnapshotStagingArea(store).put(TriePrefix.TOP, header.stateRoot(), StateChunk.of(TriePrefix.TOP, records));
+        List<BlockHeader> below = new ArrayList<>();
+        for (Bytes encoded : source.reader().headersBelow(height, Snapshot.HEADERS_BELOW)) {
+            below.add(HeaderCodec.decode(encoded));
+        }
+        try (ChainView view = source.view()) {
+            ProofResult offer = ProofGenerator.generate(
+                    view, ContractSet.NONE, ProofRequest.history(chain.head().height() + 1));
+            return new Snapshot(
+                    header,
+                    CERTIFICATE,
+                    MerkleFrontier.decode(ProofGenerator.historyBelow(view).orElseThrow()),
+                    below,
+                    List.of(),
+                    Hash.ZERO,
+                    AncestryVerifier.encode(((ProofResult.Created) offer).proof()));
+        }
+    }
+
+    private boolean backfill(long from, long to) {
+        WriteBatch batch = new WriteBatch();
+        BlockRecordChecker checker = chain.records((header, hash, certificate) -> Optional.of(true));
+        for (long height = to; height >= from; height--) {
+            checker.examine(
+                            height,
+                            source.reader().hash(height),
+                            true,
+                            source.reader().storedWithReceipts(height))
+                    .changes()
+                    .changes()
+                    .forEach(change -> batch.put(change.column(), change.key(), change.value()));
+        }
+        return chain.backfill(new BlockRange(from, to), batch);
+    }
+
+    private void assertReadableAndProvable(long from, long to) {
+        long head = chain.head().height();
+        for (long height = from; height <= to; height++) {
+            assertThat(chain.reader().block(height))
+                    .isPresent()
+                    .isEqualTo(source.reader().block(height));
+            assertThat(ProofGenerator.historyPath(chain, height, head))
+                    .isPresent()
+                    .isEqualTo(ProofGenerator.historyPath(source, height, head));
+        }
+    }
+
+    private void assertIntact() {
+        assertThat(StoreVerifier.full(store, GENESIS).findings()).isEmpty();
+        StateHistoryReplay.verify(store, chain.head().height());
+    }
+
+    @Test
+    @Tag("slow")
+    void blocksBelowSeveralGapsStayReadableAndProvable() throws MalformedException {
+        executeUpTo(21);
+        skipTo(300);
+        executeUpTo(305);
+        skipTo(600);
+        executeUpTo(603);
+
+        assertThat(chain.gaps()).containsExactly(new BlockRange(22, 300), new BlockRange(306, 600));
+        assertReadableAndProvable(0, 21);
+        assertReadableAndProvable(301, 305);
+        assertIntact();
+
+        for (BlockRange part : List.of(new BlockRange(30, 300), new BlockRange(306, 600), new BlockRange(22, 29))) {
+            assertThat(backfill(part.from(), part.to())).isTrue();
+            assertIntact();
+        }
+        assertThat(chain.retainedFrom()).isZero();
+        assertReadableAndProvable(0, 602);
+    }
+
+    @Test
+    void historicalStateIsUnchangedOutsideTheGaps() throws MalformedException {
+        executeUpTo(10);
+        skipTo(20);
+        skipTo(25);
+        executeUpTo(30);
+        backfill(11, 25);
+
+        try (ChainView own = chain.view();
+                ChainView expected = source.view()) {
+            for (long height : List.of(0L, 9L, 10L, 20L, 25L, 26L)) {
+                for (int i = 0; i < KEYS; i++) {
+                    assertThat(own.stateAt(height).get(key(i)))
+                            .isEqualTo(expected.stateAt(height).get(key(i)));
+                }
+            }
+            for (long height : List.of(11L, 19L, 21L, 24L)) {
+                assertThatThrownBy(() -> own.stateAt(height)).hasMessageContaining("not stored");
+            }
+        }
+        assertIntact();
+    }
+
+    @Test
+    void keyHistoryKeepsItsChangesAndShowsTheGapEvenAfterBackfill() throws MalformedException {
+        BlockRange gap = new BlockRange(11, 20);
+        executeUpTo(10);
+        skipTo(20);
+        executeUpTo(25);
+        backfill(11, 20);
+
+        int changes = 0;
+        try (ChainView own = chain.view();
+                ChainView expected = source.view()) {
+            for (int i = 0; i < KEYS; i++) {
+                KeyHistory<Bytes> history = KeyHistoryReader.read(own, key(i), Optional.empty(), 100);
+                assertThat(history.changes())
+                        .isEqualTo(KeyHistoryReader.read(expected, key(i), Optional.empty(), 100).changes().stream()
+                                .filter(change -> !gap.contains(change.height()))
+                                .toList());
+                assertThat(history.gaps()).containsExactly(gap);
+                assertThat(history.isTruncated()).isTrue();
+                changes += history.changes().size();
+            }
+        }
+        assertThat(changes).isPositive();
+    }
+
+    @Test
+    void corruptionBelowAGapIsFound() throws MalformedException {
+        executeUpTo(5);
+        skipTo(10);
+        store.commit(new WriteBatch().delete(ColumnFamily.RECEIPTS, Columns.height(3)));
+
+        assertThat(StoreVerifier.full(store, GENESIS).findings())
+                .singleElement()
+                .asString()
+                .contains("receipts");
+    }
+
+    @Test
+    void retentionDeletesTheBlocksBelowAGapAndTheExpiredPartOfIt() throws MalformedException {
+        executeUpTo(10);
+        skipTo(300);
+        chain = FinalChain.open(store, GENESIS, Retention.ofBlocks(256));
+
+        PruningBacklog backlog = chain.backlog(Retention.ofBlocks(256), /* isExhaustive= */ true);
+        while (backlog.deleteNext(Long.MAX_VALUE)) {
+            assertThat(StoreVerifier.full(store, GENESIS).findings()).isEmpty();
+        }
+
+        assertThat(chain.reader().block(10)).isEmpty();
+        assertThat(chain.gaps()).containsExactly(new BlockRange(45, 300));
+        assertThat(backfill(44, 300)).isFalse();
+        assertThat(backfill(45, 300)).isTrue();
+        assertThat(chain.retainedFrom()).isEqualTo(45);
+        assertIntact();
+    }
+
+    @Test
+    void aSnapshotNamesItsAncestorAtTheHeadFromHeadersOrPages() throws MalformedException {
+        executeUpTo(10);
+        assertThat(chain.ancestorAtHead(stageSnapshot(20)))
+                .contains(chain.head().hash());
+
+        Snapshot distant = stageSnapshot(280);
+        assertThat(chain.ancestorAtHead(distant)).isEmpty();
+        HistoryPage.below(sourceStore, 280).orElseThrow().write(store);
+        assertThat(chain.ancestorAtHead(distant)).contains(chain.head().hash());
+    }
+}
