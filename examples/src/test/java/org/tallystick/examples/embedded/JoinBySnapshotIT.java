@@ -1,7 +1,6 @@
 package org.tallystick.examples.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
@@ -10,15 +9,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.BlocksPrunedException;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.api.Subscription;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
@@ -30,11 +29,12 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.testkit.TokenCalls;
 
-/** A node joins a running cluster over real sockets with the state, and without the blocks before it. */
+/** A node joins a running cluster over real sockets with the state, and then fetches the blocks before it. */
 @Timeout(120)
 class JoinBySnapshotIT {
     @TempDir
@@ -94,26 +94,27 @@ class JoinBySnapshotIT {
                     .get(30, TimeUnit.SECONDS)
                     .resultOrThrow();
             long before = cluster.node(0).head().height();
+            // Without a checkpoint, block sync would finish first on so short a chain.
+            Checkpoint checkpoint = cluster.node(0).governance().checkpoint();
             Ledger joined =
-                    cluster.start(4, builder -> builder.snapshotSyncAbove(3).contract(new Visits()));
-            Subscription early = joined.chain().subscribe(0, block -> {});
+                    cluster.start(4, builder -> builder.checkpoint(checkpoint).contract(new Visits()));
+            List<Long> delivered = new CopyOnWriteArrayList<>();
+            joined.chain().subscribe(0, block -> delivered.add(block.height()));
             await().atMost(Duration.ofSeconds(40)).until(() -> joined.head().height() >= before);
-            assertThat(joined.chain().block(1).get(10, TimeUnit.SECONDS))
-                    .as("came with the state alone")
-                    .isEmpty();
             assertThat(joined.state().schemas().get("till").event(paid)).hasToString("Paid[cents=30000, fee=5]");
             assertThat(joined.query(new Visits.VisitorsOf(7)).get(10, TimeUnit.SECONDS))
                     .as("the released code came with the state")
                     .isEqualTo(1L);
-            assertThat(early.ended())
-                    .failsWithin(Duration.ofSeconds(10))
-                    .withThrowableThat()
-                    .withCauseInstanceOf(BlocksPrunedException.class);
-            assertThatThrownBy(() -> joined.chain().subscribe(0, block -> {}))
-                    .isInstanceOfSatisfying(
-                            BlocksPrunedException.class,
-                            rejected -> assertThat(rejected.firstRetained())
-                                    .isBetween(2L, joined.head().height() + 1));
+            await().atMost(Duration.ofSeconds(20)).until(() -> delivered.size() > before);
+            assertThat(delivered)
+                    .startsWith(LongStream.rangeClosed(0, before).boxed().toArray(Long[]::new));
+            assertThat(joined.chain().firstRetained()).isZero();
+            assertThat(joined.history(new TokenContract().balances(), new TokenContract.Holding(asset, account.id()))
+                            .join()
+                            .gaps())
+                    .as("fetched, but not executed")
+                    .singleElement()
+                    .matches(gap -> gap.from() == 1 && gap.to() >= before);
             call(account, TokenCalls.transfer(asset, account.id(), 1));
             long after = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(20)).until(() -> joined.head().height() >= after);

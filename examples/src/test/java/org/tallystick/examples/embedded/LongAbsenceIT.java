@@ -83,9 +83,10 @@ class LongAbsenceIT {
             Bytes query = joining.state()
                     .codec(TokenContract.AssetOf.class)
                     .encode(new TokenContract.AssetOf(TokenContract.assetId(account.id(), "EUR")));
-            assertThat(joining.state().query(TokenContract.ID, query, left).get(30, TimeUnit.SECONDS))
-                    .as("the state it had itself, before a gap")
-                    .isInstanceOf(QueryResult.Pruned.class);
+            await("the state that it had itself expires")
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() ->
+                            joining.state().query(TokenContract.ID, query, left).join() instanceof QueryResult.Pruned);
             assertThat(joining.state().query(TokenContract.ID, query, next - 1).get(30, TimeUnit.SECONDS))
                     .isEqualTo(cluster.node(0)
                             .state()

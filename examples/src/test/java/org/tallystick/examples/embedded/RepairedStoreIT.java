@@ -144,7 +144,9 @@ class RepairedStoreIT {
             FinalBlock block = fill(cluster);
             damage(cluster.storage(3).directory().resolve("db"), signatureIn(block)); // has to come from peers
             change(cluster, ColumnFamily.BUCKETS); // is found at opening
-            Ledger node = cluster.start(3, builder -> builder.snapshotSyncAbove(3));
+            Ledger node = cluster.start(
+                    3,
+                    builder -> builder.checkpoint(cluster.node(0).governance().checkpoint()));
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> cluster.storage(3)
                                     .directory()

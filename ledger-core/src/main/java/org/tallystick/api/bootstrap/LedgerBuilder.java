@@ -350,10 +350,10 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Sets the chain height above which an empty node uses snapshot sync instead of executing all blocks. The node then has no
-     * blocks below the snapshot. Defaults to 1,000.
+     * Sets the chain height above which an empty node seeks a snapshot while it executes blocks. It fetches the skipped blocks
+     * afterwards, as far as its retention covers them, but has no key history or historical state for them. Defaults to 1,000.
      *
-     * @param height at least 1; {@link Long#MAX_VALUE} to download every block
+     * @param height at least 1; {@link Long#MAX_VALUE} to execute every block
      */
     public LedgerBuilder snapshotSyncAbove(long height) {
         syncLimits = new SyncLimits(height);

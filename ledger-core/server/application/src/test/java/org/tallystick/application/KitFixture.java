@@ -58,6 +58,7 @@ import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.projection.SqlProjection;
+import org.tallystick.proof.Checkpoint;
 
 /**
  * A closed ledger in a directory, on which each organisation runs an application in this JVM, with real sockets, disk and SQL. The
@@ -74,7 +75,7 @@ public final class KitFixture implements AutoCloseable {
     private final AtomicLong shiftMillis = new AtomicLong();
     private final AtomicInteger keys = new AtomicInteger();
     private final Map<Integer, SqlProjection> projections = new HashMap<>();
-    private long snapshotAbove = 1_000;
+    private Optional<Checkpoint> checkpoint = Optional.empty();
     private int custodianCount = Integer.MAX_VALUE;
     private Function<Path, SqlProjection> database = SqlProjection::embedded;
 
@@ -106,7 +107,7 @@ public final class KitFixture implements AutoCloseable {
 
     /** Makes an empty node bootstrap from a snapshot, however short the chain; takes effect on the next start. */
     public KitFixture withSnapshots() {
-        snapshotAbove = 1;
+        checkpoint = Optional.of(cluster.node(0).governance().checkpoint());
         return this;
     }
 
@@ -198,10 +199,8 @@ public final class KitFixture implements AutoCloseable {
                 "", Map.of(Setting.DIRECTORY, cluster.directory(node).toString()));
         Application application = applications.get();
         cluster.start(node, builder -> {
-            builder.snapshotSyncAbove(snapshotAbove)
-                    .clock(clock())
-                    .holdFor(AttachmentRecords.EVERY_ORGANISATION)
-                    .service(projection);
+            checkpoint.ifPresent(builder::checkpoint);
+            builder.clock(clock()).holdFor(AttachmentRecords.EVERY_ORGANISATION).service(projection);
             application.configure(new NodeApplication.Setup(
                     settings, valuesOf(node, application), builder, Optional.of(gateway), Optional.of(projection)));
             return builder.service(gateway);

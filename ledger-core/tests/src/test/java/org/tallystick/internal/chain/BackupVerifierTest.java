@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.BlockRange;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
@@ -421,7 +422,10 @@ public class BackupVerifierTest {
     /** Removes the blocks from a height up to the head's parent, as if a snapshot had skipped them. */
     private static void skipBlocks(LedgerStore store, long from, long head) {
         WriteBatch batch = new WriteBatch()
-                .put(ColumnFamily.META, Columns.RETAINED, new Columns.Retained(head, BlockRanges.NONE, 0).encode())
+                .put(
+                        ColumnFamily.META,
+                        Columns.RETAINED,
+                        new Columns.Retained(0, BlockRanges.NONE.append(new BlockRange(from, head - 1)), 0).encode())
                 .put(
                         ColumnFamily.META,
                         StateHistoryExtent.KEY,

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ import org.tallystick.api.Retention;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.state.HashedKey;
@@ -40,6 +42,7 @@ class SnapshotGapTest {
     private static final Genesis GENESIS = ChainWorkload.genesis();
     private static final Bytes CERTIFICATE = Bytes.utf8("final");
     private static final int KEYS = 400;
+    private static final int TABLE_KEYS = 7;
 
     private final LedgerStore sourceStore = newStore();
     private final FinalChain source = FinalChain.open(sourceStore, GENESIS);
@@ -58,8 +61,20 @@ class SnapshotGapTest {
 
     private static void grow(FinalChain growing, long height) {
         while (growing.head().height() < height) {
-            growing.extend(ChainWorkload.next(growing.head()), CERTIFICATE);
+            BlockState parent = growing.head();
+            growing.extend(parent.height() % 2 == 0 ? ChainWorkload.next(parent) : writeTableKey(parent), CERTIFICATE);
         }
+    }
+
+    /** The workload's own keys have no history. */
+    private static HashedKey tableKey(long number) {
+        return HashedKey.of(new StateKey("work", Bytes.utf8("table" + number % TABLE_KEYS)));
+    }
+
+    private static BlockState writeTableKey(BlockState parent) {
+        Bytes value = Bytes.utf8("after " + parent.height());
+        return ChainWorkload.lastOfEpoch(
+                parent, parent.epochInfo().config(), Map.of(tableKey(parent.height()), Optional.of(value)));
     }
 
     private void executeUpTo(long height) {
@@ -188,12 +203,13 @@ class SnapshotGapTest {
         int changes = 0;
         try (ChainView own = chain.view();
                 ChainView expected = source.view()) {
-            for (int i = 0; i < KEYS; i++) {
-                KeyHistory<Bytes> history = KeyHistoryReader.read(own, key(i), Optional.empty(), 100);
+            for (int i = 0; i < TABLE_KEYS; i++) {
+                KeyHistory<Bytes> history = KeyHistoryReader.read(own, tableKey(i), Optional.empty(), 100);
                 assertThat(history.changes())
-                        .isEqualTo(KeyHistoryReader.read(expected, key(i), Optional.empty(), 100).changes().stream()
-                                .filter(change -> !gap.contains(change.height()))
-                                .toList());
+                        .isEqualTo(
+                                KeyHistoryReader.read(expected, tableKey(i), Optional.empty(), 100).changes().stream()
+                                        .filter(change -> !gap.contains(change.height()))
+                                        .toList());
                 assertThat(history.gaps()).containsExactly(gap);
                 assertThat(history.isTruncated()).isTrue();
                 changes += history.changes().size();

@@ -139,17 +139,16 @@ class StateHistoryTest {
         return rows[0] / Retention.MIN_BLOCKS;
     }
 
-    /** As when a store that was set aside still has them. */
     @Test
     @Tag("slow")
-    void blocksThatComeBackBringNoOldState() {
+    void aLongerRetentionBringsBackNeitherBlocksNorOldState() {
         Random random = new Random(6);
         open(LEAST);
         grow(900, random);
         open(Retention.ARCHIVE);
         assertThat(chain.backfill(new BlockRange(0, chain.retainedFrom() - 1), new WriteBatch()))
                 .isFalse();
-        assertThat(chain.retainedFrom()).isZero();
+        assertThat(chain.gaps()).isEmpty();
         try (ChainView view = chain.view()) {
             assertThat(view.lowest()).isPositive();
             for (long height = view.lowest(); height < view.lowest() + 50; height++) {

@@ -93,9 +93,9 @@ class BlockServerTest {
             server.request(PEER, PEER, SyncCodec.request(id, 1, 5));
         }
         server.request(OTHER, OTHER, SyncCodec.request(101, 1, 5));
-        assertThat(tasks).hasSize(3);
+        assertThat(tasks).hasSize(4);
         serve();
-        assertThat(served).containsExactly(1L, 2L, 101L);
+        assertThat(served).containsExactly(1L, 2L, 3L, 101L);
         server.request(PEER, PEER, SyncCodec.request(102, 1, 5));
         server.request(PEER, PEER, SyncCodec.request(103, 1, 5));
         serve();

@@ -66,6 +66,47 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     }
 
     @Test
+    void aFalseHeightNeitherPausesBlockSyncNorShowsInTheHealth() {
+        open(SyncLimits.DEFAULT);
+        importsImmediately = false;
+        connect(SECOND, 5_000);
+        run(Duration.ofSeconds(1));
+        connect(FIRST, 20);
+        run(Duration.ofSeconds(1));
+
+        assertThat(askedForSnapshot).containsOnly(SECOND);
+        respond(
+                sentRequests.stream()
+                        .filter(sent -> sent.peer().equals(FIRST))
+                        .findFirst()
+                        .orElseThrow(),
+                chainOf(1, 20));
+        for (int second = 0; second < 60; second++) {
+            run(Duration.ofSeconds(1));
+            assertThat(syncer.snapshot()).isEmpty();
+            assertThat(syncer.snapshotProblem()).isEmpty();
+        }
+        assertThat(imported)
+                .singleElement()
+                .satisfies(blocks -> assertThat(blocks).hasSize(20));
+    }
+
+    @Test
+    void aNodeWhoseOnlyPeerHasPrunedItsNextBlockSeeksASnapshot() {
+        open(SyncLimits.DEFAULT);
+        connect(peer(9), 500);
+        run(Duration.ofSeconds(1));
+        respond();
+        run(Duration.ofSeconds(10));
+        assertThat(askedForSnapshot)
+                .as("another peer may still deliver the blocks")
+                .isEmpty();
+
+        run(Duration.ofSeconds(15));
+        assertThat(askedForSnapshot).containsOnly(peer(9));
+    }
+
+    @Test
     void peersThatAreNoValidatorsCannotPersuadeANodeThatItsBlocksAreGone() {
         connect(FIRST, 5_000);
         connect(SECOND, 5_000);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.BlockRange;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.BackupVerifierTest;
@@ -44,8 +45,8 @@ class SnapshotTest extends SnapshotTestBase {
         assertThat(responses).isGreaterThan(20);
         try (ChainView view = chain.view()) {
             HashedKey key = HashedKey.of(new StateKey("work", Bytes.utf8("any")));
-            assertThat(KeyHistoryReader.read(view, key, Optional.empty(), 1).recordedFrom())
-                    .isEqualTo(view.head().height() + 1);
+            assertThat(KeyHistoryReader.read(view, key, Optional.empty(), 1).gaps())
+                    .containsExactly(new BlockRange(1, view.head().height()));
         }
         assertThat(joiner.progress().share()).isEqualTo(1.0);
         assertThat(joiner.progress().height()).isEqualTo(source.head().height());
@@ -88,6 +89,38 @@ class SnapshotTest extends SnapshotTestBase {
         peer(2, honest());
         join(Duration.ofSeconds(15));
         assertJoined();
+    }
+
+    @Test
+    void theAttemptEndsIfItsOnlyServerWithholdsTheState() {
+        peer(0, offersAndHangs());
+        join(Duration.ofSeconds(30));
+        assertThat(hopeless).isTrue();
+    }
+
+    @Test
+    void theAttemptEndsIfItsOnlyServerKeepsWithdrawingItsOffer() {
+        peer(0, forgetsAfter(0));
+        join(Duration.ofSeconds(30));
+        assertThat(hopeless).isTrue();
+    }
+
+    @Test
+    void peersThatKeepWithdrawingTheBestOfferGoToTheBackOfTheQueue() {
+        peer(0, older, forgetsAfter(0));
+        peer(1, older, forgetsAfter(0));
+        peer(2, honest());
+        join(Duration.ofSeconds(15));
+        assertJoined();
+    }
+
+    @Test
+    void aSlowPeerGivesWayToAnotherOfferAlthoughNoValidatorMakesIt() {
+        peer(0, honest());
+        slow.addAll(peers.keySet());
+        peer(1, older, honest());
+        join(Duration.ofSeconds(35));
+        assertThat(chain.head().hash()).isEqualTo(older.head().hash());
     }
 
     @Test

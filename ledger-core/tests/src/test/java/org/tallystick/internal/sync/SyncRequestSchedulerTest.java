@@ -107,17 +107,17 @@ class SyncRequestSchedulerTest {
     }
 
     @Test
-    void aPeerThatLeavesDuringAResponseHasTwoSlotsAfterIt() {
+    void aPeerThatLeavesDuringAResponseHasAllItsSlotsAfterIt() {
         scheduler.add(peer(1), () -> scheduler.disconnected(peer(1)));
         ask(peer(1), SLOW_RESPONSE);
         step();
-        for (int request = 0; request < 3; request++) {
+        for (int request = 0; request < 4; request++) {
             ask(peer(1), Duration.ofMillis(1));
         }
         while (!thread.isEmpty()) {
             step();
         }
-        assertThat(Duration.ofNanos(busy)).isEqualTo(Duration.ofMillis(2));
+        assertThat(Duration.ofNanos(busy)).isEqualTo(Duration.ofMillis(3));
     }
 
     @Test

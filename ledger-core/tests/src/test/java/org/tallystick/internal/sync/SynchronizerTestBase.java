@@ -48,6 +48,7 @@ abstract class SynchronizerTestBase {
 
     private final SimScheduler scheduler = new SimScheduler();
     final List<SentRequest> sentRequests = new ArrayList<>();
+    final List<NodeId> askedForSnapshot = new ArrayList<>();
     final List<NodeId> penalized = new ArrayList<>();
     final List<List<ProposedBlock>> imported = new ArrayList<>();
     final List<Consumer<BlockImporter.Result>> inFlight = new ArrayList<>();
@@ -62,6 +63,10 @@ abstract class SynchronizerTestBase {
 
     @BeforeEach
     void open() {
+        open(new SyncLimits(Long.MAX_VALUE));
+    }
+
+    void open(SyncLimits limits) {
         Genesis genesis = new SoloLedger().genesis();
         LedgerStore store = new InMemoryStorage().open(GenesisCodec.chainId(genesis), 1);
         chain = FinalChain.open(store, genesis);
@@ -79,7 +84,7 @@ abstract class SynchronizerTestBase {
                 new SnapshotStagingArea(store),
                 known,
                 newest -> {},
-                new SyncLimits(Long.MAX_VALUE),
+                limits,
                 new RecoveryConsent()));
     }
 
@@ -124,7 +129,11 @@ abstract class SynchronizerTestBase {
         @Override
         public void request(NodeId to, byte[] payload) {
             try {
-                sentRequests.add(new SentRequest(to, (SyncCodec.RequestMessage) SyncCodec.readRequest(payload)));
+                if (SyncCodec.readRequest(payload) instanceof SyncCodec.RequestMessage blocks) {
+                    sentRequests.add(new SentRequest(to, blocks));
+                } else {
+                    askedForSnapshot.add(to);
+                }
             } catch (org.tallystick.codec.MalformedException e) {
                 throw new AssertionError(e);
             }
