@@ -25,7 +25,7 @@ public record ChainCursor(long height, Optional<Hash> hash, Optional<Hash> chain
         /** The cursor is on the chain, and the next block is retained or does not exist yet. The consumer can resume. */
         RESUMABLE,
 
-        /** The cursor is on the chain, but the next block is below {@link LedgerChain#firstRetained()}. */
+        /** The cursor is on the chain, but the next block is not {@linkplain LedgerChain#nextAvailable available}. */
         PRUNED,
 
         /**
@@ -112,7 +112,7 @@ public record ChainCursor(long height, Optional<Hash> hash, Optional<Hash> chain
         return lookup.thenApply(found -> {
             Status status = check(head, unused -> found);
             boolean isPruned =
-                    status == Status.RESUMABLE && nextHeight() < ledger.chain().firstRetained();
+                    status == Status.RESUMABLE && nextHeight() < ledger.chain().nextAvailable(nextHeight());
             return isPruned ? Status.PRUNED : status;
         });
     }

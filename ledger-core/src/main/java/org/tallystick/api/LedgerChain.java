@@ -17,6 +17,12 @@ public interface LedgerChain {
      */
     long firstRetained();
 
+    /**
+     * Returns the first height at or above the given one that a consumer need not skip. The node has that block, is fetching it
+     * to fill a {@linkplain Health.HistoryGap gap}, or has yet to reach it. A subscription can start there.
+     */
+    long nextAvailable(long height);
+
     /** Returns the final block at a height, or empty if there is none yet. */
     CompletableFuture<Optional<FinalBlock>> block(long height);
 

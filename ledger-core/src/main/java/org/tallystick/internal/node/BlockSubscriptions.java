@@ -51,9 +51,9 @@ final class BlockSubscriptions {
 
     Subscription add(Position from, BlockListener listener) {
         long fromHeight = from.nextHeight();
-        NodeParts node = supervisor.node();
-        if (!node.repairer().isBackfilling(fromHeight) && !node.chain().retains(fromHeight)) {
-            throw new BlocksPrunedException(fromHeight, node.chain().retainedFrom());
+        long available = supervisor.node().repairer().nextAvailable(fromHeight);
+        if (fromHeight < available) {
+            throw new BlocksPrunedException(fromHeight, available);
         }
         Feed feed = new Feed(from, listener);
         feeds.add(feed);
@@ -116,13 +116,14 @@ final class BlockSubscriptions {
                 NodeParts node = supervisor.node();
                 FinalChain chain = node.chain();
                 BlockState head = chain.head();
+                long available = node.repairer().nextAvailable(next);
                 if (terminated) {
                     return;
-                } else if (node.repairer().isBackfilling(next)) {
-                    runtime.schedule(RETRY_DELAY, this::readNext);
+                } else if (next < available) {
+                    terminate(new BlocksPrunedException(next, available));
                     return;
                 } else if (!chain.retains(next)) {
-                    terminate(new BlocksPrunedException(next, chain.retainedFrom()));
+                    runtime.schedule(RETRY_DELAY, this::readNext); // it is being backfilled
                     return;
                 } else if (seen.cursor().check(head.ref()) == ChainCursor.Status.DIVERGED) {
                     failOnMismatch();

@@ -28,6 +28,11 @@ final class NodeChain implements LedgerChain {
     }
 
     @Override
+    public long nextAvailable(long height) {
+        return supervisor.node().repairer().nextAvailable(height);
+    }
+
+    @Override
     public CompletableFuture<Optional<FinalBlock>> block(long height) {
         Heights.require(height);
         return supervisor.read(node -> node.block(height));

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -63,6 +64,9 @@ public final class StoreRepairer {
     private static final Duration FULL_CHECK_INTERVAL = Duration.ofHours(1);
     private static final Backoff BACKFILL_BACKOFF = new Backoff(Duration.ofSeconds(2), RETRY_DELAY);
 
+    /** How long consumers still wait for a gap that no source has, since further peers may connect. */
+    private static final Duration BACKFILL_GRACE = Duration.ofSeconds(10);
+
     /** Backfill yields to other jobs after this many blocks. */
     private static final int BLOCKS_PER_BACKFILL = 4_096;
 
@@ -89,7 +93,7 @@ public final class StoreRepairer {
     private final BackgroundTask backfillTask;
     private final AtomicInteger failedBackfills = new AtomicInteger();
     private volatile long backfillBelow = Long.MAX_VALUE; // in this pass, no source had the gaps from here on
-    private volatile long unavailableBelow; // the gaps below this height could not be filled
+    private final Map<Long, Long> stuckSinceNanos = new ConcurrentHashMap<>(); // by the top of a gap
     private boolean busy; // on the thread
     private boolean retryScheduled; // on the thread
     private boolean historyChecked; // on the thread; by the run in progress
@@ -134,9 +138,16 @@ public final class StoreRepairer {
         }
     }
 
-    /** Returns whether a block is in a gap that this node has not yet failed to fill. */
-    public boolean isBackfilling(long height) {
-        return height >= Math.max(unavailableBelow, chain.pruningBoundary()) && !chain.retains(height);
+    /** See {@link org.tallystick.api.LedgerChain#nextAvailable}. */
+    public long nextAvailable(long height) {
+        long next = Math.max(height, chain.pruningBoundary());
+        for (BlockRange gap : chain.gaps()) {
+            Long stuckSince = gap.contains(next) ? stuckSinceNanos.get(gap.to()) : null;
+            if (stuckSince != null && runtime.nanoTime() - stuckSince > BACKFILL_GRACE.toNanos()) {
+                next = gap.to() + 1;
+            }
+        }
+        return next;
     }
 
     /** A pass goes through the gaps from the newest to the oldest, one job a round. */
@@ -298,7 +309,8 @@ public final class StoreRepairer {
 
     private void postpone(BlockRange gap) {
         backfillBelow = gap.from();
-        unavailableBelow = Math.max(unavailableBelow, gap.to() + 1);
+        stuckSinceNanos.putIfAbsent(gap.to(), runtime.nanoTime());
+        stuckSinceNanos.keySet().removeIf(top -> top < chain.pruningBoundary() || chain.retains(top));
     }
 
     private static Optional<StoredBlock> readable(ChainReader reader, long height) {

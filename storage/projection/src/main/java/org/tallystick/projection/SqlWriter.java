@@ -212,7 +212,7 @@ final class SqlWriter {
         return writeEvents(writeState(writeSkipped(from)), head);
     }
 
-    /** A node can recover old blocks from a backup or from the corrupt store that it replaced. */
+    /** A node can get old blocks by backfill, or from a backup. */
     private Mark writeSkipped(Mark mark) throws SQLException {
         long firstKept = Math.max(1, ledger.chain().firstRetained());
         if (mark.skipped() == 0 || (firstKept >= noGapFrom && mark.skipped() == skippedThen)) {
@@ -373,7 +373,10 @@ final class SqlWriter {
                 cursor = advanced.get();
                 logged.add(cursor);
             } else {
-                long lastPruned = Math.min(ledger.chain().firstRetained() - 1, last);
+                // Backfill can take hours, so its blocks are skipped too, and written when they have arrived.
+                long available = ledger.chain().nextAvailable(next);
+                long lastPruned =
+                        Math.min((available > next ? available : ledger.chain().firstRetained()) - 1, last);
                 if (lastPruned < next) {
                     throw new LedgerException("block " + next + " cannot be read");
                 }

@@ -128,7 +128,7 @@ final class EventForwarder {
         if (source.hasDiverged(position)) {
             position = START; // a recovery of the source has replaced that block
         }
-        long firstKept = source.ledger().chain().firstRetained();
+        long firstKept = source.ledger().chain().nextAvailable(position.nextHeight());
         if (position.nextHeight() < firstKept) {
             status.warn(
                     Concern.PRUNED,

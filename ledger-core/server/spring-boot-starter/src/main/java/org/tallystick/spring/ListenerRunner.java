@@ -161,7 +161,7 @@ final class ListenerRunner implements Runnable {
         return switch (ofHandled) {
             case RESUMABLE, PRUNED -> {
                 // Blocks scanned past this position had no events for the listener, so losing them would undo nothing.
-                boolean isPruned = handled.nextHeight() < ledger.chain().firstRetained();
+                boolean isPruned = handled.nextHeight() < ledger.chain().nextAvailable(handled.nextHeight());
                 yield isPruned && ofFurthest == Status.AHEAD ? reportAhead(furthest) : Optional.of(handled);
             }
             case UNVERIFIABLE -> Optional.of(handled); // reading the next block reports the remedy
@@ -248,10 +248,13 @@ final class ListenerRunner implements Runnable {
         return ledger.chain()
                 .block(height)
                 .join()
-                .orElseThrow(() -> new ListenerException("this node does not keep block " + height
-                        + "; delete its row in listener_positions to resume from block "
-                        + ledger.chain().firstRetained()
-                        + " without the events in between"));
+                .orElseThrow(() -> new ListenerException(
+                        ledger.chain().nextAvailable(height) == height
+                                ? "this node is still fetching block " + height
+                                : "this node does not keep block " + height
+                                        + "; delete its row in listener_positions to resume from block "
+                                        + ledger.chain().firstRetained()
+                                        + " without the events in between"));
     }
 
     /** Delivers a block's matching events to the listener, starting at a position. Returns false if the round must end. */

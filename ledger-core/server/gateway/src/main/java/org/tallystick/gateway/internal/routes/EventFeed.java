@@ -46,7 +46,7 @@ public final class EventFeed {
      *
      * @param text ends with the id of {@code next}, even if it has no message
      * @param next the position after these messages
-     * @param isThrottled whether it has no message because its payer has no budget
+     * @param isThrottled whether it has no message because its payer has no budget, or its first block is not readable yet
      * @param isFull whether a limit of size has ended it before the last final block
      */
     public record StreamChunk(String text, ChainPosition next, boolean isThrottled, boolean isFull) {}
@@ -114,7 +114,8 @@ public final class EventFeed {
         }
         boolean isFull = draft.isFull() && next.height() <= head.height();
         draft.text.append("id: " + next + "\n\n"); // advances the client's position past filtered-out messages
-        return new StreamChunk(draft.text.toString(), next, !hasBudget, isFull);
+        boolean awaitsBlock = next.equals(from) && next.height() <= head.height();
+        return new StreamChunk(draft.text.toString(), next, !hasBudget || awaitsBlock, isFull);
     }
 
     /** Appends the messages of blocks until the chunk is full; returns the position after them. */

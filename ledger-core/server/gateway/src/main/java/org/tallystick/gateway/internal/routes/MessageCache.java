@@ -61,7 +61,7 @@ final class MessageCache {
     static HttpProblem pruned(Ledger ledger, StreamKind kind, long height) {
         String advice = kind == StreamKind.ROWS
                 ? "read the list, and follow from its position"
-                : "the first block is " + ledger.chain().firstRetained();
+                : "the first block is " + ledger.chain().nextAvailable(height);
         return HttpProblem.pruned("the " + kind.label() + " of height " + height + " are not kept here; " + advice);
     }
 
@@ -74,7 +74,7 @@ final class MessageCache {
     }
 
     /**
-     * The messages of a final block; empty while the node has not published its changes of state.
+     * The messages of a final block; empty while the node backfills it, or has not published its changes of state.
      *
      * @throws HttpProblem when the node no longer has them
      */
@@ -84,8 +84,9 @@ final class MessageCache {
         if (known != null) {
             return Optional.of(known);
         }
-        Optional<BlockMessages> made =
-                kind == StreamKind.ROWS ? fromChanges(height) : Optional.of(fromBlock(kind, height));
+        Optional<BlockMessages> made = kind == StreamKind.ROWS
+                ? fromChanges(height)
+                : readBlock(kind, height).map(block -> fromBlock(kind, block));
         made.ifPresent(messages -> put(key, messages));
         return made;
     }
@@ -137,8 +138,15 @@ final class MessageCache {
         return Optional.of(new BlockMessages(changes.parent(), changes.block().hash(), messages, 0));
     }
 
-    private BlockMessages fromBlock(StreamKind kind, long height) {
-        FinalBlock block = ledger.chain().block(height).join().orElseThrow(() -> pruned(ledger, kind, height));
+    private Optional<FinalBlock> readBlock(StreamKind kind, long height) {
+        Optional<FinalBlock> block = ledger.chain().block(height).join();
+        if (block.isEmpty() && ledger.chain().nextAvailable(height) > height) {
+            throw pruned(ledger, kind, height);
+        }
+        return block;
+    }
+
+    private BlockMessages fromBlock(StreamKind kind, FinalBlock block) {
         List<Optional<StreamMessage>> messages = switch (kind) {
             case BLOCKS -> List.of(Optional.of(StreamMessage.of(documents.blockLine(block))));
             case RECEIPTS, ENCODED_EVENTS -> receiptsOf(block, kind == StreamKind.RECEIPTS);

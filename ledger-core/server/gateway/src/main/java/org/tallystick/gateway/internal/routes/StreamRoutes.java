@@ -150,7 +150,7 @@ public final class StreamRoutes {
     private void requireRetained(StreamKind kind, long height) {
         boolean isKept = kind == StreamKind.ROWS
                 ? ledger.state().changes(height, 1).isPresent()
-                : height >= ledger.chain().firstRetained();
+                : ledger.chain().nextAvailable(height) == height;
         if (!isKept) {
             throw MessageCache.pruned(ledger, kind, height);
         }
