@@ -159,7 +159,7 @@ final class EpochProtocol {
             onTimer(fired.timer());
         } else if (event instanceof EngineEvent.PendingTransactions work) {
             core.setReadyTransactions(work.readyTransactions());
-            proposer.setBlockCost(work.blockCostMillis());
+            proposer.setLoad(work);
             proposer.workChanged();
         } else if (event instanceof EngineEvent.Finalized finalized) {
             finalized(finalized);

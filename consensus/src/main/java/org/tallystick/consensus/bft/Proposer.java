@@ -37,6 +37,7 @@ final class Proposer {
     private int lastFinalTransactions;
     private int concurrency; // the transactions that were pending when the last block became final, including its own
     private int blockCostMillis;
+    private boolean isRationed;
 
     Proposer(Core core, ParentRule parents, BackdatingRule backdating, Voter voter, LongSupplier requests) {
         this.requests = requests;
@@ -51,9 +52,10 @@ final class Proposer {
         workVersion++;
     }
 
-    /** Sets the time that this node needs to execute and commit a block. */
-    void setBlockCost(int millis) {
-        blockCostMillis = millis;
+    /** Takes what the batching delay depends on. */
+    void setLoad(EngineEvent.PendingTransactions pending) {
+        blockCostMillis = pending.blockCostMillis();
+        isRationed = pending.isRationed();
     }
 
     /** Called when a block with the given number of transactions is final and on disk. */
@@ -187,11 +189,13 @@ final class Proposer {
 
     /**
      * Whether to delay briefly for batching: consensus costs the same for one transaction as for a thousand. A full block never
-     * waits. Nor do up to {@link Timers#MAX_UNBATCHED} transactions, unless the last final block had more than that.
+     * waits. Nor do up to {@link Timers#MAX_UNBATCHED} transactions, unless the last final block had more than that. Nothing
+     * waits while execution time is rationed.
      */
     private boolean shouldBatch() {
         int ready = core.readyTransactions();
-        return Math.max(ready, lastFinalTransactions) > Timers.MAX_UNBATCHED
+        return !isRationed
+                && Math.max(ready, lastFinalTransactions) > Timers.MAX_UNBATCHED
                 && ready < core.parameters().maxBlockTransactions()
                 && !isBatchComplete();
     }

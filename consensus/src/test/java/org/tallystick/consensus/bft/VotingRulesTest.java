@@ -116,7 +116,7 @@ class VotingRulesTest {
     @CsvSource({"0, 10", "2, 10", "6, 24", "3000, 100"})
     void theBatchingDelayGrowsWithTheCostOfABlockUpToATenthOfTheViewTimeout(int costMillis, long delayMillis) {
         Probe leader = Probe.running(4, 1);
-        leader.handle(new EngineEvent.PendingTransactions(3, costMillis));
+        leader.handle(new EngineEvent.PendingTransactions(3, costMillis, false));
         assertThat(leader.timers).containsEntry(Timers.GATHER, delayMillis);
     }
 

@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -24,6 +23,8 @@ import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.ExecutionTrace;
 import org.tallystick.internal.limiter.CallTimer;
+import org.tallystick.internal.mempool.ExecutionScheduler;
+import org.tallystick.internal.mempool.ExecutionScheduler.Round;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.model.AccountId;
@@ -31,6 +32,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
@@ -39,7 +41,7 @@ import org.tallystick.spi.consensus.Effect;
 
 /**
  * Builds a leader's block. It takes the mempool's candidates, and executes them in a {@link BlockDraft} until the block is full or
- * its time is up. A {@link BlockSpaceScheduler} shares the space among payers.
+ * its time is up. A {@link BlockSpaceScheduler} shares the space among payers, and the {@link ExecutionScheduler} the time.
  *
  * <p>Application code runs under a deadline. After a timeout the builder starts again without the slow contract, so the ledger
  * may lose a call, but never its progress.
@@ -56,6 +58,7 @@ public record BlockBuilder(
         Hash chainId,
         ContractResolver contracts,
         Mempool mempool,
+        ExecutionScheduler scheduler,
         DisputeResolver disputes,
         CallWatchdog watchdog,
         NodeId self,
@@ -66,7 +69,15 @@ public record BlockBuilder(
     /** Number of blocks' worth of candidates to consider, since some are already in non-final ancestors. */
     private static final int LOOK_AHEAD = 4;
 
-    private static final long MAX_DRY_RUN_MS = 20;
+    private static final long MAX_DRY_RUN_NANOS = 20_000_000;
+
+    /**
+     * The input of one attempt to fill a block.
+     *
+     * @param nanos the time after which no further call starts
+     * @param maxLead how much more of the block one payer may use than the others; see {@link PayerLeadLimit}
+     */
+    private record Plan(List<List<EncodedTransaction>> byPayer, Round round, long nanos, double maxLead) {}
 
     public BlockBuilder {
         keys = Set.copyOf(keys);
@@ -92,7 +103,7 @@ public record BlockBuilder(
         long timestamp = timestampAfter(parent, now);
         BlockDraft draft = draft(parent, timestamp, request);
         if (draft.included().isEmpty() && !request.evenIfEmpty()) {
-            if (!watchdog.throttled().isEmpty() || !watchdog.suspended().isEmpty()) {
+            if (!watchdog.suspended().isEmpty()) {
                 disputes.onAllDeferred();
             }
             return Optional.empty();
@@ -106,22 +117,22 @@ public record BlockBuilder(
 
     private BlockDraft draft(BlockState parent, long timestamp, Effect.Build request) {
         Parameters parameters = parent.epochInfo().config().parameters();
-        List<List<EncodedTransaction>> byPayer = request.omitsTransactions() ? List.of() : candidates(parameters);
         double maxLead =
                 PayerLeadLimit.after(timestamp - parent.header().timestamp(), intervalMillis.applyAsInt(parameters));
         List<BlockFilter> filters = disputes.filtersFor(
                 parent, request.evenIfEmpty(), id -> mempool.find(id).isPresent());
         Set<AccountId> demoted = disputes.quarantine().demotedSenders();
-        return draftWithRetries(
-                parent,
-                timestamp,
-                filters,
-                (draft, filter) -> fill(
-                        draft,
-                        parameters,
-                        filter.apply(byPayer, demoted, timestamp),
-                        BlockTimeBudget.forBlock(parameters.viewTimeoutMs()),
-                        byPayer.size() > 1 || mempool.isContended() ? maxLead : PayerLeadLimit.NONE));
+        int max = LOOK_AHEAD * parameters.maxBlockTransactions();
+        return draftWithRetries(parent, timestamp, filters, filter -> {
+            Round round = scheduler.newRound(parent.epochInfo().config());
+            List<List<EncodedTransaction>> byPayer =
+                    request.omitsTransactions() ? List.of() : mempool.candidates(max, scheduler);
+            return new Plan(
+                    filter.apply(byPayer, demoted, timestamp),
+                    round,
+                    ExecutionScheduler.blockNanos(parameters),
+                    byPayer.size() > 1 || mempool.isContended() ? maxLead : PayerLeadLimit.NONE);
+        });
     }
 
     /** Ends the execution, and commits to its results in the header. */
@@ -152,44 +163,22 @@ public record BlockBuilder(
         return new BlockState(parent, header, hash, body, transactions, executed);
     }
 
-    private List<List<EncodedTransaction>> candidates(Parameters parameters) {
-        int max = LOOK_AHEAD * parameters.maxBlockTransactions();
-        CallTimeShares timeShares = disputes.timeShares();
-        return timeShares.isContended()
-                ? timeShares.order(mempool.candidates(Integer.MAX_VALUE), parameters, max)
-                : mempool.candidates(max);
-    }
-
     /**
-     * Fills drafts until one is usable. An attempt has four outcomes:
-     *
-     * <ol>
-     *   <li>It times out before it includes anything, for the first time. The retry uses the watchdog's updated set of throttled
-     *       contracts, whose calls have a shorter time limit.
-     *   <li>It times out otherwise. The retry postpones calls to a later block; see {@link #allowedAfterTimeout}.
-     *   <li>It is empty, and there is another filter. The retry uses that filter.
-     *   <li>Otherwise it is the result.
-     * </ol>
+     * Fills drafts until one is usable, and charges each. After a timeout, the retry postpones calls to a later block; see
+     * {@link #allowedAfterTimeout}. After an empty draft, it uses the next filter, if any.
      */
     private BlockDraft draftWithRetries(
-            BlockState parent,
-            long timestamp,
-            List<BlockFilter> allFilters,
-            BiConsumer<BlockDraft, BlockFilter> filler) {
+            BlockState parent, long timestamp, List<BlockFilter> allFilters, Function<BlockFilter, Plan> planner) {
         Deque<BlockFilter> filters = new ArrayDeque<>(allFilters);
         BiPredicate<EncodedTransaction, ContractId> isNotPostponed = (transaction, contract) -> true;
-        Set<ContractId> throttled = watchdog.throttled();
-        boolean hasRetried = false;
         int timeouts = 0;
         while (true) {
             BlockFilter filter = filters.element();
             BiPredicate<EncodedTransaction, ContractId> mayRun = isNotPostponed.and(
                     (transaction, contract) -> filter.contracts().test(contract));
-            BlockDraft draft = attempt(parent, timestamp, throttled, mayRun, empty -> filler.accept(empty, filter));
-            if (draft.hasTimedOut() && draft.included().isEmpty() && !hasRetried) {
-                throttled = watchdog.throttled();
-                hasRetried = true;
-            } else if (draft.hasTimedOut()) {
+            BlockDraft draft = attempt(parent, timestamp, mayRun, planner.apply(filter));
+            scheduler.charge(draft.trace(), parent.epochInfo().config(), /* isBlock= */ !draft.hasTimedOut());
+            if (draft.hasTimedOut()) {
                 isNotPostponed = allowedAfterTimeout(draft, ++timeouts);
             } else if (draft.included().isEmpty() && filters.size() > 1) {
                 filters.remove();
@@ -217,56 +206,28 @@ public record BlockBuilder(
     /**
      * Fills a new draft under the deadline, then drops the transactions that have failed.
      *
-     * @param throttled the contracts whose calls have a shorter time limit
      * @param mayRun whether a transaction may run an application contract
      */
     private BlockDraft attempt(
-            BlockState parent,
-            long timestamp,
-            Set<ContractId> throttled,
-            BiPredicate<EncodedTransaction, ContractId> mayRun,
-            Consumer<BlockDraft> filler) {
+            BlockState parent, long timestamp, BiPredicate<EncodedTransaction, ContractId> mayRun, Plan plan) {
         ContractSet active = contracts.executing(parent);
         Parameters parameters = parent.epochInfo().config().parameters();
-        CallQuarantine quarantine = disputes.quarantine();
-        ExecutionTrace trace = new ExecutionTrace(watchdog.leaderTimer(active, parameters, throttled));
-        BlockDraft draft = new BlockDraft(
-                new Execution(active, LedgerPolicies::charging, parent, timestamp),
-                trace,
-                mayRun.and((transaction, contract) ->
-                        !throttled.contains(contract) || !quarantine.isSlow(transaction.id(), contract)));
+        ExecutionTrace trace = watchdog.newTrace(watchdog.leaderTimer(active, parameters));
+        BlockDraft draft =
+                new BlockDraft(new Execution(active, LedgerPolicies::charging, parent, timestamp), trace, mayRun);
+        Resources capacity = draft.capacity(parameters, plan.nanos());
+        BlockSpaceScheduler space = new BlockSpaceScheduler(plan.byPayer(), capacity, plan.maxLead());
         Optional<BlockDraft> filled = watchdog.run(active, trace.timer(), () -> {
-            filler.accept(draft);
+            draft.fill(space, capacity, sizeLimit, plan.round(), nanoTime);
             return draft;
         });
         if (filled.isEmpty() && trace.timer().isStoppedBy(CallTimer.Stop.CALL_TIMEOUT)) {
-            onCallTimeout(trace, parameters, throttled);
-        }
-        draft.applyExclusions(quarantine);
-        return draft;
-    }
-
-    private void onCallTimeout(ExecutionTrace trace, Parameters parameters, Set<ContractId> throttled) {
-        trace.recordTimeout();
-        disputes.timeShares().record(trace, parameters);
-        QuarantinedCall call = trace.describe(trace.size() - 1, QuarantinedCall.Cause.TIMEOUT);
-        ContractId contract = call.contracts().get(0);
-        disputes.quarantine().markSlow(call.transaction(), contract);
-        if (!throttled.contains(contract)) { // only the full limit justifies a quarantine
+            trace.recordTimeout();
+            QuarantinedCall call = trace.describe(trace.size() - 1, QuarantinedCall.Cause.TIMEOUT);
             disputes.quarantine().add(call, call.reason());
-            watchdog.throttle(contract, parameters);
         }
-    }
-
-    /** @param maxLead how much more of the block one payer may use than the others; see {@link PayerLeadLimit} */
-    private void fill(
-            BlockDraft draft,
-            Parameters parameters,
-            List<List<EncodedTransaction>> byPayer,
-            BlockTimeBudget budget,
-            double maxLead) {
-        Resources capacity = draft.capacity(parameters, budget);
-        draft.fill(new BlockSpaceScheduler(byPayer, capacity, maxLead), capacity, sizeLimit, budget, nanoTime);
+        draft.applyExclusions(disputes.quarantine());
+        return draft;
     }
 
     private Optional<PublicKey> proposer(ValidatorSet validators) {
@@ -278,18 +239,22 @@ public record BlockBuilder(
 
     /**
      * Executes transactions for a short time and discards the results, to exclude those that fail with an Error or time out on
-     * this node.
+     * this node. Skips those of parties in debt.
      */
     public void dryRun(BlockState parent, long now, List<List<EncodedTransaction>> lanes) {
         if (contracts.missingAfter(parent).isPresent()) {
             return;
         }
-        Parameters parameters = parent.epochInfo().config().parameters();
-        attempt(
+        LedgerConfig config = parent.epochInfo().config();
+        Round round = scheduler.newRound(config);
+        List<List<EncodedTransaction>> freeOfDebt = lanes.stream()
+                .filter(lane -> scheduler.isFreeOfDebt(lane.get(0).transaction().body()))
+                .toList();
+        BlockDraft draft = attempt(
                 parent,
                 timestampAfter(parent, now),
-                watchdog.throttled(),
                 (transaction, contract) -> true,
-                draft -> fill(draft, parameters, lanes, BlockTimeBudget.fixed(MAX_DRY_RUN_MS), PayerLeadLimit.NONE));
+                new Plan(freeOfDebt, round, MAX_DRY_RUN_NANOS, PayerLeadLimit.NONE));
+        scheduler.charge(draft.trace(), config, /* isBlock= */ false);
     }
 }

@@ -14,6 +14,7 @@ import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.ExecutionTrace;
 import org.tallystick.internal.execution.Violation;
 import org.tallystick.internal.limiter.CallTimer;
+import org.tallystick.internal.mempool.ExecutionScheduler.Round;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
@@ -45,15 +46,15 @@ final class BlockDraft {
         this.mayRun = mayRun;
     }
 
-    /** Returns the capacity of an empty block. */
-    Resources capacity(Parameters parameters, BlockTimeBudget budget) {
+    /** Returns the capacity of an empty block that may take the given time to fill. */
+    Resources capacity(Parameters parameters, long nanos) {
         BlockUsage usage = execution.usage();
         return new Resources(
                 parameters.maxBlockTransactions(),
                 parameters.maxBlockBytes(),
                 usage.maxUnits(),
                 usage.maxSteps(),
-                budget.nanos());
+                nanos);
     }
 
     /** Executes transactions in the scheduler's order, until the block is full or the time is up. Tries at least one. */
@@ -61,27 +62,31 @@ final class BlockDraft {
             BlockSpaceScheduler scheduler,
             Resources capacity,
             BlockSizeLimit sizeLimit,
-            BlockTimeBudget budget,
+            Round round,
             LongSupplier nanoTime) {
         BlockUsage usage = execution.usage();
         long now = nanoTime.getAsLong();
+        long startedAt = now;
         for (EncodedTransaction next = scheduler.next();
-                next != null && hasRoom(capacity, budget);
+                next != null && hasRoom(capacity, now - startedAt);
                 next = scheduler.next()) {
             if (!sizeLimit.admits(next.isLarge(), bytes, smallBytes)) {
                 continue;
             }
-            if (bytes + next.size() > capacity.bytes()) {
+            Round.Turn turn = round.request(next.transaction().body());
+            if (turn == Round.Turn.PAYER_DEFERRED || bytes + next.size() > capacity.bytes()) {
                 scheduler.skipPayer();
+                continue;
+            } else if (turn == Round.Turn.SENDER_DEFERRED) {
                 continue;
             }
             long unitsBefore = usage.units();
             long stepsBefore = usage.steps();
             long before = now;
-            Violation violation = add(next, budget).orElse(null);
+            Violation violation = add(next).orElse(null);
             now = nanoTime.getAsLong();
-            budget.charge(trace.timer().contracts(), now - before);
             if (violation == null) {
+                round.include(now - before);
                 scheduler.charge(new Resources(
                         1, next.size(), usage.units() - unitsBefore, usage.steps() - stepsBefore, now - before));
             } else if (violation instanceof Violation.BlockFull) {
@@ -99,15 +104,15 @@ final class BlockDraft {
     }
 
     /** The time budget applies only once a transaction is included or excluded, so that every draft makes progress. */
-    private boolean hasRoom(Resources capacity, BlockTimeBudget budget) {
+    private boolean hasRoom(Resources capacity, long elapsedNanos) {
         boolean hasProgressed = !included.isEmpty() || !exclusions.isEmpty();
-        return included.size() != capacity.transactions() && (!hasProgressed || budget.tryContinue());
+        return included.size() != capacity.transactions() && (!hasProgressed || elapsedNanos <= capacity.nanos());
     }
 
     /** Executes a transaction and includes it, or returns why it is left out. */
-    private Optional<Violation> add(EncodedTransaction transaction, BlockTimeBudget budget) {
+    private Optional<Violation> add(EncodedTransaction transaction) {
         Optional<Violation> violation = trace.add(
-                execution, transaction, contract -> budget.admits(contract) && mayRun.test(transaction, contract));
+                execution, transaction, contract -> mayRun.test(transaction, contract));
         if (violation.isPresent()) {
             leaveOut(transaction, violation.get());
         } else {

@@ -1,6 +1,5 @@
 package org.tallystick.internal.block;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -21,7 +20,6 @@ import org.tallystick.internal.lifecycle.DurationMeter;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
-import org.tallystick.internal.mempool.ExpensiveCallPacer;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
@@ -63,7 +61,6 @@ public final class BlockProcessor {
     private final BlockValidator validator;
     private final ParallelSignatureVerifier signatureVerifier;
     private final BlockBuilder builder;
-    private final ExpensiveCallPacer pacer;
     private final Function<Parameters, HeaderRule> headerRules;
     private final boolean certificatesAttestExecution;
     private final ExecutionFailureHandler failureHandler;
@@ -81,7 +78,6 @@ public final class BlockProcessor {
             BlockValidator validator,
             ParallelSignatureVerifier signatureVerifier,
             BlockBuilder builder,
-            ExpensiveCallPacer pacer,
             Function<Parameters, HeaderRule> headerRules,
             boolean certificatesAttestExecution,
             ExecutionFailureHandler failureHandler,
@@ -96,7 +92,6 @@ public final class BlockProcessor {
         this.validator = validator;
         this.signatureVerifier = signatureVerifier;
         this.builder = builder;
-        this.pacer = pacer;
         this.headerRules = headerRules;
         this.certificatesAttestExecution = certificatesAttestExecution;
         this.failureHandler = failureHandler;
@@ -124,21 +119,14 @@ public final class BlockProcessor {
         executorFor(mempool.ready()).execute(() -> {
             Optional<BlockState> parent = tree.find(request.parent());
             parent.filter(state -> state.height() == 0).ifPresent(this::requireVersions);
-            long startedAt = clock.monotonicMillis();
             Optional<BlockState> built = parent.filter(this::hasVersionsAfter)
                     .flatMap(state -> executions.time(() -> builder.build(state, clock.host(), request)));
-            built.ifPresent(state -> addExecuted(state, startedAt, /* isOwnProposal= */ true));
+            built.ifPresent(tree::add);
             callback.accept(new EngineEvent.Built(
                     request.request(),
                     built.map(state -> new ProposedBlock(state.header(), state.hash(), state.body())),
                     built.map(BlockState::epochInfo)));
         });
-    }
-
-    private void addExecuted(BlockState state, long startedAtMillis, boolean isOwnProposal) {
-        tree.add(state);
-        Duration time = Duration.ofMillis(clock.monotonicMillis() - startedAtMillis);
-        pacer.record(state.transactions(), state.receipts(), time, isOwnProposal);
     }
 
     /** Discards a non-final block, and passes its transactions to the callback. */
@@ -289,14 +277,16 @@ public final class BlockProcessor {
         ProposedBlock block = check.block();
         ExecutionTrace trace = failureHandler
                 .certifiedLimit(check, parent.epochInfo().config())
-                .map(limit -> new ExecutionTrace(validator.watchdog().certifiedTimer(limit)))
+                .map(limit -> validator.watchdog().newTrace(validator.watchdog().certifiedTimer(limit)))
                 .orElseGet(() -> validator.newTrace(parent, check.isCertified()));
-        long startedAt = clock.monotonicMillis();
         Verdict verdict = executions.time(() -> validator.execute(block, parent, transactions, trace));
+        if (check.attestation() != Attestation.FINAL) { // old blocks say nothing about the current load
+            builder.scheduler().charge(trace, parent.epochInfo().config(), verdict instanceof Verdict.Valid);
+        }
         disputes().executed(parent, block.header(), block.hash(), trace, !(verdict instanceof Verdict.Valid));
         if (verdict instanceof Verdict.Valid valid) {
             failureHandler.onReproduced(check);
-            addExecuted(valid.state(), startedAt, /* isOwnProposal= */ false);
+            tree.add(valid.state());
             check.complete(checkTimestamp(check, valid.state()));
         } else {
             failureHandler.onFailure(check, parent, trace, verdict);

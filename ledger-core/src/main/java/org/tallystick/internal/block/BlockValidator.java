@@ -225,7 +225,7 @@ public record BlockValidator(
 
     /** Returns an empty trace, with a voter's deadline unless the block is certified. */
     ExecutionTrace newTrace(BlockState parent, boolean certified) {
-        return new ExecutionTrace(
+        return watchdog.newTrace(
                 certified
                         ? CallTimer.unlimited()
                         : watchdog.voterTimer(

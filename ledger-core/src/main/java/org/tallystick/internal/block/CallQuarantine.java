@@ -20,7 +20,6 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.DisputeMessage.QuarantineNotice;
 import org.tallystick.internal.execution.Violation;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
@@ -52,7 +51,6 @@ public final class CallQuarantine {
     private final AtomicLong counter;
     private final Map<Hash, Finding> findings = new LinkedHashMap<>(); // guarded by this
     private final Map<NodeId, Map<Hash, QuarantineNotice>> notices = new LinkedHashMap<>(); // guarded by this
-    private final Map<Hash, ContractId> slowCalls = new LinkedHashMap<>(); // guarded by this
     private volatile List<Finding> latest = List.of();
 
     /**
@@ -115,16 +113,6 @@ public final class CallQuarantine {
         if (entries.size() > MAX_ENTRIES) {
             entries.remove(entries.keySet().iterator().next());
         }
-    }
-
-    /** Records that a transaction exceeded the reduced limit of a throttled contract. It stays pending. */
-    synchronized void markSlow(Hash id, ContractId contract) {
-        slowCalls.put(id, contract);
-        trim(slowCalls);
-    }
-
-    synchronized boolean isSlow(Hash id, ContractId contract) {
-        return contract.equals(slowCalls.get(id));
     }
 
     synchronized boolean contains(Hash id) {

@@ -66,9 +66,6 @@ public final class DisputeResolver {
     /** How long a diverged validator waits for the reports that identify the transaction. */
     private static final long DIAGNOSIS_NANOS = 2_000_000_000L;
 
-    /** A call is slow if it takes more than this fraction of the view timeout. */
-    private static final int SLOW_CALL_DIVISOR = 5;
-
     private static final int MAX_NAMED = 8;
 
     private record Diagnosis(ResultComparison comparison, Consumer<Optional<String>> done, long since) {}
@@ -82,7 +79,6 @@ public final class DisputeResolver {
     private final Consumer<EngineEvent> engine;
     private final ToIntFunction<ValidatorSet> requiredOnline;
     private final LongSupplier nanoTime;
-    private final CallTimeShares timeShares;
     private final Map<Hash, ResultComparison> comparisons = new LinkedHashMap<>(); // guarded by this
     private final Map<Hash, RejectionTally> tallies = new LinkedHashMap<>(); // guarded by this
     private final Map<NodeId, Deque<ResultReport>> earlyReports = new LinkedHashMap<>(); // guarded by this
@@ -112,11 +108,6 @@ public final class DisputeResolver {
         this.engine = engine;
         this.requiredOnline = requiredOnline;
         this.nanoTime = nanoTime;
-        this.timeShares = new CallTimeShares(nanoTime);
-    }
-
-    CallTimeShares timeShares() {
-        return timeShares;
     }
 
     long finalHeight() {
@@ -140,7 +131,6 @@ public final class DisputeResolver {
             return;
         }
         expire();
-        timeShares.record(trace, parent.epochInfo().config().parameters());
         ResultComparison comparison =
                 new ResultComparison(header, block, trace, validators, isRejected, nanoTime.getAsLong());
         putBounded(comparisons, block, comparison, MAX_BLOCKS);
@@ -301,35 +291,18 @@ public final class DisputeResolver {
                 proposers.add(comparison.header.proposer());
             }
         }
-        Optional<BlockFilter> withoutSlow = withoutSlowContracts(parent);
-        if (located.isEmpty() && proposers.isEmpty() && deferred.isEmpty() && withoutSlow.isEmpty()) {
+        if (located.isEmpty() && proposers.isEmpty() && deferred.isEmpty()) {
             return List.of(BlockFilter.NONE);
         }
         ValidatorSet validators = parent.epochInfo().config().validators();
         boolean hasHonestProposer =
                 validators.powerOf(i -> proposers.contains(validators.get(i).key())) > validators.maxFaulty();
-        return Stream.concat(
-                        withoutSlow.stream(),
-                        BlockFilter.after(located, hasHonestProposer ? proposers.size() : 0, mayBeEmpty).stream())
+        return BlockFilter.after(located, hasHonestProposer ? proposers.size() : 0, mayBeEmpty).stream()
                 .map(filter -> filter.without(deferred))
                 .toList();
     }
 
-    /** A block with a slow call may need several views, so its first child is reserved for the other contracts. */
-    private Optional<BlockFilter> withoutSlowContracts(BlockState parent) {
-        long slowNanos = 1_000_000L * parent.epochInfo().config().parameters().viewTimeoutMs() / SLOW_CALL_DIVISOR;
-        if (comparisons.values().stream()
-                .anyMatch(other -> other.header.parent().equals(parent.hash()))) {
-            return Optional.empty();
-        }
-        return Optional.ofNullable(comparisons.get(parent.hash()))
-                .map(comparison -> comparison.trace.timer().longestCalls())
-                .filter(longest -> longest.values().stream().anyMatch(nanos -> nanos > slowNanos))
-                .map(longest -> new BlockFilter(
-                        transaction -> true, contract -> longest.getOrDefault(contract, 0L) <= slowNanos, 0));
-    }
-
-    /** Keeps the engine's timeout from growing while this leader defers all pending calls. */
+    /** Keeps the engine's timeout from growing while this leader cannot run any pending call. */
     void onAllDeferred() {
         engine.accept(new EngineEvent.ResultsDisputed());
     }

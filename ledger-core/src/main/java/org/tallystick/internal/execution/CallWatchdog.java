@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,8 +13,6 @@ import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import org.tallystick.contract.Contract;
 import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.model.ContractId;
@@ -31,9 +28,6 @@ public final class CallWatchdog {
 
     /** How long a contract is not decoded at admission after a timeout. */
     static final long PROBATION_NANOS = 60_000_000_000L;
-
-    /** A throttled contract has this fraction of the call limit, for this multiple of it. */
-    private static final int THROTTLE_FACTOR = 5;
 
     /** Leaves room for a call at the step limit on a slow machine, however short the view timeout is. */
     private static final long MIN_LIMIT_MS = 1_000;
@@ -56,7 +50,6 @@ public final class CallWatchdog {
     private final LongSupplier nanoTime;
     private final List<AbandonedCall> abandoned = new CopyOnWriteArrayList<>();
     private final Map<ContractId, Long> probationSince = new ConcurrentHashMap<>(); // only contracts of the ledger
-    private final Map<ContractId, Long> throttledUntil = new ConcurrentHashMap<>();
     private final Map<ContractId, Integer> warmVersions = new ConcurrentHashMap<>();
 
     /** Creates a watchdog from a runtime's {@link org.tallystick.spi.runtime.NodeRuntime#supervise} method and clock. */
@@ -70,16 +63,21 @@ public final class CallWatchdog {
         return new CallWatchdog((task, shouldAbandon) -> task.run(), () -> 0);
     }
 
-    /** Returns a timer for building a block, a dry run or admission, with a reduced limit for the throttled contracts. */
-    public CallTimer leaderTimer(ContractSet contracts, Parameters parameters, Set<ContractId> throttled) {
+    /** Returns an empty trace that measures its calls with this node's clock. */
+    public ExecutionTrace newTrace(CallTimer timer) {
+        return new ExecutionTrace(timer, nanoTime);
+    }
+
+    /** Returns a timer for building a block, a dry run or admission. */
+    public CallTimer leaderTimer(ContractSet contracts, Parameters parameters) {
         long limit = limitNanos(parameters);
-        return timer(contracts, contract -> throttled.contains(contract) ? limit / THROTTLE_FACTOR : limit, limit);
+        return timer(contracts, limit, limit);
     }
 
     /** Returns a timer for checking another node's block, with a margin over the leader's limits. */
     public CallTimer voterTimer(ContractSet contracts, Parameters parameters) {
         long limit = limitNanos(parameters);
-        return timer(contracts, contract -> VOTER_CALL_FACTOR * limit, limit);
+        return timer(contracts, VOTER_CALL_FACTOR * limit, limit);
     }
 
     /** Returns the time for the first attempt to execute a certified block that this node could skip. */
@@ -96,7 +94,7 @@ public final class CallWatchdog {
                 : CallTimer.unlimited();
     }
 
-    private CallTimer timer(ContractSet contracts, ToLongFunction<ContractId> callLimits, long limit) {
+    private CallTimer timer(ContractSet contracts, long callLimit, long limit) {
         List<ContractId> suspended = suspended();
         List<ContractId> warm = warmVersions.isEmpty()
                 ? List.of()
@@ -106,27 +104,12 @@ public final class CallWatchdog {
         return new CallTimer(
                 contract -> suspended.contains(contract)
                         ? 0
-                        : callLimits.applyAsLong(contract) + (warm.contains(contract) ? 0 : WARM_UP_NANOS),
+                        : callLimit + (warm.contains(contract) ? 0 : WARM_UP_NANOS),
                 BLOCK_FACTOR * limit + WARM_UP_NANOS);
     }
 
     private static int versionOf(ContractSet contracts, ContractId id) {
         return contracts.byId().containsKey(id) ? contracts.byId().get(id).version() : 0;
-    }
-
-    /** Briefly throttles a contract after a call has exceeded the full limit, so that further slow calls cost less. */
-    public void throttle(ContractId contract, Parameters parameters) {
-        throttledUntil.put(contract, nanoTime.getAsLong() + THROTTLE_FACTOR * limitNanos(parameters));
-    }
-
-    /** Returns the contracts that are currently throttled. */
-    public Set<ContractId> throttled() {
-        if (throttledUntil.isEmpty()) {
-            return Set.of();
-        }
-        return throttledUntil.keySet().stream()
-                .filter(contract -> throttledUntil.get(contract) - nanoTime.getAsLong() > 0)
-                .collect(Collectors.toSet());
     }
 
     private static long limitNanos(Parameters parameters) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.tallystick.api.Health.QuarantinedCall;
 import org.tallystick.crypto.Sha256;
@@ -17,6 +18,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.Transaction;
 
 /**
  * Records the input and output of each transaction of a block, so that validators can locate a difference between their
@@ -33,20 +35,27 @@ public final class ExecutionTrace {
      */
     public record Fingerprint(int input, int output) {}
 
+    /**
+     * The time that an attempt to execute a transaction took.
+     *
+     * @param hasResult false if it timed out, or could not be included
+     */
+    public record Cost(Transaction body, long nanos, boolean hasResult) {}
+
     /** One transaction; its receipt is null if it has no result. */
     private record TracedCall(
-            EncodedTransaction transaction,
-            List<ContractId> contracts,
-            StateOverlay.AccessLog log,
-            Receipt receipt,
-            long nanos) {}
+            EncodedTransaction transaction, List<ContractId> contracts, StateOverlay.AccessLog log, Receipt receipt) {}
 
     private final CallTimer timer;
+    private final LongSupplier nanoTime;
     private final List<TracedCall> calls = new ArrayList<>();
+    private final List<Cost> costs = new ArrayList<>();
+    private long startedAt;
     private EncodedTransaction current;
 
     /** Creates an empty trace for calls that run under the given timer. */
-    public ExecutionTrace(CallTimer timer) {
+    ExecutionTrace(CallTimer timer, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.timer = timer;
     }
 
@@ -62,6 +71,7 @@ public final class ExecutionTrace {
     public Optional<Violation> add(
             Execution execution, EncodedTransaction transaction, Predicate<ContractId> admitted) {
         current = transaction;
+        startedAt = nanoTime.getAsLong();
         timer.startCall(admitted);
         StateOverlay.AccessLog log = new StateOverlay.AccessLog(new ArrayList<>(), new ArrayList<>());
         execution.overlay().recordIn(log);
@@ -70,18 +80,22 @@ public final class ExecutionTrace {
         execution.overlay().recordIn(null);
 
         calls.add(new TracedCall(
-                transaction,
-                timer.contracts(),
-                log,
-                violation.isEmpty() ? execution.lastReceipt() : null,
-                timer.callNanos()));
+                transaction, timer.contracts(), log, violation.isEmpty() ? execution.lastReceipt() : null));
+        // A used sequence number usually means that the transaction is in a non-final ancestor, and was charged there.
+        if (!(violation.orElse(null) instanceof Violation.SequenceUsed)) {
+            recordCost(violation.isEmpty());
+        }
         return violation;
+    }
+
+    private void recordCost(boolean hasResult) {
+        costs.add(new Cost(current.transaction().body(), nanoTime.getAsLong() - startedAt, hasResult));
     }
 
     /** Records the transaction that was running when the timer expired. */
     public void recordTimeout() {
-        calls.add(new TracedCall(
-                current, timer.contracts(), new StateOverlay.AccessLog(List.of(), List.of()), null, timer.callNanos()));
+        calls.add(new TracedCall(current, timer.contracts(), new StateOverlay.AccessLog(List.of(), List.of()), null));
+        recordCost(/* hasResult= */ false);
     }
 
     /** Names the transaction and the contract that were running when the timer expired. */
@@ -111,9 +125,9 @@ public final class ExecutionTrace {
                 : reached;
     }
 
-    /** Returns the sampled time that a transaction spent in application contracts; 0 without a deadline. */
-    public long nanos(int index) {
-        return calls.get(index).nanos();
+    /** Returns the measured time of each attempt, including those that were {@linkplain #removeLast removed}. */
+    public List<Cost> costs() {
+        return costs;
     }
 
     /** Returns whether any recorded transaction reached an application contract. */

@@ -175,11 +175,6 @@ public final class CallTimer {
         return expired;
     }
 
-    /** Returns the nanoseconds charged to the current call. */
-    public synchronized long callNanos() {
-        return Math.max(0, callNanos);
-    }
-
     /** Returns the nanoseconds of the longest call in each contract that was charged any time. */
     public synchronized Map<ContractId, Long> longestCalls() {
         return Map.copyOf(longestCalls);

@@ -81,7 +81,6 @@ public final class Mempool {
 
     private final Set<MempoolEntry> withheld = new HashSet<>();
     private final Set<Hash> recentlyFinal = new LinkedHashSet<>(); // ids and leaf hashes, oldest first
-    private Set<AccountId> deferredSenders = Set.of();
     private long earliestExpiry = Long.MAX_VALUE; // a lower bound
 
     /** Creates a mempool in which transactions are free, and all have the same payer. */
@@ -211,8 +210,27 @@ public final class Mempool {
      * sequence order. Unless the policy has another order, accounts take turns, and an account's lanes are in arrival order.
      */
     public synchronized List<List<EncodedTransaction>> candidates(int max) {
-        Collection<PendingLane> eligible = deferredSenders.isEmpty() ? lanes.values() : lanesExcept(deferredSenders);
-        return policy.order(limit -> shares.candidates(eligible, withheld, limit), max);
+        return candidates(max, ExecutionScheduler.disabled());
+    }
+
+    /** Like {@link #candidates(int)}, but omits the lanes that the scheduler defers, and puts the parties in debt last. */
+    public synchronized List<List<EncodedTransaction>> candidates(int max, ExecutionScheduler scheduler) {
+        Collection<PendingLane> eligible = scheduler.isRationing()
+                ? lanes.values().stream().filter(isNotDeferredBy(scheduler)).toList()
+                : lanes.values();
+        return policy.order(limit -> shares.candidates(eligible, withheld, scheduler, limit), max);
+    }
+
+    /** Judges a lane by its next transaction. */
+    private static Predicate<PendingLane> isNotDeferredBy(ExecutionScheduler scheduler) {
+        Map<MempoolUsage, Predicate<Transaction>> byShare = new HashMap<>(); // cheaper than hashing the payer
+        return lane -> {
+            MempoolEntry next = lane.get(lane.expected());
+            return next == null
+                    || !byShare.computeIfAbsent(
+                                    next.sender().share.held(), none -> scheduler.deferredCallsOf(next.payer()))
+                            .test(next.body());
+        };
     }
 
     /** Returns whether several payers have sent transactions recently, even if only one has any pending. */
@@ -229,11 +247,6 @@ public final class Mempool {
         return policy.ahead(body, shares.ahead(payer, body.sender(), unverified));
     }
 
-    /** Sets the senders whose transactions are left out of the {@link #candidates}; see {@link ExpensiveCallPacer}. */
-    synchronized void setDeferred(Set<AccountId> senders) {
-        deferredSenders = senders;
-    }
-
     /** Sets whether a transaction is left out of the {@link #candidates}, because the validators have yet to receive it. */
     synchronized void setWithheld(Hash id, boolean isWithheld) {
         MempoolEntry entry = byId.get(id);
@@ -245,32 +258,20 @@ public final class Mempool {
     }
 
     /** Returns the number of ready transactions that are neither withheld nor deferred. */
-    synchronized int proposable() {
-        return proposableExcept(deferredSenders);
-    }
-
-    /** Returns the number of ready transactions of all other senders that are not withheld. */
-    synchronized int proposableExcept(Set<AccountId> senders) {
-        if (senders.isEmpty() && withheld.isEmpty()) {
-            return shares.ready();
-        }
-        int ready = senders.isEmpty()
-                ? shares.ready()
-                : lanesExcept(senders).stream()
+    synchronized int proposable(ExecutionScheduler scheduler) {
+        Predicate<PendingLane> isEligible = isNotDeferredBy(scheduler);
+        int ready = scheduler.isRationing()
+                ? lanes.values().stream()
+                        .filter(isEligible)
                         .mapToInt(PendingLane::readyCount)
-                        .sum();
-        long readyButWithheld = withheld.stream()
-                .filter(entry ->
-                        entry.isReady() && !senders.contains(entry.body().sender()))
-                .count();
-        return (int) (ready - readyButWithheld);
-    }
-
-    private List<PendingLane> lanesExcept(Set<AccountId> senders) {
-        return lanes.entrySet().stream()
-                .filter(lane -> !senders.contains(lane.getKey().account()))
-                .map(Map.Entry::getValue)
-                .toList();
+                        .sum()
+                : shares.ready();
+        for (MempoolEntry entry : withheld) {
+            if (entry.isReady() && isEligible.test(lanes.get(PendingLane.Key.of(entry.transaction())))) {
+                ready--;
+            }
+        }
+        return Math.max(0, ready); // debts change concurrently
     }
 
     /** Returns up to {@code limit} transactions that are {@linkplain PendingLane#pollOverdue overdue}, as singleton lists. */

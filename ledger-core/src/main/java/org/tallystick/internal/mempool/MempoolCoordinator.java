@@ -42,6 +42,7 @@ public final class MempoolCoordinator {
     private final FinalChain chain;
     private final LedgerClock clock;
     private final PendingSubmissions submissions;
+    private final ExecutionScheduler scheduler;
     private final IntSupplier blockCostMillis;
     private final Consumer<Supplier<EngineEvent>> engine;
     private final AtomicBoolean notificationPending = new AtomicBoolean();
@@ -54,8 +55,10 @@ public final class MempoolCoordinator {
             FinalChain chain,
             LedgerClock clock,
             PendingSubmissions submissions,
+            ExecutionScheduler scheduler,
             IntSupplier blockCostMillis,
             Consumer<Supplier<EngineEvent>> engine) {
+        this.scheduler = scheduler;
         this.blockCostMillis = blockCostMillis;
         this.mempool = mempool;
         this.payers = payers;
@@ -214,7 +217,8 @@ public final class MempoolCoordinator {
         if (notificationPending.compareAndSet(false, true)) {
             engine.accept(() -> {
                 notificationPending.set(false); // clear before reading, so that later arrivals notify again
-                return new EngineEvent.PendingTransactions(mempool.proposable(), blockCostMillis.getAsInt());
+                return new EngineEvent.PendingTransactions(
+                        mempool.proposable(scheduler), blockCostMillis.getAsInt(), scheduler.isRationing());
             });
         }
     }

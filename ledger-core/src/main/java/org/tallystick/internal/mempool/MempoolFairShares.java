@@ -68,6 +68,7 @@ public final class MempoolFairShares {
         final Share share;
         final MempoolUsage held;
         List<EncodedTransaction> collected; // only during candidates()
+        long rank; // likewise
 
         Sender(Share share) {
             this.share = share;
@@ -326,8 +327,9 @@ public final class MempoolFairShares {
         return (int) ahead;
     }
 
-    /** See {@link Mempool#candidates}. The result order depends only on the lane order. */
-    List<List<EncodedTransaction>> candidates(Collection<PendingLane> lanes, Set<MempoolEntry> withheld, int max) {
+    /** See {@link Mempool#candidates}. The result order depends only on the lane order and the ranks. */
+    List<List<EncodedTransaction>> candidates(
+            Collection<PendingLane> lanes, Set<MempoolEntry> withheld, ExecutionScheduler scheduler, int max) {
         Map<Payer, List<Sender>> byPayer = new LinkedHashMap<>();
         for (PendingLane lane : lanes) {
             for (MempoolEntry held : lane.ready()) {
@@ -337,19 +339,23 @@ public final class MempoolFairShares {
                 Sender sender = held.sender();
                 if (sender.collected == null) {
                     sender.collected = new ArrayList<>(sender.held.ready());
+                    sender.rank = scheduler.rankOf(held.payer(), held.body());
                     byPayer.computeIfAbsent(held.payer(), none -> new ArrayList<>())
                             .add(sender);
                 }
                 sender.collected.add(held.transaction());
             }
         }
-        return byPayer.entrySet().stream()
-                .sorted(Comparator.comparing(share -> !share.getKey().isReserved()))
-                .map(share -> roundRobin(share.getValue(), max))
+        Map<Payer, Long> ranks = new HashMap<>(); // fixed for the sort, since debts change concurrently
+        byPayer.keySet().forEach(payer -> ranks.put(payer, scheduler.rankOf(payer)));
+        return byPayer.keySet().stream()
+                .sorted(Comparator.<Payer, Long>comparing(ranks::get).thenComparing(payer -> !payer.isReserved()))
+                .map(payer -> roundRobin(byPayer.get(payer), max))
                 .toList();
     }
 
     private static List<EncodedTransaction> roundRobin(List<Sender> senders, int max) {
+        senders.sort(Comparator.comparingLong(sender -> sender.rank));
         List<List<EncodedTransaction>> queues = new ArrayList<>(senders.size());
         for (Sender sender : senders) {
             queues.add(sender.collected);

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
@@ -127,7 +126,7 @@ public final class TransactionValidator {
         }
         Map<Hash, Rejection> rejections = new HashMap<>();
         while (!remaining.isEmpty()) {
-            CallTimer timer = watchdog.leaderTimer(contracts.get(), activeParameters.get(), Set.of());
+            CallTimer timer = watchdog.leaderTimer(contracts.get(), activeParameters.get());
             Optional<Map<Hash, Rejection>> completed =
                     watchdog.run(contracts.get(), timer, () -> checkEach(remaining, timer, rejections));
             if (completed.isEmpty() && timer.isStoppedBy(CallTimer.Stop.CALL_TIMEOUT)) {

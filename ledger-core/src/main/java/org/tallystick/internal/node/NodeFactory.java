@@ -54,7 +54,7 @@ import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.AdmissionFilter;
 import org.tallystick.internal.mempool.Backpressure;
 import org.tallystick.internal.mempool.BroadcastPacer;
-import org.tallystick.internal.mempool.ExpensiveCallPacer;
+import org.tallystick.internal.mempool.ExecutionScheduler;
 import org.tallystick.internal.mempool.LoadShedder;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.MempoolCoordinator;
@@ -131,6 +131,7 @@ public final class NodeFactory {
     private PendingSubmissions submissions;
     private PeerNetwork peers;
     private CallWatchdog watchdog;
+    private ExecutionScheduler scheduler;
     private TransactionValidator validator;
     private TransactionBroadcaster broadcaster;
     private MempoolCoordinator coordinator;
@@ -263,8 +264,15 @@ public final class NodeFactory {
         broadcaster = new TransactionBroadcaster(
                 self, runtime, chain, peers, id -> mempool.find(id).isPresent());
         reannouncer = new TransactionReannouncer(mempool, broadcaster);
+        scheduler = new ExecutionScheduler(
+                body -> payers.of(body, chain.head(), clock.now()),
+                config.engine()::blockIntervalMillis,
+                runtime::nanoTime,
+                (delay, task) ->
+                        runtime.schedule(delay, () -> runtime.parallel().execute(task)),
+                () -> coordinator.notifyEngine());
         coordinator = new MempoolCoordinator(
-                mempool, payers, chain, clock, submissions, supervisor.meters()::blockCostMillis, driver::post);
+                mempool, payers, chain, clock, submissions, scheduler, supervisor.meters()::blockCostMillis, driver::post);
         loadShedder = new LoadShedder(runtime::nanoTime, () -> config.engine().blockIntervalMillis(settings.get()));
     }
 
@@ -300,6 +308,7 @@ public final class NodeFactory {
                         chainId,
                         contracts,
                         mempool,
+                        scheduler,
                         disputes,
                         watchdog,
                         self,
@@ -307,12 +316,6 @@ public final class NodeFactory {
                         runtime::nanoTime,
                         config.engine()::blockIntervalMillis,
                         new BlockSizeLimit()),
-                new ExpensiveCallPacer(
-                        mempool,
-                        runtime::nanoTime,
-                        (delay, task) ->
-                                runtime.schedule(delay, () -> runtime.parallel().execute(task)),
-                        coordinator::notifyEngine),
                 config.engine()::headerRule,
                 config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),
                 new ExecutionFailureHandler(clock, ledgerThread, lifecycle, disputes, watchdog, rejoinPolicy()),

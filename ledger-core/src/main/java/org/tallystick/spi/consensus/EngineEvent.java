@@ -109,11 +109,12 @@ public sealed interface EngineEvent {
      *
      * @param blockCostMillis the time that this node has recently needed to execute and commit a block, rounded down. Execution
      *     counts for no more than the commit. An engine may batch for longer while blocks are expensive
+     * @param isRationed whether the node rations execution time, so that batching would only delay the clients that use little
      */
-    record PendingTransactions(int readyTransactions, int blockCostMillis) implements EngineEvent {
+    record PendingTransactions(int readyTransactions, int blockCostMillis, boolean isRationed) implements EngineEvent {
         /** Creates the event of a node on which blocks take no time. */
         public PendingTransactions(int readyTransactions) {
-            this(readyTransactions, 0);
+            this(readyTransactions, 0, false);
         }
     }
 

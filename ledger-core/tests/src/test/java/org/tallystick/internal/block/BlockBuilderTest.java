@@ -24,6 +24,7 @@ import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.LoadedVersions;
 import org.tallystick.internal.execution.PayerResolver;
+import org.tallystick.internal.mempool.ExecutionScheduler;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.NodeConfig;
@@ -119,6 +120,7 @@ class BlockBuilderTest {
                 chain,
                 new ContractResolver(genesis, node.contracts(), versions, new MockVerifier()),
                 mempool,
+                ExecutionScheduler.disabled(),
                 disputes,
                 CallWatchdog.disabled(),
                 self.node(),

@@ -74,7 +74,7 @@ class DisputeResolverTest {
 
     private Hash execute(long height) {
         Hash block = HeaderCodec.hash(header(height));
-        ExecutionTrace trace = new ExecutionTrace(CallWatchdog.disabled().certifiedTimer(Duration.ofSeconds(1)));
+        ExecutionTrace trace = CallWatchdog.disabled().newTrace(CallWatchdog.disabled().certifiedTimer(Duration.ofSeconds(1)));
         resolver.executed(head, header(height), block, trace, false);
         return block;
     }

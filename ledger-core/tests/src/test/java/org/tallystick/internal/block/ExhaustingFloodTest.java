@@ -29,6 +29,7 @@ import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.LoadedVersions;
 import org.tallystick.internal.execution.PayerResolver;
+import org.tallystick.internal.mempool.ExecutionScheduler;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.policy.LedgerPolicies;
@@ -117,6 +118,7 @@ class ExhaustingFloodTest {
                     chain,
                     contracts,
                     mempool,
+                    ExecutionScheduler.disabled(),
                     new DisputeResolver(
                             new NodeId(MockSigner.numbered(999).publicKey()),
                             null,

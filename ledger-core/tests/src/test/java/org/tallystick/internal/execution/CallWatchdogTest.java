@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
@@ -43,7 +42,7 @@ class CallWatchdogTest {
     private Optional<String> run(Supplier<String> code) {
         return watchdog.run(
                 CONTRACTS,
-                watchdog.leaderTimer(CONTRACTS, Parameters.DEFAULT, Set.of()),
+                watchdog.leaderTimer(CONTRACTS, Parameters.DEFAULT),
                 () -> CallTimer.time(UncheckedContract.ID, code::get));
     }
 
