@@ -35,6 +35,9 @@ public record StoreReport(long height, long blocks, long keys, List<Finding> fin
     /** Corruption in the chain head record, which is required to open the store. */
     public record BadHead(String what) implements Finding {}
 
+    /** Corruption in a log of the storage: it has lost durable commits, or the vote journal is unreadable. */
+    public record BadLog(String what) implements Finding {}
+
     /** Corruption in a block, its receipts or its index entries. */
     public record BadBlock(long height, String what) implements Finding {}
 

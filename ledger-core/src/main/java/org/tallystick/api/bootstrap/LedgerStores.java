@@ -72,10 +72,10 @@ public final class LedgerStores {
     }
 
     /**
-     * Verifies a store without modifying it. Blocks until done.
+     * Verifies a store and its logs without changing any file. Blocks until done.
      *
      * @param full whether to check every record, or only the last block and that the state's hashes lead to its root
-     * @throws org.tallystick.spi.storage.StorageException when the store cannot be read, or a node has it open
+     * @throws org.tallystick.spi.storage.StorageException when the store is missing or cannot be read, or a node has it open
      */
     public static StoreReport verify(Storage storage, Genesis genesis, boolean full) {
         return HostEnvironment.open(

@@ -10,6 +10,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
+import org.tallystick.spi.storage.ReadOnlyStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 
@@ -38,6 +39,13 @@ public final class StoreVerifier {
     /** Checks every record, with a few thousand in memory at a time. */
     public static StoreReport full(StoreReader store, Genesis genesis) {
         return new StoreVerifier(store).run(genesis, true);
+    }
+
+    /** Runs the full or the quick check, and also reports what the storage has found in its logs. */
+    public static StoreReport check(ReadOnlyStore store, Genesis genesis, boolean full) {
+        StoreVerifier verifier = new StoreVerifier(store.snapshot());
+        store.corruption().forEach(what -> verifier.findings.add(new StoreReport.BadLog(what)));
+        return verifier.run(genesis, full);
     }
 
     /** Checks every state record, and adds errors to the findings. */

@@ -95,6 +95,7 @@ import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.ReadOnlyStore;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
@@ -173,10 +174,10 @@ public final class NodeFactory {
         }
     }
 
-    /** Opens a store, runs a full check or the quick startup check, and closes it. */
+    /** Opens a store read-only, runs a full check or the quick startup check, and closes it. */
     public static StoreReport verify(Storage storage, Genesis genesis, boolean full) {
-        try (LedgerStore store = storage.open(GenesisCodec.chainId(genesis), FinalChain.SCHEMA_VERSION)) {
-            return full ? StoreVerifier.full(store, genesis) : StoreVerifier.quick(store, genesis);
+        try (ReadOnlyStore store = storage.openReadOnly(GenesisCodec.chainId(genesis), FinalChain.SCHEMA_VERSION)) {
+            return StoreVerifier.check(store, genesis, full);
         }
     }
 

@@ -555,6 +555,7 @@ public final class NodeSupervisor {
                 .filter(lag -> lag.problem().isPresent() || lag.time().compareTo(TOLERATED_LAG) >= 0)
                 .ifPresent(warnings::add);
         warnings.addAll(meters.rejoins.warnings());
+        warnings.addAll(notices(node.store().warnings()));
         warnings.addAll(notices(meters.rejections.warnings()));
         warnings.addAll(running.warningsOf(Health.Notice.class));
         for (LedgerService service : services) {

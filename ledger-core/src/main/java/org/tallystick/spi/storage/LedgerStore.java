@@ -1,12 +1,13 @@
 package org.tallystick.spi.storage;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
  * An ordered key-value store with column families, atomic batches and a separate vote journal. Thread-safe; batches are applied
  * serially, and block neither reads nor the journal.
  *
- * <p>Every method but {@link #compactor()} and {@link #close()} throws a {@link StorageException} of kind CLOSED once the store is closed.
+ * <p>Every method but {@link #compactor()}, {@link #warnings()} and {@link #close()} throws a {@link StorageException} of kind CLOSED once the store is closed.
  */
 public interface LedgerStore extends StoreReader, AutoCloseable {
     /**
@@ -35,6 +36,14 @@ public interface LedgerStore extends StoreReader, AutoCloseable {
 
     /** Returns the approximate storage size of the store and journal, in bytes. May block. */
     long sizeInBytes();
+
+    /**
+     * Returns warnings for the node's health, each with its remedy, such as that opening could not recover durable commits.
+     * Called frequently, also after closing; must be fast and must not throw. The default is empty.
+     */
+    default List<String> warnings() {
+        return List.of();
+    }
 
     /** Returns the store's compactor, always the same instance. The default is empty, for a store that frees space on deletion. */
     default Optional<StoreCompactor> compactor() {

@@ -1,6 +1,7 @@
 package org.tallystick.spi.storage;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.tallystick.model.Hash;
 
@@ -19,6 +20,23 @@ public interface Storage {
      *     CORRUPT or IO
      */
     LedgerStore open(Hash chainId, int schemaVersion);
+
+    /**
+     * Opens an existing store for a check, and changes nothing on the medium, even if the store is corrupt or was not closed.
+     * {@link #open} fails until the result is closed. May block. The default calls {@code open}; override it if opening
+     * writes, for example to recover from a crash.
+     *
+     * @throws StorageException as {@code open} does
+     */
+    default ReadOnlyStore openReadOnly(Hash chainId, int schemaVersion) {
+        LedgerStore store = open(chainId, schemaVersion);
+        try {
+            return new ReadOnlyStore(store.snapshot(), List.of(), store::close);
+        } catch (RuntimeException | Error e) {
+            store.close();
+            throw e;
+        }
+    }
 
     /**
      * Like {@link #open}, for a caller that only deletes and {@linkplain LedgerStore#compactor compacts}, on one thread. It should

@@ -57,13 +57,60 @@ public final class DirectoryLock implements AutoCloseable {
      * @throws StorageException of kind LOCKED when it has an owner, in this process or another
      */
     public static DirectoryLock acquire(Path directory) throws IOException {
+        return withAddress(directory, address -> acquire(directory, address));
+    }
+
+    /**
+     * Keeps owners out of a directory until the result is run, without creating or changing a file in it. A directory that
+     * has never had an owner has no file to lock.
+     *
+     * @throws StorageException of kind LOCKED when it has an owner, in this process or another
+     */
+    public static Runnable acquireForReading(Path directory) throws IOException {
+        if (withAddress(directory, DirectoryLock::isListening)) {
+            throw locked(directory);
+        } else if (Files.notExists(directory.resolve("lock"))) {
+            return () -> {};
+        }
+        FileChannel file = FileChannel.open(directory.resolve("lock"), StandardOpenOption.READ);
+        try {
+            if (!tryLock(file, /* isShared= */ true)) {
+                throw locked(directory);
+            }
+        } catch (IOException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+        return () -> {
+            try {
+                file.close();
+            } catch (IOException e) {
+                LOG.warn("the lock of {} could not be released", directory, e);
+            }
+        };
+    }
+
+    private static StorageException locked(Path directory) {
+        return new StorageException(
+                StorageException.Kind.LOCKED,
+                directory + " is open in another store or another process: close that first");
+    }
+
+    /** An operation on the address of a directory's socket. */
+    @FunctionalInterface
+    private interface SocketOperation<T> {
+        T run(Path address) throws IOException;
+    }
+
+    /** Runs an operation with a path to the socket file that is short enough for an address. */
+    private static <T> T withAddress(Path directory, SocketOperation<T> operation) throws IOException {
         if (!NEEDS_SOCKET || directory.toString().getBytes(UTF_8).length <= MAX_PATH) {
-            return acquire(directory, directory.resolve(SOCKET));
+            return operation.run(directory.resolve(SOCKET));
         }
         Path temporary = Files.createTempDirectory("tallystick");
         Path link = temporary.resolve("link");
         try {
-            return acquire(directory, Files.createSymbolicLink(link, directory).resolve(SOCKET));
+            return operation.run(Files.createSymbolicLink(link, directory).resolve(SOCKET));
         } finally {
             link.toFile().delete();
             temporary.toFile().delete();
@@ -76,10 +123,8 @@ public final class DirectoryLock implements AutoCloseable {
                 FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             AtomicFiles.restrictToOwner(directory.resolve("lock")); // a user who can read it can lock it
-            if (!tryLock(file) || isListening(address)) {
-                throw new StorageException(
-                        StorageException.Kind.LOCKED,
-                        directory + " is open in another store or another process: close that first");
+            if (!tryLock(file, /* isShared= */ false) || isListening(address)) {
+                throw locked(directory);
             }
             Files.deleteIfExists(address); // left by a process that died
             return new DirectoryLock(directory.resolve(SOCKET), file, listen(address));
@@ -89,9 +134,9 @@ public final class DirectoryLock implements AutoCloseable {
         }
     }
 
-    private static boolean tryLock(FileChannel file) throws IOException {
+    private static boolean tryLock(FileChannel file, boolean isShared) throws IOException {
         try {
-            return file.tryLock() != null;
+            return file.tryLock(0, Long.MAX_VALUE, isShared) != null;
         } catch (OverlappingFileLockException e) {
             return false; // held in this process
         }

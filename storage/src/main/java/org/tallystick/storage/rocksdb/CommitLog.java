@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.Interrupts;
-import org.tallystick.support.ThrottledLogger;
 
 /**
  * The write-ahead log of the commits that RocksDB does not have yet. The file is overwritten from its start after each write to
@@ -21,12 +21,15 @@ import org.tallystick.support.ThrottledLogger;
  * <pre>
  *  0   8  salt
  *  8   4  length of the payload
- * 12   4  CRC-32C of the payload
+ * 12   4  CRC-32C of salt and payload
  * 16   n  payload: a {@link SerializedBatch}
  * </pre>
  *
  * <p>Each write to RocksDB stores a new salt, and only frames with that salt continue the database. It is random because the rest
  * of the file holds old transactions, in which a client could otherwise forge a frame.
+ *
+ * <p>Once a frame is synced, the salt of the next one is written, without a sync. So a salt behind an invalid frame shows that the
+ * frame was durable and is corrupt. Without one, it is a torn write.
  */
 final class CommitLog implements AutoCloseable {
     static final String FILE = "commits";
@@ -35,8 +38,6 @@ final class CommitLog implements AutoCloseable {
 
     /** Bounds the replay, the memory, and the pause of the commit that finds the log full. */
     static final int MAX_CAPACITY = 512 << 10;
-
-    private static final ThrottledLogger LOG = ThrottledLogger.of(CommitLog.class);
 
     /** Limits the direct buffer that the JDK keeps for each writing thread. Also the initial size of the file. */
     private static final int MAX_WRITE = 64 << 10;
@@ -59,11 +60,12 @@ final class CommitLog implements AutoCloseable {
      * Reads the batches that continue a database, up to the first invalid frame.
      *
      * @param salt the salt in the database, or null if it has none
+     * @return the offset of that frame if it is corrupt; empty if the log ends there
      */
-    static void replay(Path database, byte[] salt, Consumer<byte[]> batches) throws IOException {
+    static OptionalInt replay(Path database, byte[] salt, Consumer<byte[]> batches) throws IOException {
         Path file = database.resolve(FILE);
         if (salt == null || Files.notExists(file)) {
-            return;
+            return OptionalInt.empty();
         }
         byte[] in = Interrupts.shield(() -> {
             try (InputStream stream = Files.newInputStream(file)) {
@@ -75,12 +77,12 @@ final class CommitLog implements AutoCloseable {
             batches.accept(batch);
             offset += FRAME_HEADER + batch.length;
         }
-        for (int later = offset + 1; later < in.length; later++) {
-            if (in[later] == salt[0] && batchAt(in, later, salt) != null) {
-                LOG.warn("{} is corrupt at offset {}; the blocks from there on must come from peers", file, offset);
-                return;
+        for (int later = offset + 1; later + SALT_BYTES <= in.length; later++) {
+            if (in[later] == salt[0] && Arrays.equals(in, later, later + SALT_BYTES, salt, 0, salt.length)) {
+                return OptionalInt.of(offset);
             }
         }
+        return OptionalInt.empty();
     }
 
     /** Returns the payload of a valid frame, or null. */
@@ -95,11 +97,13 @@ final class CommitLog implements AutoCloseable {
             return null;
         }
         byte[] batch = Arrays.copyOfRange(in, payloadAt, payloadAt + length);
-        return checksum(new CRC32C(), batch) == header.getInt() ? batch : null;
+        return checksum(new CRC32C(), salt, batch) == header.getInt() ? batch : null;
     }
 
-    private static int checksum(CRC32C crc, byte[] batch) {
+    /** Covers the salt, so that a new salt in front of an old frame does not make that frame valid. */
+    private static int checksum(CRC32C crc, byte[] salt, byte[] batch) {
         crc.reset();
+        crc.update(salt, 0, salt.length);
         crc.update(batch, 0, batch.length);
         return (int) crc.getValue();
     }
@@ -116,7 +120,7 @@ final class CommitLog implements AutoCloseable {
     }
 
     boolean hasSpaceFor(int batchBytes) {
-        return batchBytes <= capacity - end - FRAME_HEADER;
+        return batchBytes <= capacity - end - FRAME_HEADER - SALT_BYTES;
     }
 
     /** Writes and syncs a frame. The log must be started, and have space for it. */
@@ -126,7 +130,7 @@ final class CommitLog implements AutoCloseable {
         ByteBuffer.wrap(start)
                 .put(salt)
                 .putInt(batch.length)
-                .putInt(checksum(crc, batch))
+                .putInt(checksum(crc, salt, batch))
                 .put(batch, 0, first);
         int frameEnd = end + FRAME_HEADER + batch.length;
         Interrupts.shield(() -> {
@@ -136,18 +140,19 @@ final class CommitLog implements AutoCloseable {
             }
             write(start, 0, end);
             write(batch, first, end + start.length);
-            if (frameEnd > allocated) {
+            if (frameEnd + SALT_BYTES > allocated) {
                 allocateAfter(frameEnd);
             }
             channel.force(false);
+            write(salt, 0, frameEnd);
             return null;
         });
         end = frameEnd;
     }
 
-    /** Fills the file with zeros up to the next power of two. */
+    /** Fills the file with zeros up to the next power of two that leaves space for a salt. */
     private void allocateAfter(int offset) throws IOException {
-        int size = Math.min(capacity, Math.max(MAX_WRITE, 2 * Integer.highestOneBit(offset - 1)));
+        int size = Math.min(capacity, Math.max(MAX_WRITE, 2 * Integer.highestOneBit(offset + SALT_BYTES - 1)));
         byte[] zeros = new byte[MAX_WRITE];
         for (int at = offset; at < size; at += MAX_WRITE) {
             write(zeros, Math.max(0, MAX_WRITE - (size - at)), at);

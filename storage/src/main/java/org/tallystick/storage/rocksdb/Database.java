@@ -77,7 +77,12 @@ final class Database implements AutoCloseable {
     /** Opens a database read-only, with as little memory as possible. */
     static Database openReadOnly(Path directory, RocksDbOptions options, Format expected) {
         RocksDbOptions small = new RocksDbOptions(options.writeBufferBytes(), MIN_CACHE, MIN_FILES, 1);
-        return open(directory, small, RocksDbMemory.ofOneStore(MIN_CACHE), database -> database.openReadOnly(expected));
+        return openReadOnly(directory, small, RocksDbMemory.ofOneStore(MIN_CACHE), expected);
+    }
+
+    /** Opens a database read-only, with the memory for reading all of it. */
+    static Database openReadOnly(Path directory, RocksDbOptions options, RocksDbMemory memory, Format expected) {
+        return open(directory, options, memory, database -> database.openReadOnly(expected));
     }
 
     /** Opens a database. */
@@ -104,12 +109,7 @@ final class Database implements AutoCloseable {
     private void openReadOnly(Format expected) throws RocksDBException {
         Map<String, ColumnFamilyHandle> found =
                 openExisting(new RocksDbTuning(options, false, cache, natives), RocksDB::openReadOnly);
-        defaultColumn = found.get(DEFAULT_COLUMN_FAMILY);
-        byte[] record = rocks.get(defaultColumn, Format.key());
-        if (record == null) {
-            throw new StorageException(StorageException.Kind.CORRUPT, directory + " has lost its format record");
-        }
-        Format.decode(record, directory).requireSame(expected, directory);
+        checkFormat(found, expected);
         for (ColumnFamily column : ColumnFamily.values()) {
             ColumnFamilyHandle handle = found.get(column.name());
             if (handle != null) {
@@ -122,13 +122,7 @@ final class Database implements AutoCloseable {
     private void open(Format expected) throws RocksDBException {
         RocksDbTuning tuning = new RocksDbTuning(options, isForPruning, cache, natives);
         Map<String, ColumnFamilyHandle> found = openExisting(tuning, RocksDB::open);
-        defaultColumn = found.get(DEFAULT_COLUMN_FAMILY);
-        byte[] record = rocks.get(defaultColumn, Format.key());
-        if (record != null) {
-            Format.decode(record, directory).requireSame(expected, directory);
-        } else {
-            requireEmpty(found);
-        }
+        boolean hasFormat = checkFormat(found, expected);
         takeColumns(found, tuning);
         found.remove(DEFAULT_COLUMN_FAMILY);
         if (!found.isEmpty()) {
@@ -137,9 +131,21 @@ final class Database implements AutoCloseable {
                     directory + " has columns that this version does not know: " + found.keySet());
         }
         synced = natives.own(new WriteOptions()).setSync(true);
-        if (record == null) {
+        if (!hasFormat) {
             rocks.put(defaultColumn, synced, Format.key(), expected.encode());
         }
+    }
+
+    /** Takes the default column family, and checks its format record. Returns false for an empty database without one. */
+    private boolean checkFormat(Map<String, ColumnFamilyHandle> found, Format expected) throws RocksDBException {
+        defaultColumn = found.get(DEFAULT_COLUMN_FAMILY);
+        byte[] record = rocks.get(defaultColumn, Format.key());
+        if (record != null) {
+            Format.decode(record, directory).requireSame(expected, directory);
+        } else {
+            requireEmpty(found);
+        }
+        return record != null;
     }
 
     /** Claims the known column families, and creates any that are missing. */
@@ -300,6 +306,7 @@ final class Database implements AutoCloseable {
             int changes = batch.count();
             batch.put(defaultColumn, LOG_SALT, logSalt);
             rocks.write(synced, batch);
+            DurableSequence.write(directory, rocks.getLatestSequenceNumber());
             return changes;
         }
     }

@@ -8,8 +8,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.ReadOnlyStore;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.internal.DirectoryLock;
@@ -18,8 +20,8 @@ import org.tallystick.support.Interrupts;
 
 /**
  * RocksDB storage backend. Stores the ledger under {@code db} and the vote journal under {@code votes} in one directory. It
- * touches no other files there, except {@code probe.tmp}, {@code space.reserve} and, after corruption, {@code db.damaged}. Opening
- * restricts {@code db} and {@code votes} to their owner.
+ * touches no other files there, except {@code probe.tmp}, {@code space.reserve} and, after corruption, {@code db.damaged} and
+ * {@code logs.damaged}. Opening restricts {@code db} and {@code votes} to their owner.
  *
  * <p>One store at a time may have the directory open, in this process or another. The file system must be a local one
  * that honours a sync. Opening the first store of a process loads RocksDB's native library, which stays loaded, with
@@ -138,6 +140,47 @@ public final class RocksDbStorage implements Storage {
         return open(new Format(Format.LAYOUT, schemaVersion, chainId), /* isForPruning= */ false);
     }
 
+    /** Also checks both write-ahead logs and the vote journal. Neither reads nor updates the marker. */
+    @Override
+    public ReadOnlyStore openReadOnly(Hash chainId, int schemaVersion) {
+        Path database = directory.resolve("db");
+        if (Files.notExists(database.resolve("CURRENT"))) {
+            boolean hasRemains = hasDatabase() || Files.exists(database);
+            throw new StorageException(
+                    hasRemains ? StorageException.Kind.CORRUPT : StorageException.Kind.IO,
+                    "there is no ledger in " + directory + "; mount its volume, or restore a backup");
+        }
+        Runnable unlock;
+        try {
+            unlock = Interrupts.shield(() -> DirectoryLock.acquireForReading(directory));
+        } catch (IOException e) {
+            throw Failures.of("cannot open the ledger in", directory, e);
+        }
+        try {
+            Optional<String> ofVotes = journalCorruption(chainId);
+            Format expected = new Format(Format.LAYOUT, schemaVersion, chainId);
+            ReadOnlyDatabase records =
+                    ReadOnlyDatabase.of(database, Database.openReadOnly(database, options, memory, expected));
+            return new ReadOnlyStore(
+                    records,
+                    Stream.concat(records.losses().stream(), ofVotes.stream()).toList(),
+                    unlock);
+        } catch (RuntimeException | Error e) {
+            unlock.run();
+            throw e;
+        }
+    }
+
+    private Optional<String> journalCorruption(Hash chainId) {
+        try {
+            SegmentedJournal.check(directory.resolve("votes"), chainId);
+            return Optional.empty();
+        } catch (StorageException e) {
+            e.requireCorrupt();
+            return Optional.of(e.getMessage());
+        }
+    }
+
     /** Releases the file {@code space.reserve} until the store is closed, and ignores the quota. */
     @Override
     public LedgerStore openForPruning(Hash chainId, int schemaVersion) {
@@ -197,6 +240,7 @@ public final class RocksDbStorage implements Storage {
                 return null;
             });
         }
+        keepCorruptLogs(databaseDirectory, expected);
         Database database = Database.open(databaseDirectory, options, memory, expected, isForPruning);
         try {
             if (marker.isPresent()) {
@@ -211,6 +255,23 @@ public final class RocksDbStorage implements Storage {
         } catch (IOException | RuntimeException | Error e) {
             database.close();
             throw e;
+        }
+    }
+
+    /** Rehearses the recovery read-only, because the real one deletes what it cannot replay. Also rejects another format. */
+    private void keepCorruptLogs(Path database, Format expected) throws IOException {
+        if (Files.notExists(database.resolve("CURRENT"))) {
+            return;
+        }
+        try (ReadOnlyDatabase recovered =
+                ReadOnlyDatabase.of(database, Database.openReadOnly(database, options, expected))) {
+            if (!recovered.losses().isEmpty()) {
+                Interrupts.shield(() -> {
+                    DamagedLogs.in(directory).keep(recovered.filesAtRisk(), recovered.losses());
+                    DurableSequence.reset(database);
+                    return null;
+                });
+            }
         }
     }
 
@@ -274,7 +335,8 @@ public final class RocksDbStorage implements Storage {
         }
         try {
             Format expected = new Format(Format.LAYOUT, schemaVersion, chainId);
-            return Optional.of(new QuarantinedDatabase(aside, Database.openReadOnly(aside, options, expected)));
+            return Optional.of(
+                    ReadOnlyDatabase.ofQuarantined(aside, Database.openReadOnly(aside, options, expected)));
         } catch (StorageException e) {
             if (e.kind() == StorageException.Kind.IO) {
                 throw e;

@@ -44,6 +44,7 @@ final class RocksDbStore implements LedgerStore {
     private final CommitWriter writer;
     private final Set<RocksDbSnapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+    private final Optional<DamagedLogs> damagedLogs; // empty if there were none at opening
     private volatile boolean closing;
 
     RocksDbStore(
@@ -58,6 +59,7 @@ final class RocksDbStore implements LedgerStore {
         this.directoryLock = directoryLock;
         this.database = database;
         this.journal = journal;
+        this.damagedLogs = Optional.of(DamagedLogs.in(directory)).filter(DamagedLogs::exists);
         this.current = natives.own(new ReadOptions());
         this.writeBuffers = database.joinWriteBuffers(this::startFlush);
         int logCapacity = (int) Math.min(database.logCapacity(), quota.maxLogBytes());
@@ -207,6 +209,12 @@ final class RocksDbStore implements LedgerStore {
     public long sizeInBytes() {
         requireNotClosing();
         return quota.usedBytes();
+    }
+
+    @Override
+    public List<String> warnings() {
+        return damagedLogs.filter(DamagedLogs::exists).map(DamagedLogs::warning).stream()
+                .toList();
     }
 
     @Override

@@ -32,9 +32,13 @@ final class SegmentFiles {
         return directory;
     }
 
+    /** Deletes a segment whose creation was interrupted. */
+    void deleteUnfinished() throws IOException {
+        Files.deleteIfExists(directory.resolve(TEMP_FILE));
+    }
+
     /** Lists the segments in order, reading and validating only their headers. */
     List<Segment> list() throws IOException {
-        Files.deleteIfExists(directory.resolve(TEMP_FILE));
         List<Path> files;
         try (Stream<Path> all = Files.list(directory)) {
             files = all.filter(file -> String.valueOf(file.getFileName()).matches("[0-9a-f]{16}\\" + SUFFIX))

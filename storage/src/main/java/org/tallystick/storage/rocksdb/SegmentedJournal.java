@@ -2,6 +2,7 @@ package org.tallystick.storage.rocksdb;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,17 +60,36 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
     static SegmentedJournal open(Path directory, Hash chainId, Sizes sizes, Runnable requireOwned) {
         SegmentFiles files = new SegmentFiles(directory, chainId);
         try {
+            files.deleteUnfinished();
             return new SegmentedJournal(files, sizes, requireOwned, Interrupts.shield(files::list));
         } catch (IOException e) {
             throw Failures.of("cannot open the vote journal in", directory, e);
         }
     }
 
-    /** Whether the entire journal in a directory is readable. The caller holds the directory lock. */
+    /**
+     * Reads the entire journal in a directory, if there is one, without changing it. The caller holds the directory lock.
+     *
+     * @throws StorageException if opening or replaying it would fail
+     */
+    static void check(Path directory, Hash chainId) {
+        if (Files.notExists(directory)) {
+            return;
+        }
+        SegmentFiles files = new SegmentFiles(directory, chainId);
+        try (SegmentedJournal journal =
+                new SegmentedJournal(files, Sizes.DEFAULT, () -> {}, Interrupts.shield(files::list))) {
+            journal.scan(/* preparesWriter= */ false);
+        } catch (IOException e) {
+            throw Failures.of("cannot read the vote journal in", directory, e);
+        }
+    }
+
+    /** Whether a directory has a journal that passes {@link #check}. */
     static boolean isIntact(Path directory, Hash chainId) {
-        try (SegmentedJournal journal = open(directory, chainId, Sizes.DEFAULT, () -> {})) {
-            journal.replay();
-            return true;
+        try {
+            check(directory, chainId);
+            return Files.isDirectory(directory);
         } catch (StorageException e) {
             LOG.warn("the vote journal in {} cannot be read", directory, e);
             return false;
@@ -177,6 +197,12 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
 
     /** Reads all segments, and prepares the last one for appending. */
     private List<Entry> recover() throws IOException {
+        List<Entry> records = scan(/* preparesWriter= */ true);
+        recovered = true;
+        return records;
+    }
+
+    private List<Entry> scan(boolean preparesWriter) throws IOException {
         List<Entry> records = new ArrayList<>();
         Segment previous = null;
         for (Segment segment : segments) {
@@ -190,7 +216,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
             segment.applyScan(scan);
             records.addAll(scan.records());
             previous = segment;
-            if (segment == segments.get(segments.size() - 1)) {
+            if (preparesWriter && segment == segments.get(segments.size() - 1)) {
                 writer = new SegmentWriter(segment, sizes.chunk(), buffer);
                 Interrupts.shield(() -> {
                     writer.restore(bytes, scan);
@@ -199,7 +225,6 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
                 });
             }
         }
-        recovered = true;
         return records;
     }
 

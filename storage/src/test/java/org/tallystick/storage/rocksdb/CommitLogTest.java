@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +27,7 @@ class CommitLogTest {
     Path crashed;
 
     private SplittableRandom random;
+    private OptionalInt corruptAt; // of the last replay
 
     @BeforeEach
     void seed() {
@@ -54,7 +56,7 @@ class CommitLogTest {
     private List<byte[]> replay(byte[] content, byte[] salt) throws IOException {
         Files.write(crashed.resolve(CommitLog.FILE), content);
         List<byte[]> batches = new ArrayList<>();
-        CommitLog.replay(crashed, salt, batches::add);
+        corruptAt = CommitLog.replay(crashed, salt, batches::add);
         return batches;
     }
 
@@ -77,7 +79,8 @@ class CommitLogTest {
                 }
                 byte[] before = content();
                 log.append(batch);
-                List<byte[]> found = replay(TornWrites.between(before, content(), random), salt);
+                List<byte[]> found = replay(TornWrites.ofCommitLog(before, content(), random), salt);
+                assertThat(corruptAt).isEmpty();
                 boolean isAbsent = areEqual(found, durable);
                 durable.add(batch);
 
@@ -89,8 +92,8 @@ class CommitLogTest {
     }
 
     @Test
-    void aFlippedBitEndsTheReplayBeforeItsFrame() throws IOException {
-        try (CommitLog log = new CommitLog(directory, 128)) {
+    void aFlippedBitEndsTheReplayBeforeItsFrameAndIsReported() throws IOException {
+        try (CommitLog log = new CommitLog(directory, 128 + CommitLog.SALT_BYTES)) {
             byte[] salt = restart(log);
             for (int i = 0; i < 4; i++) {
                 log.append(bytes(32 - CommitLog.FRAME_HEADER));
@@ -101,6 +104,7 @@ class CommitLogTest {
                 byte[] flipped = content();
                 flipped[at] ^= (byte) (1 << random.nextInt(8));
                 assertThat(replay(flipped, salt)).hasSize(at / 32);
+                assertThat(corruptAt).hasValue(at / 32 * 32);
             }
         }
     }

@@ -190,12 +190,13 @@ class CommitWriterTest {
                 commitRandom(store);
                 if (storage.writeCounts().databaseWrites() > writes || random.nextInt(20) == 0) {
                     cuts--;
-                    byte[] torn = TornWrites.between(logBefore, log(), random);
+                    byte[] torn = TornWrites.ofCommitLog(logBefore, log(), random);
                     Path copy = crash(torn);
                     Map<String, String> found = recover(copy);
                     assertThat(found).isIn(List.of(before, model));
                     Files.write(logOf(copy), torn); // the replay was durable, but the deletion of the log was not
                     assertThat(recover(copy)).isEqualTo(found);
+                    assertThat(copy.resolve("logs.damaged")).doesNotExist();
                     assertThat(recover(crash(log()))).isEqualTo(model);
                 }
             }

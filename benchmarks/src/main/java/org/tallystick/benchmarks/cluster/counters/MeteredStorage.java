@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.ReadOnlyStore;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StoreCompactor;
 import org.tallystick.spi.storage.VoteJournal;
@@ -69,6 +70,11 @@ public final class MeteredStorage implements Storage {
     @Override
     public Optional<Path> location() {
         return storage.location();
+    }
+
+    @Override
+    public ReadOnlyStore openReadOnly(Hash chainId, int schemaVersion) {
+        return storage.openReadOnly(chainId, schemaVersion);
     }
 
     @Override

@@ -161,7 +161,7 @@ final class StoreCommands {
         @Override
         public Reply run(TallystickCli program) throws IOException {
             NodeSettings settings = program.settingsAsOwner();
-            if (!settings.storage().hasDatabase()) { // verification would create one and mask the missing store
+            if (!settings.storage().hasDatabase()) {
                 throw Exit.USAGE.because(
                         "there is no store in " + settings.storage().directory() + "; is its volume mounted?");
             }
