@@ -71,6 +71,7 @@ public sealed interface Health {
                     Diagnosis.Finding,
                     StoreCorruption,
                     HistoryGap,
+                    ConsumerGap,
                     ClockDifference,
                     MissingVersion,
                     ReleasePending,
@@ -323,6 +324,25 @@ public sealed interface Health {
             return "This node lacks the transactions and receipts of " + new BlockRange(from, to)
                     + ", which it skipped with a snapshot. It fetches them from its peers. If the gap does not shrink,"
                     + " connect a peer that has them.";
+        }
+    }
+
+    /**
+     * A {@linkplain LedgerOperations#registerConsumer consumer}, such as the projection, needs or has skipped blocks that this
+     * node lacks. The warning survives restarts.
+     *
+     * <p>Remedy: Rebuild the consumer on a node that has the blocks, or accept the gap; see
+     * {@code ledger-core/docs/run/operating.md#a-consumer-has-missed-blocks}.
+     *
+     * @param consumer its name
+     * @param blocks the number of blocks, at least 1; too high if the consumer has read some of them elsewhere
+     */
+    record ConsumerGap(String consumer, long blocks) implements Warning {
+        @Override
+        public String suggestion() {
+            return "The consumer " + consumer + " has missed the events of up to " + blocks
+                    + " blocks, which this node lacks. Rebuild it on a node that has them, or accept the gap"
+                    + " with `tallystick prune --release '" + consumer + "'` (LedgerOperations.releaseConsumer).";
         }
     }
 

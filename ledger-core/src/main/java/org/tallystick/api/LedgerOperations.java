@@ -33,8 +33,8 @@ public interface LedgerOperations {
 
     /**
      * Deletes the blocks and historical state that a policy does not retain, and returns their space to the file system at once.
-     * The policy applies to this call only. Blocks that a {@link Projection} has not processed are retained; those that a
-     * subscriber has not read are not. The deletion is permanent: write a {@link #backup} first, unless another node retains them.
+     * The policy applies to this call only. Blocks that a {@linkplain #registerConsumer consumer} needs are retained within
+     * the policy's grace; those that a plain subscriber has not read are not. The deletion is permanent: write a {@link #backup} first, unless another node retains them.
      *
      * <p>The node keeps running. If its disk is full or at its quota, the store is instead closed, pruned and reopened, and
      * reads fail meanwhile. A crash at any point loses nothing that the policy retains.
@@ -43,6 +43,34 @@ public interface LedgerOperations {
      *     {@link org.tallystick.spi.storage.StorageException} if the disk cannot be written; and on a node that has failed for good
      */
     CompletableFuture<PruneResult> prune(Retention retention);
+
+    /**
+     * Makes pruning wait for a durable consumer of blocks, up to {@link Retention#consumerGrace}. A new consumer needs all
+     * retained blocks; a known one keeps its position. The position survives restarts, and applies also while the consumer is
+     * not running. A {@link Projection} is registered automatically, as {@code projection}. May block for one write to disk.
+     *
+     * @param name 1 to 200 characters, unique on this node
+     * @throws IllegalStateException if the node has 1,000 consumers
+     */
+    void registerConsumer(String name);
+
+    /**
+     * Sets the position of a {@linkplain #registerConsumer consumer}, and registers it if necessary. Call it after the consumer
+     * has stored its own position, at least every 128 blocks. Passing blocks that this node lacks is reported as
+     * {@link Health.ConsumerGap}. May block for one write to disk; if that fails, the old position stays.
+     *
+     * @param nextHeight the first block that the consumer would read after a restart, at least 0
+     */
+    void advanceConsumer(String name, long nextHeight);
+
+    /**
+     * Ends a consumer's {@link Health.ConsumerGap} warning, and stops retaining blocks for it until it advances again. A running
+     * projection keeps its blocks. Blocks until that is on disk.
+     *
+     * @return false if there is no such consumer
+     * @throws org.tallystick.spi.storage.StorageException if the disk cannot be written
+     */
+    boolean releaseConsumer(String name);
 
     /**
      * Ends the {@linkplain org.tallystick.api.bootstrap.LedgerBuilder#standby standby}: the node listens for peers, takes part in

@@ -19,8 +19,8 @@ public record PruneResult(long bytesBefore, long bytesAfter, long firstRetained,
 
     /** A reason why pruning is incomplete. */
     public enum Obstacle {
-        /** The {@link Projection} has not processed some of the old blocks yet, so they are retained. */
-        PROJECTION,
+        /** The {@link Projection} or another consumer has not processed some of the old blocks yet, so they are retained. */
+        CONSUMER,
         /** A backup, or a snapshot that a peer downloads, still contains the deleted blocks. */
         SNAPSHOT,
         /** The disk is still too full, or too close to its quota, to compact all files or to run the node. */
@@ -29,9 +29,9 @@ public record PruneResult(long bytesBefore, long bytesAfter, long firstRetained,
         /** Returns the cause and the remedy, for operators. */
         public String suggestion() {
             return switch (this) {
-                case PROJECTION ->
-                    "Blocks that the projection has not processed are retained. Let the node run until its database has"
-                            + " caught up, and prune again.";
+                case CONSUMER ->
+                    "Blocks that the projection, a listener or a relay has not processed are retained. Let the node run"
+                            + " until it has caught up, or lower consumer-grace-blocks, and prune again.";
                 case SNAPSHOT ->
                     "A backup or a peer's snapshot sync still reads the deleted blocks. Their space is freed when it"
                             + " ends.";

@@ -13,13 +13,20 @@ import org.tallystick.model.ContractId;
  * retained. Historical state can be queried ({@link LedgerState#query(ContractId, Bytes, long)}) for as long as its blocks are
  * retained.
  *
+ * <p>Pruning waits for the node's {@link Projection} and other {@linkplain LedgerOperations#registerConsumer consumers}, up to
+ * {@code consumerGrace} blocks. Health reports a consumer that is further behind as {@link Health.ConsumerGap}.
+ *
  * <p>A node cannot serve pruned blocks to peers: unless one node retains all blocks, new nodes must use snapshot sync.
  *
  * @param blocks the number of recent blocks to retain, at least {@link #MIN_BLOCKS}
  * @param age how long to retain blocks; must be positive
  * @param oldState whether to retain historical state
+ * @param consumerGrace the maximum number of expired blocks to retain for consumers, at least 0
  */
-public record Retention(OptionalLong blocks, Optional<Duration> age, boolean oldState) {
+public record Retention(OptionalLong blocks, Optional<Duration> age, boolean oldState, long consumerGrace) {
+    /** The default of {@link #consumerGrace}, in blocks. */
+    public static final long DEFAULT_CONSUMER_GRACE = 100_000;
+
     /** The minimum number of recent blocks a node retains, so that peers can catch up. */
     public static final long MIN_BLOCKS = 256;
 
@@ -39,6 +46,14 @@ public record Retention(OptionalLong blocks, Optional<Duration> age, boolean old
         if (age.isPresent() && (age.get().isNegative() || age.get().isZero())) {
             throw new IllegalArgumentException("the retention age must be positive, not " + age.get());
         }
+        if (consumerGrace < 0) {
+            throw new IllegalArgumentException("the consumer grace must be at least 0 blocks, not " + consumerGrace);
+        }
+    }
+
+    /** Creates a policy with the default consumer grace. */
+    public Retention(OptionalLong blocks, Optional<Duration> age, boolean oldState) {
+        this(blocks, age, oldState, DEFAULT_CONSUMER_GRACE);
     }
 
     /** Retains the given number of recent blocks and their historical state. */
@@ -53,7 +68,12 @@ public record Retention(OptionalLong blocks, Optional<Duration> age, boolean old
 
     /** Returns a copy that retains the same blocks, but only the latest state. */
     public Retention withoutHistoricalState() {
-        return new Retention(blocks, age, false);
+        return new Retention(blocks, age, false, consumerGrace);
+    }
+
+    /** Returns a copy that retains at most this many expired blocks for consumers; 0 never waits for them. */
+    public Retention withConsumerGrace(long expiredBlocks) {
+        return new Retention(blocks, age, oldState, expiredBlocks);
     }
 
     /** Returns whether pruning of blocks is disabled. */

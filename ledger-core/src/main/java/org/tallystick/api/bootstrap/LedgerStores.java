@@ -1,7 +1,6 @@
 package org.tallystick.api.bootstrap;
 
 import java.nio.file.Path;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.tallystick.api.PruneResult;
 import org.tallystick.api.Retention;
@@ -61,14 +60,15 @@ public final class LedgerStores {
 
     /**
      * Deletes the blocks and historical state that a policy does not retain, and returns their space to the file system. Works on
-     * a full disk. Retains the blocks that the node's projection still needed when the node stopped. Blocks until done; after a
+     * a full disk. Retains the blocks that the node's consumers still needed when it stopped, within the policy's grace.
+     * Blocks until done; after a
      * crash or a failure the store is intact, and the call can be repeated.
      *
      * @throws org.tallystick.spi.storage.StorageException when the store cannot be written, or a node has it open
      */
     public static PruneResult prune(Storage storage, Genesis genesis, Retention retention) {
         return HostEnvironment.open(() -> DedicatedThread.call(
-                "prune", () -> OfflinePruner.prune(storage, genesis, retention, OptionalLong.empty(), () -> false)));
+                "prune", () -> OfflinePruner.prune(storage, genesis, retention, () -> false)));
     }
 
     /**

@@ -304,7 +304,7 @@ public final class Backup {
             case META ->
                 !List.of(USED_BY_CUSTODIAN, FORK_REPORT, Bytes.wrap(Columns.INSTALLING), Bytes.wrap(SIGNED_BY))
                                 .contains(Bytes.wrap(key))
-                        && !Arrays.equals(key, Columns.PROJECTION_CURSOR)
+                        && !Arrays.equals(key, Columns.CONSUMERS)
                         && !CODE_CONSENT.equals(Bytes.wrap(Arrays.copyOf(key, CODE_CONSENT.size())));
             default -> true;
         };

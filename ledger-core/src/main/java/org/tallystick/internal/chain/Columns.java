@@ -29,8 +29,8 @@ final class Columns {
     /** META: the pruning boundary, and the gaps above it. */
     static final byte[] RETAINED = Bytes.utf8("kept").toArray();
 
-    /** META: the first block that a lagging projection needs. */
-    static final byte[] PROJECTION_CURSOR = Bytes.utf8("projection-cursor").toArray();
+    /** META: the positions of the consumers for which pruning waits. */
+    static final byte[] CONSUMERS = Bytes.utf8("consumers").toArray();
 
     private Columns() {}
 

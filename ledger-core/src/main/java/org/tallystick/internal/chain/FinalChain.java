@@ -69,6 +69,7 @@ public final class FinalChain {
     private final Executor helper;
     private final int salt;
     private final ChangeLog changeLog;
+    private final ConsumerCursors consumers;
     private volatile Pruner pruner;
     private volatile StateHistory stateHistory;
     private final ReadWriteLock headLock = new ReentrantReadWriteLock();
@@ -84,6 +85,7 @@ public final class FinalChain {
         this.helper = helper;
         this.salt = salt;
         this.changeLog = new ChangeLog(store, logsChanges);
+        this.consumers = new ConsumerCursors(store);
         load();
     }
 
@@ -93,7 +95,7 @@ public final class FinalChain {
         BlockState last = readHead(fresh);
         fresh.setAbsenceFilter(last.tree()::lacks);
         KeyHistoryStore.removeAbove(store, last.height());
-        pruner = new Pruner(store, retention);
+        pruner = new Pruner(store, retention, consumers);
         stateHistory = StateHistory.open(store, retention.oldState(), last.height());
         cache = fresh;
         rows = StateRows.of(store);
@@ -388,6 +390,11 @@ public final class FinalChain {
         return stateHistory.hasRows();
     }
 
+    /** Returns the consumers for which pruning waits. */
+    public ConsumerCursors consumers() {
+        return consumers;
+    }
+
     Pruner pruner() {
         return pruner;
     }
@@ -430,9 +437,10 @@ public final class FinalChain {
         }
     }
 
-    /** Returns whether the retention policy requires the full block; {@code above} is its child's header, if known. */
+    /** Returns whether the retention policy or a consumer requires the full block; {@code above} is its child's header, if known. */
     public boolean shouldRetain(long height, Optional<BlockHeader> above) {
-        return pruner.shouldRetain(retention, height, above, head.header());
+        return pruner.shouldRetain(retention, height, above, head.header())
+                || pruner.isHeld(retention, height, head.header());
     }
 
     /**

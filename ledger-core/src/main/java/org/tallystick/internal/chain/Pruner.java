@@ -31,9 +31,11 @@ final class Pruner {
     private final LedgerStore store;
     private final ChainReader reader;
     private final Retention retention;
+    private final ConsumerCursors consumers;
     private volatile Columns.Retained retained;
 
-    Pruner(LedgerStore store, Retention retention) {
+    Pruner(LedgerStore store, Retention retention, ConsumerCursors consumers) {
+        this.consumers = consumers;
         this.store = store;
         this.reader = new ChainReader(store);
         this.retention = retention;
@@ -55,7 +57,8 @@ final class Pruner {
             return () -> {};
         }
         Columns.Retained next = retained.prunedBelow(retained.boundary(), alsoRemoved);
-        LongPredicate isExpired = height -> !shouldRetain(retention, height, Optional.empty(), head);
+        LongPredicate isExpired = height ->
+                !shouldRetain(retention, height, Optional.empty(), head) && !isHeld(retention, height, head);
         for (int i = 0; i < MAX_PER_BLOCK && isExpired.test(next.boundary()); i++) {
             next = pruneLowest(batch, next, isExpired);
         }
@@ -93,6 +96,13 @@ final class Pruner {
         }
         BlockHeader header = above.orElseGet(() -> header(height, head));
         return head.timestamp() - header.timestamp() <= policy.age().get().toMillis();
+    }
+
+    /** Returns whether a consumer needs an expired block, and it is among the newest that the policy's grace covers. */
+    boolean isHeld(Retention policy, long height, BlockHeader head) {
+        return height >= consumers.firstNeeded()
+                && (policy.consumerGrace() >= head.height() - height
+                        || shouldRetain(policy, height + policy.consumerGrace(), Optional.empty(), head));
     }
 
     /** Adds the record of the stored blocks to a batch that changes them. Returns a callback to run after the commit. */

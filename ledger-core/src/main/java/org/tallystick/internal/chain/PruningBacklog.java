@@ -38,17 +38,13 @@ public final class PruningBacklog {
         this.head = chain.head().header();
     }
 
-    /**
-     * Commits the next batch, and returns false if there was none.
-     *
-     * @param neededFrom blocks from this height on are retained, whatever the policy
-     */
-    public boolean deleteNext(long neededFrom) {
+    /** Commits the next batch, and returns false if there was none. */
+    public boolean deleteNext() {
         isHeld = false;
-        return deleteBlocks(neededFrom) || deleteHistoricalState();
+        return deleteBlocks() || deleteHistoricalState();
     }
 
-    /** Returns whether the last call has retained expired blocks because they are needed. */
+    /** Returns whether the last call has retained expired blocks for a consumer. */
     public boolean isHeld() {
         return isHeld;
     }
@@ -62,19 +58,20 @@ public final class PruningBacklog {
         return Map.of(ColumnFamily.BODIES, range, ColumnFamily.RECEIPTS, range, ColumnFamily.KEY_WRITES, range);
     }
 
-    private boolean isExpired(long height, long neededFrom) {
+    private boolean isExpired(long height) {
         if (chain.pruner().shouldRetain(retention, height, Optional.empty(), head)) {
             return false;
         }
-        isHeld |= height >= neededFrom;
-        return height < neededFrom;
+        boolean isNeeded = chain.pruner().isHeld(retention, height, head);
+        isHeld |= isNeeded;
+        return !isNeeded;
     }
 
-    private boolean deleteBlocks(long neededFrom) {
+    private boolean deleteBlocks() {
         WriteBatch batch = new WriteBatch();
         Columns.Retained next = chain.pruner().retained();
         long maxRemoved = next.removedBytes() + MAX_BYTES;
-        LongPredicate isExpired = height -> isExpired(height, neededFrom);
+        LongPredicate isExpired = this::isExpired;
         for (int i = 0; i < MAX_BLOCKS && next.removedBytes() < maxRemoved && isExpired.test(next.boundary()); i++) {
             next = chain.pruner().pruneLowest(batch, next, isExpired);
         }

@@ -31,8 +31,8 @@ import org.tallystick.internal.block.ParallelSignatureVerifier;
 import org.tallystick.internal.block.RejoinPolicy;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.BlockTree;
+import org.tallystick.internal.chain.ConsumerCursors;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.chain.ProjectionCursorStore;
 import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.chain.StoreVerifier;
 import org.tallystick.internal.diagnosis.ReportExchange;
@@ -535,7 +535,7 @@ public final class NodeFactory {
 
     private void pruneStore() {
         if (supervisor.hasProjection()) {
-            new ProjectionCursorStore(store).attach();
+            chain.consumers().register(ConsumerCursors.PROJECTION, chain.pruningBoundary());
         }
         pruning = new PruningTask(
                 runtime,
@@ -543,7 +543,7 @@ public final class NodeFactory {
                 chain,
                 store,
                 retention,
-                supervisor::projectionCursor,
+                supervisor.hasProjection() ? Optional.of(() -> supervisor.pollProjection(chain)) : Optional.empty(),
                 health.taskWarnings());
         committer.onInstalled(() -> pruning.onBlocks(true));
         committer.addListener(step -> pruning.onBlocks(step.transactions() > 0));

@@ -16,6 +16,7 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.PruneResult;
 import org.tallystick.api.RepairReport;
 import org.tallystick.api.Retention;
+import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.tenant.TenantMemory;
 import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -80,6 +81,23 @@ final class NodeOperations implements LedgerOperations {
     @Override
     public CompletableFuture<PruneResult> prune(Retention retention) {
         return supervisor.prune(Objects.requireNonNull(retention, "retention"));
+    }
+
+    @Override
+    public void registerConsumer(String name) {
+        FinalChain chain = supervisor.node().chain();
+        chain.consumers().register(name, chain.pruningBoundary());
+    }
+
+    @Override
+    public void advanceConsumer(String name, long nextHeight) {
+        NodeParts node = supervisor.node();
+        node.chain().consumers().advance(name, nextHeight, node.chain().head().height(), node.repairer()::nextAvailable);
+    }
+
+    @Override
+    public boolean releaseConsumer(String name) {
+        return supervisor.releaseConsumer(name);
     }
 
     @Override

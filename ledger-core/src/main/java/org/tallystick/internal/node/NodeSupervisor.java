@@ -28,7 +28,8 @@ import org.tallystick.api.Retention;
 import org.tallystick.api.StoreCorruption;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.Backup;
-import org.tallystick.internal.chain.ProjectionCursorStore;
+import org.tallystick.internal.chain.ConsumerCursors;
+import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.diagnosis.Diagnostician;
 import org.tallystick.internal.lifecycle.HostEnvironment;
@@ -102,7 +103,6 @@ public final class NodeSupervisor {
     private final EarlyRequestBuffer attachmentRequests = new EarlyRequestBuffer();
     private volatile Optional<CustodianService> attachments = Optional.empty();
     private volatile boolean awaitsAttachments; // the other services are already running and may need attachments
-    private volatile boolean hasStartedServices;
     private volatile boolean isClosing;
     private volatile boolean closed; // written under this
     private volatile boolean restarting; // no node is open
@@ -188,7 +188,6 @@ public final class NodeSupervisor {
                 logScope.run(() -> service.start(ledger));
                 supervisor.services.add(service);
             }
-            supervisor.hasStartedServices = true;
             custodian.ifPresent(
                     setup -> logScope.run(() -> supervisor.startAttachments(provider.orElseThrow(), setup, ledger)));
             return ledger;
@@ -342,21 +341,31 @@ public final class NodeSupervisor {
         return delayDispatcher.submit(() -> pruningCoordinator.prune(once));
     }
 
-    /** Returns the first block that the projection has not processed; empty while that is unknown. Never blocks. */
-    OptionalLong projectionCursor() {
-        if (!hasStartedServices || isClosing) {
-            return OptionalLong.empty();
-        }
+    /** Records how far the projection is. While that is unknown, its last position applies. May block for a write. */
+    void pollProjection(FinalChain chain) {
         Optional<Projection> projection = service(Projection.class);
-        if (projection.isEmpty()) {
-            return OptionalLong.of(ProjectionCursorStore.NONE);
+        if (projection.isEmpty() || isClosing) {
+            return;
         }
-        long head = node.chain().head().height(); // read first, so that a new block can only lower the result
+        long head = chain.head().height(); // read first, so that a new block can only lower the result
         Projection.Lag lag = projection.get().lag();
         if (lag.blocks() < head) {
-            return OptionalLong.of(head - lag.blocks() + 1);
+            chain.consumers().advanceProjection(head - lag.blocks() + 1, lag.skippedBlocks(), head);
+        } else if (lag.problem().isEmpty()) { // it is starting, or being rebuilt
+            chain.consumers().rewind(ConsumerCursors.PROJECTION, chain.pruningBoundary());
         }
-        return lag.problem().isPresent() ? OptionalLong.empty() : OptionalLong.of(ProjectionCursorStore.START);
+    }
+
+    /** See {@link org.tallystick.api.LedgerOperations#releaseConsumer}. */
+    boolean releaseConsumer(String name) {
+        NodeParts parts = node;
+        Optional<Projection> projection = service(Projection.class);
+        if (projection.isEmpty() || !name.equals(ConsumerCursors.PROJECTION)) {
+            return parts.chain().consumers().release(name);
+        }
+        pollProjection(parts.chain());
+        parts.chain().consumers().acknowledgeProjection(parts.repairer()::nextAvailable);
+        return true;
     }
 
     /** Returns whether one of the services is a projection, even if it has not started yet. */
@@ -373,11 +382,10 @@ public final class NodeSupervisor {
         } else if (!restarting && node.backups().isBusy()) {
             throw new LedgerBusyException("a backup is in progress; prune when it has finished");
         }
-        OptionalLong neededFrom = projectionCursor();
         transientFailure = new TransientFailure("the store is closed while it is being pruned");
         closeForRestart();
         try {
-            return OfflinePruner.prune(config.storage(), config.genesis(), once, neededFrom, () -> isClosing);
+            return OfflinePruner.prune(config.storage(), config.genesis(), once, () -> isClosing);
         } finally {
             reopenAfterPruning();
         }
@@ -550,12 +558,18 @@ public final class NodeSupervisor {
         }
         List<Health.Warning> warnings = new ArrayList<>(running.warnings());
         warnings.removeIf(Health.Notice.class::isInstance);
-        service(Projection.class)
-                .map(Projection::lag)
+        NodeParts parts = node;
+        Optional<Projection.Lag> projected = service(Projection.class).map(Projection::lag);
+        projected
                 .filter(lag -> lag.problem().isPresent() || lag.time().compareTo(TOLERATED_LAG) >= 0)
                 .ifPresent(warnings::add);
+        OptionalLong skipped = projected.stream()
+                .filter(lag -> lag.blocks() < parts.chain().head().height()) // otherwise it has not read its database
+                .mapToLong(Projection.Lag::skippedBlocks)
+                .findAny();
+        warnings.addAll(parts.chain().consumers().gaps(skipped, parts.repairer()::nextAvailable));
         warnings.addAll(meters.rejoins.warnings());
-        warnings.addAll(notices(node.store().warnings()));
+        warnings.addAll(notices(parts.store().warnings()));
         warnings.addAll(notices(meters.rejections.warnings()));
         warnings.addAll(running.warningsOf(Health.Notice.class));
         for (LedgerService service : services) {

@@ -1,14 +1,12 @@
 package org.tallystick.internal.repair;
 
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.PruneResult;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.chain.ProjectionCursorStore;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.Storage;
@@ -23,16 +21,11 @@ public final class OfflinePruner {
     /**
      * Opens, prunes and closes a store. Blocks until done.
      *
-     * @param neededFrom the first block that the projection needs; if empty, the height that the node has recorded
      * @param isCancelled checked between steps
      */
     public static PruneResult prune(
-            Storage storage,
-            Genesis genesis,
-            Retention retention,
-            OptionalLong neededFrom,
-            BooleanSupplier isCancelled) {
-        PruneResult result = pruneStore(storage, genesis, retention, neededFrom, isCancelled);
+            Storage storage, Genesis genesis, Retention retention, BooleanSupplier isCancelled) {
+        PruneResult result = pruneStore(storage, genesis, retention, isCancelled);
         return result.obstacle().isPresent() || isWritable(storage)
                 ? result
                 : new PruneResult(
@@ -53,21 +46,16 @@ public final class OfflinePruner {
     }
 
     private static PruneResult pruneStore(
-            Storage storage,
-            Genesis genesis,
-            Retention retention,
-            OptionalLong neededFrom,
-            BooleanSupplier isCancelled) {
+            Storage storage, Genesis genesis, Retention retention, BooleanSupplier isCancelled) {
         try (LedgerStore store = storage.openForPruning(GenesisCodec.chainId(genesis), FinalChain.SCHEMA_VERSION)) {
             long bytesBefore = store.sizeInBytes();
-            long limit = neededFrom.orElseGet(new ProjectionCursorStore(store)::read);
             PruningRun run = new PruningRun(FinalChain.open(store, genesis, retention), store, retention, Effort.FULL);
             Progress progress = Progress.MORE;
             while (progress == Progress.MORE || progress == Progress.BUSY) {
                 if (isCancelled.getAsBoolean()) {
                     throw new LedgerClosedException();
                 } else if (run.isDeleting()) {
-                    run.delete(limit);
+                    run.delete();
                 } else {
                     progress = run.compact();
                 }

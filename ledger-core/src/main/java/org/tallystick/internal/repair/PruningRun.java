@@ -46,12 +46,12 @@ final class PruningRun {
     }
 
     /** Deletes one batch. Must be called by the thread that extends the chain. */
-    void delete(long neededFrom) {
+    void delete() {
         if (backlog == null) {
             backlog = chain.backlog(retention, effort == Effort.FULL);
         }
         long boundary = chain.pruningBoundary();
-        hasBacklog = backlog.deleteNext(neededFrom);
+        hasBacklog = backlog.deleteNext();
         deletedBlocks += chain.pruningBoundary() - boundary;
         long removed = chain.removedBytes() - removedAtStart;
         if (!hasBacklog || removed - removedAtLastPass > removed / GROWTH_DIVISOR) {
@@ -83,7 +83,7 @@ final class PruningRun {
         return effort;
     }
 
-    /** Returns whether expired blocks were retained for the projection. */
+    /** Returns whether expired blocks were retained for a consumer. */
     boolean isHeld() {
         return backlog.isHeld();
     }
@@ -92,7 +92,7 @@ final class PruningRun {
         Optional<Obstacle> obstacle = switch (progress) {
             case NO_SPACE -> Optional.of(Obstacle.DISK_SPACE);
             case PINNED -> Optional.of(Obstacle.SNAPSHOT);
-            case MORE, BUSY, DONE -> isHeld() ? Optional.of(Obstacle.PROJECTION) : Optional.empty();
+            case MORE, BUSY, DONE -> isHeld() ? Optional.of(Obstacle.CONSUMER) : Optional.empty();
         };
         return new PruneResult(bytesBefore, bytesAfter, chain.pruningBoundary(), obstacle);
     }

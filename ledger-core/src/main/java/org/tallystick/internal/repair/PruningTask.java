@@ -2,15 +2,13 @@ package org.tallystick.internal.repair;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.tallystick.api.PruneResult;
 import org.tallystick.api.Retention;
+import org.tallystick.internal.chain.ConsumerCursors;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.chain.ProjectionCursorStore;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StoreCompactor;
@@ -49,8 +47,7 @@ public final class PruningTask {
     private final LedgerStore store;
     private final Optional<StoreCompactor> compactor;
     private final Retention retention;
-    private final Supplier<OptionalLong> projectionCursor;
-    private final ProjectionCursorStore cursorStore;
+    private final Optional<Runnable> projectionPoll;
     private final BackgroundTask task;
     private final boolean isRecurring;
     private final AtomicBoolean hasNewBlocks = new AtomicBoolean();
@@ -68,7 +65,7 @@ public final class PruningTask {
 
     /**
      * @param ledgerThread runs a task between commits; an exception there fails the node
-     * @param projectionCursor supplies the first block that the projection needs; empty while that is unknown
+     * @param projectionPoll updates the position of the node's projection, if it has one
      */
     public PruningTask(
             NodeRuntime runtime,
@@ -76,7 +73,7 @@ public final class PruningTask {
             FinalChain chain,
             LedgerStore store,
             Retention retention,
-            Supplier<OptionalLong> projectionCursor,
+            Optional<Runnable> projectionPoll,
             TaskWarnings warnings) {
         this.runtime = runtime;
         this.ledgerThread = ledgerThread;
@@ -84,8 +81,7 @@ public final class PruningTask {
         this.store = store;
         this.compactor = store.compactor();
         this.retention = retention;
-        this.projectionCursor = projectionCursor;
-        this.cursorStore = new ProjectionCursorStore(store);
+        this.projectionPoll = projectionPoll;
         this.isRecurring = compactor.isPresent() || !retention.keepsAllBlocks();
         this.nextRunAt = runtime.nanoTime();
         this.task = BackgroundTask.builder(
@@ -183,14 +179,11 @@ public final class PruningTask {
         run = new PruningRun(chain, store, retention, isIdle ? Effort.IDLE : Effort.ROUTINE);
     }
 
-    /** If the projection cannot be asked, the background deletes no block, and a request deletes those below the recorded cursor. */
     private CompletableFuture<Duration> delete(long start) {
-        OptionalLong cursor = projectionCursor.get();
-        long neededFrom = cursor.orElseGet(() -> serving.isPresent() ? cursorStore.read() : 0);
+        projectionPoll.ifPresent(Runnable::run);
         CompletableFuture<Duration> delay = new CompletableFuture<>();
         ledgerThread.execute(() -> {
-            cursor.ifPresent(height -> cursorStore.update(height, chain.head().height()));
-            run.delete(neededFrom);
+            run.delete();
             delay.complete(pauseAfter(start));
         });
         return delay;
@@ -228,7 +221,9 @@ public final class PruningTask {
         }
         respond();
         boolean awaitsIdleRun = run.effort() != Effort.IDLE && !retention.keepsAllBlocks();
-        boolean isLagging = cursorStore.isLagging(chain.head().height());
+        boolean isLagging = projectionPoll.isPresent()
+                && chain.consumers()
+                        .isLagging(ConsumerCursors.PROJECTION, chain.head().height());
         boolean repeats =
                 hasNewBlocks.get() || awaitsIdleRun || isLagging || run.isHeld() || run.effort() == Effort.FULL;
         run = null;

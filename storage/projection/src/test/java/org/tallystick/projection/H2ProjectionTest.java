@@ -21,6 +21,7 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.h2.util.ParserUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.api.bootstrap.LedgerBuilder;
@@ -62,6 +63,9 @@ class H2ProjectionTest extends ProjectionContract {
         try (Ledger ledger = open()) {
             long skipped = inStep(ledger).lag().skippedBlocks();
             assertThat(skipped).isPositive().isEqualTo(ledger.chain().firstRetained() - 1);
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(ledger.health().warningsOf(Health.ConsumerGap.class))
+                            .containsExactly(new Health.ConsumerGap("projection", skipped)));
             assertThat(sql("select 1 from ledger_grants_given")).hasSize((int) calls);
             assertThat(sql("select min(block_height) from ledger_grants_given_events"))
                     .containsExactly("" + (skipped + 1));

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -99,11 +98,11 @@ class PruneRequestTest {
             bulky.grow(ledger, 600, 100);
             PruneResult result = ledger.operations().prune(LAST_BLOCKS).join();
             assertThat(result.firstRetained()).isEqualTo(101);
-            assertThat(result.obstacle()).contains(PruneResult.Obstacle.PROJECTION);
+            assertThat(result.obstacle()).contains(PruneResult.Obstacle.CONSUMER);
         }
         PruneResult offline = LedgerStores.prune(storage(), bulky.genesis(), LAST_BLOCKS);
         assertThat(offline.firstRetained()).isEqualTo(101);
-        assertThat(offline.obstacle()).contains(PruneResult.Obstacle.PROJECTION);
+        assertThat(offline.obstacle()).contains(PruneResult.Obstacle.CONSUMER);
 
         lag.set(400);
         try (Ledger ledger = bulky.open(storage(), LAST_BLOCKS, projectionBehindBy(lag))) {
@@ -126,7 +125,7 @@ class PruneRequestTest {
             PruneResult result = ledger.operations().prune(LAST_BLOCKS).join();
             first = result.firstRetained();
             assertThat(first).isBetween(129L, 131L);
-            assertThat(result.obstacle()).contains(PruneResult.Obstacle.PROJECTION);
+            assertThat(result.obstacle()).contains(PruneResult.Obstacle.CONSUMER);
         }
         assertHeldAt(first, LedgerStores.prune(storage(), bulky.genesis(), LAST_BLOCKS));
 
@@ -136,7 +135,7 @@ class PruneRequestTest {
     }
 
     @Test
-    void aNewProjectionRetainsAllBlocksUntilTheNodeRunsWithoutIt() throws Exception {
+    void aNewProjectionRetainsAllBlocksUntilItIsReleased() throws Exception {
         try (Ledger ledger = bulky.open(storage(), Retention.ALL_BLOCKS)) {
             bulky.grow(ledger, 300, 10);
         }
@@ -148,6 +147,8 @@ class PruneRequestTest {
             assertHeldAt(0, ledger.operations().prune(LAST_BLOCKS).join());
         }
         try (Ledger ledger = bulky.open(storage(), Retention.ALL_BLOCKS)) {
+            assertHeldAt(0, ledger.operations().prune(LAST_BLOCKS).join());
+            assertThat(ledger.operations().releaseConsumer("projection")).isTrue();
             assertThat(ledger.operations().prune(LAST_BLOCKS).join().obstacle()).isEmpty();
         }
         assertThat(LedgerStores.prune(storage(), bulky.genesis(), LAST_BLOCKS).obstacle())
@@ -167,7 +168,7 @@ class PruneRequestTest {
 
     private static void assertHeldAt(long height, PruneResult result) {
         assertThat(result.firstRetained()).isEqualTo(height);
-        assertThat(result.obstacle()).contains(PruneResult.Obstacle.PROJECTION);
+        assertThat(result.obstacle()).contains(PruneResult.Obstacle.CONSUMER);
     }
 
     /** Lags by more than the whole chain, as a SQL projection does until it has verified a block in its database. */
@@ -198,7 +199,7 @@ class PruneRequestTest {
         List<Long> sizes = new ArrayList<>();
         Path copy = directory.resolve("copy");
 
-        PruneResult result = OfflinePruner.prune(storage(), bulky.genesis(), LAST_BLOCKS, OptionalLong.empty(), () -> {
+        PruneResult result = OfflinePruner.prune(storage(), bulky.genesis(), LAST_BLOCKS, () -> {
             sizes.add(copyDatabase(copy));
             RocksDbStorage crashed = RocksDbStorage.at(copy);
             if (sizes.size() % 4 == 0) {

@@ -100,6 +100,7 @@ final class EventForwarder {
             deliverAll(source, routes, events);
             position = reached;
             save(events.size() > retried, source.ledger().chain().firstRetained() > 1);
+            reportBookmark(source);
         } finally {
             report(head);
         }
@@ -128,6 +129,7 @@ final class EventForwarder {
         if (source.hasDiverged(position)) {
             position = START; // a recovery of the source has replaced that block
         }
+        reportBookmark(source);
         long firstKept = source.ledger().chain().nextAvailable(position.nextHeight());
         if (position.nextHeight() < firstKept) {
             status.warn(
@@ -136,6 +138,13 @@ final class EventForwarder {
                             + " does not keep. Run a relay with another account on a node that keeps them.");
             position = source.cursorBefore(firstKept);
         }
+    }
+
+    /** Makes the source node retain the blocks that a restarted relay would read. */
+    private void reportBookmark(RelaySource source) {
+        String name = "relay:" + target.ledger().chainId().toHex().substring(0, 12) + ":" + target.account();
+        long next = saved.flatMap(EventForwarder::cursorOf).orElse(START).nextHeight();
+        source.ledger().operations().advanceConsumer(name, next);
     }
 
     /** Empty for a bookmark without a hash, which could be in any history. Repeating its deliveries is harmless. */

@@ -3,6 +3,7 @@ package org.tallystick.cli;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.LedgerOperations;
 import org.tallystick.api.PruneResult;
 import org.tallystick.api.Retention;
@@ -29,8 +30,17 @@ final class PruneCommand implements Remote {
             description = "Confirm the permanent deletion of blocks that the setting keep-blocks retains.")
     private boolean isConfirmed;
 
+    @Option(
+            names = "--release",
+            paramLabel = "CONSUMER",
+            description = "Instead of pruning, accept a consumer's gap and stop waiting for it. Needs a running node.")
+    private String consumer;
+
     @Override
     public Optional<Reply> runIfStopped(TallystickCli program) throws IOException {
+        if (consumer != null) {
+            return Optional.empty();
+        }
         Optional<Retention> requested = requested();
         NodeSettings settings = program.settingsAsOwner();
         if (program.tenant().isEmpty() && settings.flag(Setting.TENANTS)) {
@@ -41,8 +51,9 @@ final class PruneCommand implements Remote {
         }
         requireConfirmation(settings);
         // An application that embeds the node may retain historical state, which no setting shows.
-        Retention retention = requested.orElseGet(
-                () -> new Retention(settings.retention().blocks(), Optional.empty(), /* oldState= */ true));
+        Retention retention = requested
+                .orElseGet(() -> new Retention(settings.retention().blocks(), Optional.empty(), /* oldState= */ true))
+                .withConsumerGrace(settings.retention().consumerGrace());
         try {
             return Optional.of(reply(LedgerStores.prune(settings.storage(), settings.genesis(), retention), settings));
         } catch (StorageException e) {
@@ -55,10 +66,19 @@ final class PruneCommand implements Remote {
 
     @Override
     public Reply run(RunningNode node) {
-        requireConfirmation(node.settings());
         LedgerOperations operations = node.ledger().operations();
-        return reply(
-                requested().map(operations::prune).orElseGet(operations::prune).join(), node.settings());
+        if (consumer != null) {
+            if (!operations.releaseConsumer(consumer)) {
+                throw Exit.USAGE.because("this node has no consumer " + consumer + "; use the name in its warning");
+            }
+            return Reply.ok("The consumer " + consumer + " is released.").with("released", consumer);
+        }
+        requireConfirmation(node.settings());
+        long grace = node.settings().retention().consumerGrace();
+        CompletableFuture<PruneResult> result = requested()
+                .map(retention -> operations.prune(retention.withConsumerGrace(grace)))
+                .orElseGet(operations::prune);
+        return reply(result.join(), node.settings());
     }
 
     /** No node knows whether its blocks are the last copy, so only its operator can decide to delete more than configured. */
@@ -69,7 +89,7 @@ final class PruneCommand implements Remote {
             throw Exit.USAGE.because(
                     "this permanently deletes the transactions, receipts, events and historical state of"
                             + " all but the last " + keepBlocks
-                            + " blocks, also if a subscriber or relay has not read them."
+                            + " blocks, also if a subscriber has not read them."
                             + " Unless another node retains them, first run tallystick backup FILE with a file on another disk."
                             + " Then repeat this command with --confirm");
         }

@@ -70,6 +70,12 @@ class PruneCommandTest extends Terminal {
                     .containsPattern("The store took [\\d.]+ MB, and now takes [\\d.]+ MB")
                     .contains("from block " + (head - 289) + " on", "set keep-blocks=290");
             assertThat(ledger.health().isRunning()).isTrue();
+
+            ledger.operations().advanceConsumer("export", 1);
+            assertThat(ledger.health().describe()).contains("tallystick prune --release 'export'");
+            ok("a", "prune --release export");
+            assertThat(ledger.health().describe()).doesNotContain("export");
+            assertThat(type("a", "prune --release export").exit()).isEqualTo(Exit.USAGE);
         }
         environment.put("TALLYSTICK_KEEP_BLOCKS", "280");
         assertThat(member("firstRetained", "a", "prune")).isEqualTo(Long.toString(head - 279));

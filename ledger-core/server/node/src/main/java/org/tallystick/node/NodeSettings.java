@@ -618,7 +618,8 @@ public final class NodeSettings implements AutoCloseable {
 
     /** The pruning policy of the setting {@code keep-blocks}. */
     public Retention retention() {
-        return read(Setting.KEEP_BLOCKS, NodeSettings::parseRetention);
+        Retention retention = read(Setting.KEEP_BLOCKS, NodeSettings::parseRetention);
+        return read(Setting.CONSUMER_GRACE_BLOCKS, blocks -> retention.withConsumerGrace(Long.parseLong(blocks)));
     }
 
     private static Retention parseRetention(String blocksToKeep) {

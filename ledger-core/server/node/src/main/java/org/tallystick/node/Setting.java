@@ -140,6 +140,11 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
     /** An integer: 0, or at least 256. */
     public static final Setting KEEP_BLOCKS =
             builtIn("keep-blocks", "0", "The number of blocks to retain, at least 256; 0 disables pruning");
+    /** An integer of at least 0. */
+    public static final Setting CONSUMER_GRACE_BLOCKS = builtIn(
+            "consumer-grace-blocks",
+            "100000",
+            "The maximum number of blocks retained beyond keep-blocks for a projection, listener or relay that is behind");
     /** An integer: 0, or at least 4. */
     public static final Setting QUOTA_MB =
             builtIn("quota-mb", "0", "Disk quota of a ledger's directory in megabytes, at least 4; 0 for no limit");

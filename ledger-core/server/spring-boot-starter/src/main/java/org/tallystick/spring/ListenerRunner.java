@@ -78,6 +78,18 @@ final class ListenerRunner implements Runnable {
         this.reset = listener.reset().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ListenerMethod(name, bean, resetMethod(beanType, listener.reset()), positions));
+        ledger.operations().registerConsumer(consumerName()); // the node may prune before the position can be loaded
+    }
+
+    private String consumerName() {
+        return "listener:" + name;
+    }
+
+    /** Lets the node prune the blocks below the stored cursor. */
+    private void reportCursor() {
+        ledger.operations()
+                .advanceConsumer(
+                        consumerName(), cursor.scanned().orElse(cursor.handled()).nextHeight());
     }
 
     private Method resetMethod(Class<?> beanType, String methodName) {
@@ -94,6 +106,7 @@ final class ListenerRunner implements Runnable {
             try {
                 if (ledger.health().isRunning()) { // before that, a new node does not know its first block
                     cursor = load();
+                    reportCursor();
                     Optional<Position> from = resume();
                     if (from.isPresent()) {
                         follow(from.get());
@@ -296,6 +309,7 @@ final class ListenerRunner implements Runnable {
             return false;
         }
         cursor = next;
+        reportCursor();
         return true;
     }
 

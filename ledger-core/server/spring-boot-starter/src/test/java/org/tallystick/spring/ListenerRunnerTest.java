@@ -148,6 +148,15 @@ class ListenerRunnerTest {
     }
 
     @Test
+    void aListenerIsAConsumerBeforeItRuns() {
+        ledger.operations().releaseConsumer("listener:" + NAME);
+
+        runnerOf("note");
+
+        assertThat(ledger.operations().releaseConsumer("listener:" + NAME)).isTrue();
+    }
+
+    @Test
     void aListenerContinuesAfterItsStoredPosition() {
         Hash block = ledger.chain().blockHash(heightOfFirstRing).join().orElseThrow();
         cursors.put(NAME, new Cursor(Position.after(heightOfFirstRing, block), Instant.EPOCH, Optional.empty()));

@@ -3,8 +3,13 @@ package org.tallystick.internal.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.Health;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.model.Genesis;
@@ -32,8 +37,10 @@ class PrunerTest {
     }
 
     private void deleteBacklog(FinalChain chain, Retention policy, long neededFrom) {
+        chain.consumers().release("test");
+        chain.consumers().register("test", neededFrom);
         PruningBacklog backlog = chain.backlog(policy, /* isExhaustive= */ true);
-        while (backlog.deleteNext(neededFrom)) {
+        while (backlog.deleteNext()) {
             assertThat(StoreVerifier.full(store, GENESIS).findings()).isEmpty();
         }
     }
@@ -62,6 +69,39 @@ class PrunerTest {
         assertThat(rows(ColumnFamily.BODIES)).isEqualTo(256);
         grow(chain, 310);
         assertThat(StoreVerifier.full(store, GENESIS).findings()).isEmpty();
+    }
+
+    private static List<Health.ConsumerGap> gaps(FinalChain chain) {
+        return chain.consumers().gaps(OptionalLong.empty(), height -> Math.max(height, chain.pruningBoundary()));
+    }
+
+    private static void advance(FinalChain chain, long next) {
+        chain.consumers()
+                .advance("test", next, chain.head().height(), height -> Math.max(height, chain.pruningBoundary()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void newBlocksWaitForAnAbsentConsumerUpToTheGraceAndItsGapSurvivesARestart(boolean isByAge) {
+        Retention policy = (isByAge ? Retention.ofAge(Duration.ofMillis(255)) : Retention.ofBlocks(256))
+                .withConsumerGrace(30);
+        advance(FinalChain.open(store, GENESIS, policy), 5);
+        FinalChain chain = FinalChain.open(store, GENESIS, policy);
+
+        grow(chain, 280);
+        assertThat(chain.retainedFrom()).isEqualTo(5);
+        assertThat(gaps(chain)).isEmpty();
+
+        grow(chain, 320);
+        long first = chain.head().height() - 255 - 30;
+        assertThat(chain.retainedFrom()).isEqualTo(first);
+        assertThat(gaps(chain)).containsExactly(new Health.ConsumerGap("test", first - 5));
+
+        advance(chain, 300);
+        chain = FinalChain.open(store, GENESIS, policy);
+        assertThat(gaps(chain)).containsExactly(new Health.ConsumerGap("test", first - 5));
+        assertThat(chain.consumers().release("test")).isTrue();
+        assertThat(gaps(FinalChain.open(store, GENESIS, policy))).isEmpty();
     }
 
     @Test

@@ -237,7 +237,7 @@ class SnapshotGapTest {
         chain = FinalChain.open(store, GENESIS, Retention.ofBlocks(256));
 
         PruningBacklog backlog = chain.backlog(Retention.ofBlocks(256), /* isExhaustive= */ true);
-        while (backlog.deleteNext(Long.MAX_VALUE)) {
+        while (backlog.deleteNext()) {
             assertThat(StoreVerifier.full(store, GENESIS).findings()).isEmpty();
         }
 

@@ -1,0 +1,198 @@
+package org.tallystick.internal.chain;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
+import org.tallystick.api.Health;
+import org.tallystick.api.Retention;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.Bytes;
+import org.tallystick.spi.storage.ColumnFamily;
+import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.StorageException;
+import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.support.ThrottledLogger;
+
+/**
+ * The durable positions of a node's consumers, for which pruning waits. A position is a lower bound of the first block that its
+ * consumer needs, and applies whether or not that consumer is running. Thread-safe; reads never block.
+ */
+public final class ConsumerCursors {
+    /** The name of the node's projection. */
+    public static final String PROJECTION = "projection";
+
+    /** The first needed height if there is no consumer. */
+    static final long NONE = Long.MAX_VALUE;
+
+    private static final ThrottledLogger LOG = ThrottledLogger.of(ConsumerCursors.class);
+    private static final int MAX_CONSUMERS = 1_000;
+    private static final int MAX_NAME_LENGTH = 200;
+
+    /** A position that is closer than this to the head is not raised, since every policy retains those blocks. */
+    private static final long MAX_LAG = Retention.MIN_BLOCKS / 2;
+
+    /**
+     * One consumer.
+     *
+     * @param next the first block that it needs
+     * @param missed the number of blocks that it has passed while the node lacked them
+     * @param acknowledged how many of those the operator has accepted
+     */
+    private record Cursor(long next, long missed, long acknowledged) {}
+
+    private final LedgerStore store;
+    private volatile Map<String, Cursor> cursors; // as on disk; replaced under this, never changed
+    private volatile long firstNeeded;
+
+    ConsumerCursors(LedgerStore store) {
+        this.store = store;
+        Map<String, Cursor> stored = new TreeMap<>();
+        byte[] row = store.get(ColumnFamily.META, Columns.CONSUMERS);
+        try {
+            CanonicalReader in = new CanonicalReader(row == null ? new byte[0] : row);
+            while (in.remaining() > 0) {
+                String name = new String(in.bytes16("name", 3 * MAX_NAME_LENGTH).toArray(), StandardCharsets.UTF_8);
+                stored.put(name, new Cursor(in.u64("next"), in.u64("missed"), in.u64("acknowledged")));
+            }
+        } catch (MalformedException e) {
+            throw ChainReader.corrupt("consumers", e);
+        }
+        publish(stored);
+    }
+
+    /** Returns the lowest height that any consumer needs, or {@link #NONE}. */
+    long firstNeeded() {
+        return firstNeeded;
+    }
+
+    /** Adds a consumer that needs the blocks from a height on, unless it has a position already. */
+    public synchronized void register(String name, long next) {
+        if (!cursors.containsKey(name)) {
+            put(name, new Cursor(next, 0, 0));
+        }
+    }
+
+    /**
+     * Moves a consumer, and counts the blocks that it passes although the node lacks them.
+     *
+     * @param nextAvailable see {@link org.tallystick.api.LedgerChain#nextAvailable}
+     */
+    public synchronized void advance(String name, long next, long head, LongUnaryOperator nextAvailable) {
+        Cursor old = cursors.getOrDefault(name, new Cursor(next, 0, 0));
+        long passed = Math.max(0, Math.min(lacked(old, nextAvailable), next - Math.max(1, old.next())));
+        move(name, new Cursor(next, old.missed() + passed, old.acknowledged()), head);
+    }
+
+    /** Moves the projection, which counts its missed blocks itself, and can get them later. */
+    public synchronized void advanceProjection(long next, long missed, long head) {
+        Cursor old = cursors.getOrDefault(PROJECTION, new Cursor(next, 0, 0));
+        move(PROJECTION, new Cursor(next, missed, Math.min(missed, old.acknowledged())), head);
+    }
+
+    /** Moves a consumer back to a height, unless it is lower already. */
+    public synchronized void rewind(String name, long next) {
+        Cursor old = cursors.getOrDefault(name, new Cursor(NONE, 0, 0));
+        if (next < old.next()) {
+            put(name, new Cursor(next, old.missed(), old.acknowledged()));
+        }
+    }
+
+    private void move(String name, Cursor moved, long head) {
+        Cursor old = cursors.get(name);
+        boolean isDue =
+                old == null || moved.next() < old.next() || moved.missed() != old.missed() || isLagging(name, head);
+        if (isDue && !moved.equals(old)) {
+            put(name, moved);
+        }
+    }
+
+    /** Returns whether a consumer's position is far enough behind the head to be raised. */
+    public boolean isLagging(String name, long head) {
+        Cursor cursor = cursors.get(name);
+        return cursor != null && cursor.next() <= head - MAX_LAG;
+    }
+
+    /** Forgets a consumer and its gap; durable on return. Returns false if there is none. */
+    public synchronized boolean release(String name) {
+        Map<String, Cursor> changed = new TreeMap<>(cursors);
+        if (changed.remove(name) == null) {
+            return false;
+        }
+        write(changed);
+        return true;
+    }
+
+    /** Accepts the gap of a running projection, which would report it again if it were forgotten; durable on return. */
+    public synchronized void acknowledgeProjection(LongUnaryOperator nextAvailable) {
+        Map<String, Cursor> changed = new TreeMap<>(cursors);
+        Cursor old = changed.getOrDefault(PROJECTION, new Cursor(0, 0, 0));
+        long next = lacked(old, nextAvailable) > 0 ? nextAvailable.applyAsLong(Math.max(1, old.next())) : old.next();
+        changed.put(PROJECTION, new Cursor(next, old.missed(), old.missed()));
+        write(changed);
+    }
+
+    /**
+     * Returns the consumers that have missed blocks, or will when they continue.
+     *
+     * @param skippedByProjection the projection's current count, if it is known
+     */
+    public List<Health.ConsumerGap> gaps(OptionalLong skippedByProjection, LongUnaryOperator nextAvailable) {
+        List<Health.ConsumerGap> gaps = new ArrayList<>();
+        cursors.forEach((name, cursor) -> {
+            long lacked = lacked(cursor, nextAvailable);
+            // The projection's position is polled, so its count may include the blocks that it seems to need.
+            long blocks = name.equals(PROJECTION)
+                    ? Math.max(lacked, skippedByProjection.orElse(cursor.missed()) - cursor.acknowledged())
+                    : lacked + cursor.missed();
+            if (blocks > 0) {
+                gaps.add(new Health.ConsumerGap(name, blocks));
+            }
+        });
+        return gaps;
+    }
+
+    /** The genesis block has no events, so it is never missed. */
+    private static long lacked(Cursor cursor, LongUnaryOperator nextAvailable) {
+        long next = Math.max(1, cursor.next());
+        return nextAvailable.applyAsLong(next) - next;
+    }
+
+    /** A consumer continues if the disk fails. The node then adds no block, and the next call repeats the write. */
+    private void put(String name, Cursor cursor) {
+        if (name.isBlank() || name.length() > MAX_NAME_LENGTH || cursor.next() < 0) {
+            throw new IllegalArgumentException(
+                    "a consumer has a name of 1 to " + MAX_NAME_LENGTH + " characters, and a height of at least 0");
+        }
+        Map<String, Cursor> changed = new TreeMap<>(cursors);
+        changed.put(name, cursor);
+        if (changed.size() > MAX_CONSUMERS) {
+            throw new IllegalStateException("a node has at most " + MAX_CONSUMERS + " consumers; release unused ones");
+        }
+        try {
+            write(changed);
+        } catch (StorageException e) {
+            LOG.warn("the position of the consumer {} cannot be stored: {}", name, e.getMessage());
+        }
+    }
+
+    private void write(Map<String, Cursor> changed) {
+        CanonicalWriter out = new CanonicalWriter(256);
+        changed.forEach((name, cursor) -> out.bytes16(Bytes.utf8(name))
+                .u64(cursor.next())
+                .u64(cursor.missed())
+                .u64(cursor.acknowledged()));
+        store.commit(new WriteBatch().put(ColumnFamily.META, Columns.CONSUMERS, out.toArray()));
+        publish(changed);
+    }
+
+    private void publish(Map<String, Cursor> stored) {
+        cursors = stored;
+        firstNeeded = stored.values().stream().mapToLong(Cursor::next).min().orElse(NONE);
+    }
+}
