@@ -182,9 +182,10 @@ public sealed interface Health {
     /**
      * A final block that this validator could not reproduce, and
      * {@linkplain org.tallystick.api.bootstrap.LedgerBuilder#autoRejoin skipped by snapshot sync}. The first and the latest
-     * three are reported until the ledger is closed.
+     * three are reported, across restarts, until they are
+     * {@linkplain LedgerOperations#acknowledgeDivergence acknowledged}.
      *
-     * <p>Remedy: Pause and fix the contract, then restart the node; see
+     * <p>Remedy: Pause and fix the contract, then save the evidence and acknowledge it; see
      * {@code ledger-core/docs/run/quarantine.md#rejoin-after-divergence}.
      *
      * @param height the block height
@@ -197,7 +198,8 @@ public sealed interface Health {
             return "This validator could not reproduce block " + height + " (" + difference
                     + "), and relies on the state that a quorum certified. Suspected: " + suspects
                     + ". Pause the contract until it is fixed; if it is deterministic, audit the other validators."
-                    + " A restart clears this warning.";
+                    + " Then run `tallystick fork --save FOLDER --acknowledge`, which saves this node's result and ends"
+                    + " this warning.";
         }
     }
 

@@ -3,6 +3,7 @@ package org.tallystick.api;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.proof.ForkEvidence;
@@ -126,4 +127,18 @@ public interface LedgerOperations {
      * @return completes when the acknowledgement is on disk
      */
     CompletableFuture<Void> acknowledgeFork();
+
+    /**
+     * Reads this node's own results of the final blocks that it {@linkplain Health.UnreproducedBlock could not reproduce},
+     * lowest block first. They survive restarts until they are acknowledged, but not a restore.
+     */
+    CompletableFuture<List<DivergenceEvidence>> divergenceEvidence();
+
+    /**
+     * Ends the {@link Health.UnreproducedBlock} warnings up to and including a height, and deletes their evidence. Does
+     * nothing without any. Fails on a failed node.
+     *
+     * @return completes when the acknowledgement is on disk
+     */
+    CompletableFuture<Void> acknowledgeDivergence(long height);
 }

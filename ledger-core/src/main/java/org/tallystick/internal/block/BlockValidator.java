@@ -58,8 +58,8 @@ public record BlockValidator(
         /** A contract threw an Error or timed out, which may not occur on other nodes. */
         record ContractError(String reason) implements Verdict {}
 
-        /** The block is well-formed, but its execution result does not match its header. */
-        record ResultMismatch(String what, Hash stated, Hash computed) implements Verdict {}
+        /** The block is well-formed, but its execution result does not match its header. The state root is this node's. */
+        record ResultMismatch(String what, Hash stated, Hash computed, Hash stateRoot) implements Verdict {}
     }
 
     /** A block's decoded transactions, or the reason why decoding failed. */
@@ -210,17 +210,20 @@ public record BlockValidator(
     }
 
     private static Optional<Verdict> compareRoots(BlockHeader header, BlockState parent, BlockState.Executed executed) {
-        return compare("receipt root", header.receiptRoot(), executed.receipts().root())
+        Hash root = executed.tree().root();
+        return compare("receipt root", header.receiptRoot(), executed.receipts().root(), root)
+                .or(() -> compare("state root", header.stateRoot(), root, root))
                 .or(() -> compare(
-                        "state root", header.stateRoot(), executed.tree().root()))
-                .or(() -> compare(
-                        "next configuration", header.nextConfigHash(), parent.configHashOf(executed.epochInfo())));
+                        "next configuration",
+                        header.nextConfigHash(),
+                        parent.configHashOf(executed.epochInfo()),
+                        root));
     }
 
-    private static Optional<Verdict> compare(String what, Hash stated, Hash computed) {
+    private static Optional<Verdict> compare(String what, Hash stated, Hash computed, Hash stateRoot) {
         return stated.equals(computed)
                 ? Optional.empty()
-                : Optional.of(new Verdict.ResultMismatch(what, stated, computed));
+                : Optional.of(new Verdict.ResultMismatch(what, stated, computed, stateRoot));
     }
 
     /** Returns an empty trace, with a voter's deadline unless the block is certified. */

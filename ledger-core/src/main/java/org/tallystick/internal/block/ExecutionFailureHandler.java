@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.Failure;
 import org.tallystick.api.Health.StallReport.DivergedResults;
@@ -35,7 +36,11 @@ public final class ExecutionFailureHandler {
      * A certified block that exceeded its deadline. The ledger thread then stays free for a snapshot for as long as the next
      * attempt may take. Each attempt has twice the time, so a block that is merely slow is executed in the end.
      */
-    private record TimedOutBlock(Health.UnreproducedBlock warning, Duration nextLimit, long timedOutAtMillis) {
+    private record TimedOutBlock(DivergenceEvidence evidence, Duration nextLimit, long timedOutAtMillis) {
+        Health.UnreproducedBlock warning() {
+            return evidence.summary();
+        }
+
         boolean mayRetry(long nowMillis) {
             return nowMillis - timedOutAtMillis >= nextLimit.toMillis();
         }
@@ -106,7 +111,7 @@ public final class ExecutionFailureHandler {
         if (check.isCertified() && trace.timer().isExpired()) {
             onTimeout(check, parent, trace, verdict);
         } else if (check.isCertified() && maySkip(parent, trace, verdict)) {
-            skip(check, trace, difference(verdict));
+            skip(check, trace, verdict);
         } else if (verdict instanceof Verdict.ResultMismatch mismatch && check.isCertified()) {
             failAsDiverged(check, trace, mismatch);
         } else if (verdict instanceof Verdict.ResultMismatch mismatch) {
@@ -123,7 +128,7 @@ public final class ExecutionFailureHandler {
 
     private void onTimeout(BlockCheck check, BlockState parent, ExecutionTrace trace, Verdict verdict) {
         TimedOutBlock timedOut = new TimedOutBlock(
-                new Health.UnreproducedBlock(check.height(), difference(verdict), trace.describeTimeout()),
+                evidence(check, trace, verdict, trace.describeTimeout()),
                 limitOf(check, parent.epochInfo().config()).multipliedBy(2),
                 clock.monotonicMillis());
         pruneTimedOutBlocks();
@@ -133,7 +138,7 @@ public final class ExecutionFailureHandler {
 
     private void skipTimedOut(BlockCheck check, TimedOutBlock timedOut) {
         if (check.isFinal()) {
-            rejoin(check, timedOut.warning(), Optional.of(timedOut.nextLimit()));
+            rejoin(check, timedOut.evidence(), Optional.of(timedOut.nextLimit()));
         } else {
             check.complete(new CheckResult.Unreproduced(timedOut.warning().difference()));
         }
@@ -147,19 +152,30 @@ public final class ExecutionFailureHandler {
     }
 
     /** Only final blocks have snapshots. Until block sync delivers the block as final, the validator stays in consensus. */
-    private void skip(BlockCheck check, ExecutionTrace trace, String difference) {
+    private void skip(BlockCheck check, ExecutionTrace trace, Verdict verdict) {
         if (!check.isFinal()) {
-            check.complete(new CheckResult.Unreproduced(difference));
+            check.complete(new CheckResult.Unreproduced(difference(verdict)));
             return;
         }
         diagnose(check, trace, suspects -> {
             String transactions = suspects.orElse("any of its transactions");
-            rejoin(check, new Health.UnreproducedBlock(check.height(), difference, transactions), Optional.empty());
+            rejoin(check, evidence(check, trace, verdict, transactions), Optional.empty());
         });
     }
 
-    private void rejoin(BlockCheck check, Health.UnreproducedBlock block, Optional<Duration> retryAfter) {
-        rejoinPolicy.rejoin(block, retryAfter);
+    private static DivergenceEvidence evidence(
+            BlockCheck check, ExecutionTrace trace, Verdict verdict, String suspects) {
+        return new DivergenceEvidence(
+                new Health.UnreproducedBlock(check.height(), difference(verdict), suspects),
+                check.block().header(),
+                verdict instanceof Verdict.ResultMismatch mismatch
+                        ? Optional.of(mismatch.stateRoot())
+                        : Optional.empty(),
+                trace.receipts());
+    }
+
+    private void rejoin(BlockCheck check, DivergenceEvidence evidence, Optional<Duration> retryAfter) {
+        rejoinPolicy.rejoin(evidence, retryAfter);
         check.complete(new CheckResult.UnknownParent()); // ends the import without blaming the peer
     }
 

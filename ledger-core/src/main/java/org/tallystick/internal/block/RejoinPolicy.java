@@ -2,20 +2,20 @@ package org.tallystick.internal.block;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.tallystick.api.Health.UnreproducedBlock;
+import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.model.ValidatorSet;
 
-/** Lets a node adopt a quorum's result of application code instead of failing. Called on the ledger thread; never blocks. */
+/** Lets a node adopt a quorum's result of application code instead of failing. Called on the ledger thread. */
 public interface RejoinPolicy {
     /** Returns whether this node may skip a block that these validators have certified. */
     boolean allowsRejoin(ValidatorSet validators);
 
     /**
-     * Starts snapshot sync to a final block or a later one.
+     * Persists this node's result of a final block, and then starts snapshot sync to that block or a later one.
      *
      * @param retryAfter when to import the block again if no peer offers a snapshot; empty for never
      */
-    void rejoin(UnreproducedBlock block, Optional<Duration> retryAfter);
+    void rejoin(DivergenceEvidence evidence, Optional<Duration> retryAfter);
 
     /** Withdraws the warning about a block, if any, because a later attempt has reproduced it. */
     void onReproduced(long height);

@@ -305,6 +305,7 @@ public final class Backup {
                 !List.of(USED_BY_CUSTODIAN, FORK_REPORT, Bytes.wrap(Columns.INSTALLING), Bytes.wrap(SIGNED_BY))
                                 .contains(Bytes.wrap(key))
                         && !Arrays.equals(key, Columns.CONSUMERS)
+                        && !DivergenceStore.PREFIX.equals(Bytes.wrap(Arrays.copyOf(key, DivergenceStore.PREFIX.size())))
                         && !CODE_CONSENT.equals(Bytes.wrap(Arrays.copyOf(key, CODE_CONSENT.size())));
             default -> true;
         };

@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.tallystick.api.Health.QuarantinedCall;
@@ -119,6 +120,11 @@ public final class ExecutionTrace {
     /** Returns whether any recorded transaction reached an application contract. */
     public boolean ranApplicationCode() {
         return calls.stream().anyMatch(call -> !call.contracts().isEmpty());
+    }
+
+    /** Returns the receipts of the recorded transactions that have a result. */
+    public List<Receipt> receipts() {
+        return calls.stream().map(TracedCall::receipt).filter(Objects::nonNull).toList();
     }
 
     /** Describes a recorded transaction for the quarantine. */

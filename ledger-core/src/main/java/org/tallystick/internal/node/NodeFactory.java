@@ -11,8 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Health.Failure;
-import org.tallystick.api.Health.UnreproducedBlock;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
@@ -32,6 +32,7 @@ import org.tallystick.internal.block.RejoinPolicy;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.ConsumerCursors;
+import org.tallystick.internal.chain.DivergenceStore;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.chain.StoreVerifier;
@@ -123,6 +124,7 @@ public final class NodeFactory {
     private LedgerStore store;
     private WatermarkTracker watermarkTracker;
     private FinalChain chain;
+    private DivergenceStore divergences;
     private LedgerClock clock;
     private BlockTree tree;
     private ConsensusDriver driver;
@@ -220,6 +222,7 @@ public final class NodeFactory {
                 runtime.parallel(),
                 runtime.random().nextInt(),
                 supervisor.recent().isEnabled());
+        divergences = new DivergenceStore(store);
         Backup.discardForeignKeyHistory(store, self.key());
         contracts = supervisor.code().load(store, chain.head(), runtime);
         opened.add(contracts);
@@ -334,14 +337,15 @@ public final class NodeFactory {
             }
 
             @Override
-            public void rejoin(UnreproducedBlock block, Optional<Duration> retryAfter) {
+            public void rejoin(DivergenceEvidence evidence, Optional<Duration> retryAfter) {
+                divergences.record(evidence);
                 synchronizer.skipBlock(
-                        block.height(), supervisor.meters().rejoins.record(block), retryAfter);
+                        evidence.height(), supervisor.meters().rejoins.record(evidence.summary()), retryAfter);
             }
 
             @Override
             public void onReproduced(long height) {
-                supervisor.meters().rejoins.withdraw(height);
+                divergences.withdraw(height);
             }
         };
     }
@@ -611,6 +615,7 @@ public final class NodeFactory {
                 peers,
                 permissioning,
                 evidence,
+                divergences,
                 recovery,
                 repairer,
                 pruning,

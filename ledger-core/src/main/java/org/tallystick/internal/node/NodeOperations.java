@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Diagnosis;
+import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerOperations;
 import org.tallystick.api.Metrics;
@@ -61,6 +62,17 @@ final class NodeOperations implements LedgerOperations {
     @Override
     public CompletableFuture<Void> acknowledgeFork() {
         return supervisor.change(parts -> parts.health().forkDetector().acknowledge());
+    }
+
+    @Override
+    public CompletableFuture<List<DivergenceEvidence>> divergenceEvidence() {
+        return supervisor.read(parts -> parts.queries().read(parts.divergences()::evidence));
+    }
+
+    @Override
+    public CompletableFuture<Void> acknowledgeDivergence(long height) {
+        return supervisor.change(parts -> CompletableFuture.runAsync(
+                () -> parts.divergences().acknowledge(height), parts.runtime().parallel()));
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.block.GovernanceRecovery;
+import org.tallystick.internal.chain.DivergenceStore;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.engine.EvidencePool;
 import org.tallystick.internal.execution.ContractResolver;
@@ -56,6 +57,7 @@ record NodeParts(
         PeerNetwork peerNetwork,
         NodePermissioning permissioning,
         EvidencePool evidence,
+        DivergenceStore divergences,
         GovernanceRecovery recovery,
         StoreRepairer repairer,
         PruningTask pruning,

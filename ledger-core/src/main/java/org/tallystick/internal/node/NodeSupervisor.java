@@ -568,7 +568,7 @@ public final class NodeSupervisor {
                 .mapToLong(Projection.Lag::skippedBlocks)
                 .findAny();
         warnings.addAll(parts.chain().consumers().gaps(skipped, parts.repairer()::nextAvailable));
-        warnings.addAll(meters.rejoins.warnings());
+        warnings.addAll(parts.divergences().warnings());
         warnings.addAll(notices(parts.store().warnings()));
         warnings.addAll(notices(meters.rejections.warnings()));
         warnings.addAll(running.warningsOf(Health.Notice.class));

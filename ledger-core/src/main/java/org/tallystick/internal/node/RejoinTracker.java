@@ -1,18 +1,15 @@
 package org.tallystick.internal.node;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.LongSupplier;
 import org.tallystick.api.Health.UnreproducedBlock;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.ThrottledLogger;
 
-/** Records the final blocks that a validator could not reproduce, and spaces out its snapshot downloads. Thread-safe. */
+/** Counts the final blocks that a validator could not reproduce, and spaces out its snapshot downloads. Thread-safe. */
 final class RejoinTracker {
     private static final ThrottledLogger LOG = ThrottledLogger.of(RejoinTracker.class);
-    private static final int MAX_WARNINGS = 4;
 
     /** Short, because the ledger may have no quorum until this validator has rejoined. */
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(32));
@@ -20,7 +17,6 @@ final class RejoinTracker {
     private static final long DELAY_RESET_NANOS = 600_000_000_000L;
 
     private final LongSupplier nanoTime;
-    private final List<UnreproducedBlock> warnings = new ArrayList<>();
     private long count;
     private long recordedAt;
     private int repetitions;
@@ -32,25 +28,12 @@ final class RejoinTracker {
     /** Records a block, and returns the delay before snapshot sync. */
     synchronized Duration record(UnreproducedBlock block) {
         LOG.error("{}", SafeText.line(block.suggestion()));
-        withdraw(block.height());
-        warnings.add(block);
-        if (warnings.size() > MAX_WARNINGS) {
-            warnings.remove(1); // the first one shows since when the state is unverified
-        }
         long now = nanoTime.getAsLong();
         boolean isRepeated = count > 0 && now - recordedAt < DELAY_RESET_NANOS;
         repetitions = isRepeated ? repetitions + 1 : 0;
         recordedAt = now;
         count++;
         return BACKOFF.delay(repetitions);
-    }
-
-    synchronized void withdraw(long height) {
-        warnings.removeIf(warning -> warning.height() == height);
-    }
-
-    synchronized List<UnreproducedBlock> warnings() {
-        return List.copyOf(warnings);
     }
 
     synchronized long count() {

@@ -1,20 +1,25 @@
 package org.tallystick.cli;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.cli.TallystickCli.Remote;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.HeaderCodec;
+import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Receipt;
+import org.tallystick.model.SafeText;
 import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.ForkEvidence;
 import org.tallystick.proof.Proof;
@@ -22,10 +27,15 @@ import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows, exports and acknowledges the fork that a node reports. */
-@Command(name = "fork", description = "Show the fork that the node reports, save its evidence, or acknowledge it.")
+/** Shows, exports and acknowledges the fork that a node reports, and the blocks that it could not reproduce. */
+@Command(
+        name = "fork",
+        description = "Show a fork or the node's own divergence, save the evidence, or acknowledge it.")
 final class ForkCommand implements Remote {
-    @Option(names = "--save", paramLabel = "FOLDER", description = "Write a proof of each branch into this folder.")
+    @Option(
+            names = "--save",
+            paramLabel = "FOLDER",
+            description = "Write a proof of each branch, and the node's own results, into this folder.")
     private Path directory;
 
     @Option(names = "--acknowledge", description = "End the report, and delete the node's copy of the evidence.")
@@ -35,12 +45,40 @@ final class ForkCommand implements Remote {
     public Reply run(RunningNode node) throws IOException {
         Ledger ledger = node.ledger();
         Optional<ForkEvidence> evidence = ledger.operations().forkEvidence();
-        if (evidence.isEmpty()) {
-            return Reply.ok("This node has no evidence of a fork.").with("forked", false);
-        }
-        ForkEvidence fork = evidence.get();
-        Optional<Hash> own = ledger.chain().blockHash(fork.height()).join();
+        List<DivergenceEvidence> divergences =
+                ledger.operations().divergenceEvidence().join();
         List<String> lines = new ArrayList<>();
+        if (evidence.isPresent()) {
+            showFork(ledger, evidence.get(), lines);
+        } else {
+            lines.add("This node has no evidence of a fork.");
+        }
+        for (DivergenceEvidence divergence : divergences) {
+            showDivergence(ledger, divergence, lines);
+        }
+        if (acknowledges && evidence.isPresent()) {
+            ledger.operations().acknowledgeFork().join();
+            lines.add("The fork is acknowledged.");
+        }
+        if (acknowledges && !divergences.isEmpty()) {
+            long last = divergences.get(divergences.size() - 1).height();
+            ledger.operations().acknowledgeDivergence(last).join();
+            lines.add("The divergence is acknowledged up to block " + last + ".");
+        }
+        Reply reply = Reply.ok(String.join("\n", lines))
+                .with("forked", evidence.isPresent())
+                .with(
+                        "unreproduced",
+                        divergences.stream()
+                                .map(divergence -> Long.toString(divergence.height()))
+                                .toList());
+        return evidence.map(fork ->
+                        reply.with("height", Long.toString(fork.height())).with("epoch", Long.toString(fork.epoch())))
+                .orElse(reply);
+    }
+
+    private void showFork(Ledger ledger, ForkEvidence fork, List<String> lines) throws IOException {
+        Optional<Hash> own = ledger.chain().blockHash(fork.height()).join();
         lines.add("Two blocks are final at height " + fork.height() + ", in epoch " + fork.epoch() + ":");
         for (Proof proof : fork.proofs()) {
             Hash block = HeaderCodec.hash(proof.subject());
@@ -51,14 +89,37 @@ final class ForkCommand implements Remote {
                         file, fromGenesis(ledger, fork, proof).toBytes().toArray(), JdkProvider.random());
             }
         }
-        if (acknowledges) {
-            ledger.operations().acknowledgeFork().join();
-            lines.add("The fork is acknowledged.");
+    }
+
+    private void showDivergence(Ledger ledger, DivergenceEvidence divergence, List<String> lines) throws IOException {
+        String summary = SafeText.line("This node could not reproduce block " + divergence.height() + ": "
+                + divergence.summary().difference() + ". Suspected: "
+                + divergence.summary().suspects() + ".");
+        lines.add(summary);
+        if (directory != null) {
+            Path file = Files.createDirectories(directory).resolve("divergence-" + divergence.height() + ".txt");
+            byte[] report = (summary + "\n" + details(ledger, divergence)).getBytes(StandardCharsets.UTF_8);
+            AtomicFiles.replaceOwnerOnly(file, out -> out.write(report));
         }
-        return Reply.ok(String.join("\n", lines))
-                .with("forked", true)
-                .with("height", Long.toString(fork.height()))
-                .with("epoch", Long.toString(fork.epoch()));
+    }
+
+    /** Lists both results. The certified receipts are missing until the node has fetched the block. */
+    private static String details(Ledger ledger, DivergenceEvidence divergence) {
+        StringBuilder text = new StringBuilder()
+                .append("certified header: " + divergence.certified() + "\n")
+                .append("certified state root: " + divergence.certified().stateRoot() + "\n")
+                .append("own state root: " + divergence.stateRoot().map(Hash::toHex).orElse("none") + "\n");
+        divergence.receipts().forEach(receipt -> text.append(describe("own", receipt)));
+        ledger.chain()
+                .block(divergence.height())
+                .join()
+                .ifPresent(block -> block.receipts().forEach(receipt -> text.append(describe("certified", receipt))));
+        return text.toString();
+    }
+
+    private static String describe(String whose, Receipt receipt) {
+        return whose + " receipt: " + SafeText.line(receipt.toString()) + "\n  encoded: "
+                + ReceiptCodec.encode(receipt).toHex() + "\n";
     }
 
     /** Prepends the earlier epoch transitions if the node can prove them, so that a verifier needs no checkpoint. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -16,9 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.UnreproducedBlock;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerOperations;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
@@ -219,7 +222,24 @@ class RejoinTest {
         cluster.crash(3);
         cluster.start(3);
         awaitFinal(submit("a"));
+        assertThat(warnings()).hasSize(1);
+
+        DivergenceEvidence evidence =
+                onNode3(LedgerOperations::divergenceEvidence).get(0);
+        assertThat(evidence.height()).isEqualTo(offender.height());
+        assertThat(evidence.stateRoot().isPresent()).isEqualTo(call.equals("aaab"));
+        assertThat(evidence.stateRoot()).isNotEqualTo(Optional.of(evidence.certified().stateRoot()));
+        onNode3(operations -> operations.acknowledgeDivergence(offender.height() - 1));
+        assertThat(warnings()).hasSize(1);
+        onNode3(operations -> operations.acknowledgeDivergence(offender.height()));
         assertThat(warnings()).isEmpty();
+    }
+
+    private <T> T onNode3(Function<LedgerOperations, CompletableFuture<T>> operation) {
+        List<CompletableFuture<T>> result = new ArrayList<>();
+        cluster.machine(3).asApplication(ledger -> result.add(operation.apply(ledger.operations())));
+        await(result.get(0)::isDone, 10);
+        return result.get(0).join();
     }
 
     /** The numbers of earlier blocks make validators 2, 0 and 1 the leader. */

@@ -1,0 +1,29 @@
+package org.tallystick.api;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Receipt;
+
+/**
+ * This node's own result of a final block that it {@linkplain Health.UnreproducedBlock could not reproduce}. Immutable.
+ *
+ * @param summary how the result differs, or the error that ended the execution
+ * @param certified the block's header, with the roots that a quorum has certified
+ * @param stateRoot the state root that this node computed; empty if its execution failed or timed out
+ * @param receipts the receipts that this node computed, in block order. A transaction without a result has none. They are cut
+ *     off once a node's unacknowledged evidence has 32 MiB.
+ */
+public record DivergenceEvidence(
+        Health.UnreproducedBlock summary, BlockHeader certified, Optional<Hash> stateRoot, List<Receipt> receipts) {
+    /** Copies the list. */
+    public DivergenceEvidence {
+        receipts = List.copyOf(receipts);
+    }
+
+    /** Returns the block's height. */
+    public long height() {
+        return certified.height();
+    }
+}
