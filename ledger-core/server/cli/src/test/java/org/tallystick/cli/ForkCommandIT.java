@@ -10,16 +10,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.api.DivergenceEvidence;
+import org.tallystick.api.FinalBlock;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.consensus.registry.EngineRegistry;
+import org.tallystick.internal.chain.DivergenceStore;
+import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Notebook;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.support.AtomicFiles;
 
@@ -97,6 +105,39 @@ class ForkCommandIT {
             }
             write(cluster, "third", 1);
             assertRejectedFromTheFirstBranch(validator);
+        }
+    }
+
+    @Test
+    void aDivergenceIsSavedAndAcknowledgedAsItsWarningSays() throws IOException {
+        try (LocalCluster cluster = LocalCluster.in(directory)
+                .validators(1)
+                .contract(new Notebook())
+                .found()
+                .startAll()) {
+            write(cluster, "first", 1);
+            FinalBlock block = cluster.node(0).chain().block(1).join().orElseThrow();
+            cluster.stopAll();
+            try (LedgerStore store =
+                    cluster.storage(0).open(GenesisCodec.chainId(cluster.genesis()), FinalChain.SCHEMA_VERSION)) {
+                new DivergenceStore(store)
+                        .record(new DivergenceEvidence(
+                                new Health.UnreproducedBlock(1, "an Error", "a call"),
+                                block.block().header(),
+                                Optional.empty(),
+                                block.receipts()));
+            }
+            Ledger node = cluster.start(0);
+            cluster.awaitRunning(0);
+            assertThat(node.health().describe()).contains("tallystick fork --save FOLDER --acknowledge");
+            assertThat(run(node, "fork", 0)).contains("could not reproduce block 1: an Error");
+
+            run(node, "fork --save evidence --acknowledge", 0);
+
+            assertThat(directory.resolve("evidence/divergence-1.txt"))
+                    .content()
+                    .contains("an Error", "own state root: none", "own receipt", "certified receipt");
+            assertThat(node.health().warningsOf(Health.UnreproducedBlock.class)).isEmpty();
         }
     }
 
