@@ -71,6 +71,7 @@ public sealed interface Health {
                     Diagnosis.Finding,
                     StoreCorruption,
                     HistoryGap,
+                    ConsumerGap,
                     ClockDifference,
                     MissingVersion,
                     ReleasePending,
@@ -181,9 +182,10 @@ public sealed interface Health {
     /**
      * A final block that this validator could not reproduce, and
      * {@linkplain org.tallystick.api.bootstrap.LedgerBuilder#autoRejoin skipped by snapshot sync}. The first and the latest
-     * three are reported until the ledger is closed.
+     * three are reported, across restarts, until they are
+     * {@linkplain LedgerOperations#acknowledgeDivergence acknowledged}.
      *
-     * <p>Remedy: Pause and fix the contract, then restart the node; see
+     * <p>Remedy: Pause and fix the contract, then save the evidence and acknowledge it; see
      * {@code ledger-core/docs/run/quarantine.md#rejoin-after-divergence}.
      *
      * @param height the block height
@@ -196,7 +198,8 @@ public sealed interface Health {
             return "This validator could not reproduce block " + height + " (" + difference
                     + "), and relies on the state that a quorum certified. Suspected: " + suspects
                     + ". Pause the contract until it is fixed; if it is deterministic, audit the other validators."
-                    + " A restart clears this warning.";
+                    + " Then run `tallystick fork --save FOLDER --acknowledge`, which saves this node's result and ends"
+                    + " this warning.";
         }
     }
 
@@ -323,6 +326,25 @@ public sealed interface Health {
             return "This node lacks the transactions and receipts of " + new BlockRange(from, to)
                     + ", which it skipped with a snapshot. It fetches them from its peers. If the gap does not shrink,"
                     + " connect a peer that has them.";
+        }
+    }
+
+    /**
+     * A {@linkplain LedgerOperations#registerConsumer consumer}, such as the projection, needs or has skipped blocks that this
+     * node lacks. The warning survives restarts.
+     *
+     * <p>Remedy: Rebuild the consumer on a node that has the blocks, or accept the gap; see
+     * {@code ledger-core/docs/run/operating.md#a-consumer-has-missed-blocks}.
+     *
+     * @param consumer its name
+     * @param blocks the number of blocks, at least 1; too high if the consumer has read some of them elsewhere
+     */
+    record ConsumerGap(String consumer, long blocks) implements Warning {
+        @Override
+        public String suggestion() {
+            return "The consumer " + consumer + " has missed the events of up to " + blocks
+                    + " blocks, which this node lacks. Rebuild it on a node that has them, or accept the gap"
+                    + " with `tallystick prune --release '" + consumer + "'` (LedgerOperations.releaseConsumer).";
         }
     }
 

@@ -11,8 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Health.Failure;
-import org.tallystick.api.Health.UnreproducedBlock;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
@@ -31,8 +31,9 @@ import org.tallystick.internal.block.ParallelSignatureVerifier;
 import org.tallystick.internal.block.RejoinPolicy;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.BlockTree;
+import org.tallystick.internal.chain.ConsumerCursors;
+import org.tallystick.internal.chain.DivergenceStore;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.chain.ProjectionCursorStore;
 import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.chain.StoreVerifier;
 import org.tallystick.internal.diagnosis.ReportExchange;
@@ -95,6 +96,7 @@ import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.ReadOnlyStore;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
@@ -122,6 +124,7 @@ public final class NodeFactory {
     private LedgerStore store;
     private WatermarkTracker watermarkTracker;
     private FinalChain chain;
+    private DivergenceStore divergences;
     private LedgerClock clock;
     private BlockTree tree;
     private ConsensusDriver driver;
@@ -174,10 +177,10 @@ public final class NodeFactory {
         }
     }
 
-    /** Opens a store, runs a full check or the quick startup check, and closes it. */
+    /** Opens a store read-only, runs a full check or the quick startup check, and closes it. */
     public static StoreReport verify(Storage storage, Genesis genesis, boolean full) {
-        try (LedgerStore store = storage.open(GenesisCodec.chainId(genesis), FinalChain.SCHEMA_VERSION)) {
-            return full ? StoreVerifier.full(store, genesis) : StoreVerifier.quick(store, genesis);
+        try (ReadOnlyStore store = storage.openReadOnly(GenesisCodec.chainId(genesis), FinalChain.SCHEMA_VERSION)) {
+            return StoreVerifier.check(store, genesis, full);
         }
     }
 
@@ -220,6 +223,7 @@ public final class NodeFactory {
                 runtime.parallel(),
                 runtime.random().nextInt(),
                 supervisor.recent().isEnabled());
+        divergences = new DivergenceStore(store);
         Backup.discardForeignKeyHistory(store, self.key());
         contracts = supervisor.code().load(store, chain.head(), runtime);
         opened.add(contracts);
@@ -336,14 +340,15 @@ public final class NodeFactory {
             }
 
             @Override
-            public void rejoin(UnreproducedBlock block, Optional<Duration> retryAfter) {
+            public void rejoin(DivergenceEvidence evidence, Optional<Duration> retryAfter) {
+                divergences.record(evidence);
                 synchronizer.skipBlock(
-                        block.height(), supervisor.meters().rejoins.record(block), retryAfter);
+                        evidence.height(), supervisor.meters().rejoins.record(evidence.summary()), retryAfter);
             }
 
             @Override
             public void onReproduced(long height) {
-                supervisor.meters().rejoins.withdraw(height);
+                divergences.withdraw(height);
             }
         };
     }
@@ -537,7 +542,7 @@ public final class NodeFactory {
 
     private void pruneStore() {
         if (supervisor.hasProjection()) {
-            new ProjectionCursorStore(store).attach();
+            chain.consumers().register(ConsumerCursors.PROJECTION, chain.pruningBoundary());
         }
         pruning = new PruningTask(
                 runtime,
@@ -545,7 +550,7 @@ public final class NodeFactory {
                 chain,
                 store,
                 retention,
-                supervisor::projectionCursor,
+                supervisor.hasProjection() ? Optional.of(() -> supervisor.pollProjection(chain)) : Optional.empty(),
                 health.taskWarnings());
         committer.onInstalled(() -> pruning.onBlocks(true));
         committer.addListener(step -> pruning.onBlocks(step.transactions() > 0));
@@ -613,6 +618,7 @@ public final class NodeFactory {
                 peers,
                 permissioning,
                 evidence,
+                divergences,
                 recovery,
                 repairer,
                 pruning,

@@ -10,12 +10,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Diagnosis;
+import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerOperations;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.PruneResult;
 import org.tallystick.api.RepairReport;
 import org.tallystick.api.Retention;
+import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.tenant.TenantMemory;
 import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -63,6 +65,17 @@ final class NodeOperations implements LedgerOperations {
     }
 
     @Override
+    public CompletableFuture<List<DivergenceEvidence>> divergenceEvidence() {
+        return supervisor.read(parts -> parts.queries().read(parts.divergences()::evidence));
+    }
+
+    @Override
+    public CompletableFuture<Void> acknowledgeDivergence(long height) {
+        return supervisor.change(parts -> CompletableFuture.runAsync(
+                () -> parts.divergences().acknowledge(height), parts.runtime().parallel()));
+    }
+
+    @Override
     public CompletableFuture<RepairReport> repair() {
         return supervisor.change(parts -> parts.repairer().repair());
     }
@@ -80,6 +93,23 @@ final class NodeOperations implements LedgerOperations {
     @Override
     public CompletableFuture<PruneResult> prune(Retention retention) {
         return supervisor.prune(Objects.requireNonNull(retention, "retention"));
+    }
+
+    @Override
+    public void registerConsumer(String name) {
+        FinalChain chain = supervisor.node().chain();
+        chain.consumers().register(name, chain.pruningBoundary());
+    }
+
+    @Override
+    public void advanceConsumer(String name, long nextHeight) {
+        NodeParts node = supervisor.node();
+        node.chain().consumers().advance(name, nextHeight, node.chain().head().height(), node.repairer()::nextAvailable);
+    }
+
+    @Override
+    public boolean releaseConsumer(String name) {
+        return supervisor.releaseConsumer(name);
     }
 
     @Override
