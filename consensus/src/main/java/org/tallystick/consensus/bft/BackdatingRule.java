@@ -19,18 +19,29 @@ final class BackdatingRule {
         latestAgeMillis = new long[core.committee().size()];
     }
 
-    /** Returns whether the timestamp of a view's proposal allows a notarize vote now, and records its age. */
+    /**
+     * Returns whether the timestamp of a view's proposal allows a notarize vote now. The proposal may have waited since it was
+     * checked, so a vote that rests on its age needs a new check, whose result runs the rules again. Only its age on arrival
+     * shows the leader's clock.
+     */
     boolean admit(ViewSlot slot, ProposedBlock block) {
+        BftBlockTree blocks = core.blocks();
         if (core.views().viewOf(block.hash()) >= 0) {
             return true; // a boundary that is proposed again, whose age says nothing about this leader's clock
         }
-        long ageMillis = core.blocks().ageMillis(block.hash());
-        latestAgeMillis[core.committee().leader(slot.view())] = ageMillis;
-        if (isRecentByAnHonestClock(ageMillis) || slot.hasHonestSupport(core.committee())) {
+        latestAgeMillis[core.committee().leader(slot.view())] = blocks.firstAgeMillis(block.hash());
+        if (slot.hasHonestSupport(core.committee())) {
             return true;
         }
-        refusedAfter = core.views().decided();
-        return false;
+        if (!isRecentByAnHonestClock(blocks.ageMillis(block.hash()))) {
+            refusedAfter = core.views().decided();
+            return false;
+        }
+        if (!blocks.isAgeCurrent(block.hash())) {
+            blocks.refreshAge(block.hash());
+            return false;
+        }
+        return true;
     }
 
     /** Whether a proposal has been refused since the last finalization. */

@@ -49,6 +49,7 @@ final class BftBlockTree {
         private int invalidDirect;
         private EpochInfo epochInfo;
         private long ageMillis;
+        private long firstAgeMillis = -1;
 
         Entry(ProposedBlock block) {
             this.block = block;
@@ -74,6 +75,7 @@ final class BftBlockTree {
     private final Map<Hash, Entry> entries = new LinkedHashMap<>();
     private final Map<Hash, ProposedBlock> checking = new HashMap<>(); // the copies being validated
     private boolean headLeadsToBoundary;
+    private Hash justChecked; // the block that the current event has found valid, or null
 
     BftBlockTree(ViewTable views, BftEffects out) {
         this.views = views;
@@ -154,10 +156,32 @@ final class BftBlockTree {
         return entry != null && entry.status == Status.UNTIMELY;
     }
 
-    /** How far a block's timestamp was behind the local clock when it was found valid, or else 0. */
+    /** How far a block's timestamp was behind the local clock when it was last found valid, or else 0. */
     long ageMillis(Hash block) {
         Entry entry = entries.get(block);
         return entry == null ? 0 : entry.ageMillis;
+    }
+
+    /** Like {@link #ageMillis}, for the first time that the block was found valid. */
+    long firstAgeMillis(Hash block) {
+        Entry entry = entries.get(block);
+        return entry == null ? 0 : Math.max(0, entry.firstAgeMillis);
+    }
+
+    /** Whether a block's age comes from the current event. The engine has no clock, and any time may pass between events. */
+    boolean isAgeCurrent(Hash block) {
+        return block.equals(justChecked);
+    }
+
+    /** Called after each event. */
+    void expireAges() {
+        justChecked = null;
+    }
+
+    /** Checks a valid block again, to learn its current age. The node does not execute it again. */
+    void refreshAge(Hash block) {
+        entries.get(block).status = Status.WAITING;
+        advance();
     }
 
     /** Whether a block is, or descends from, a certified block that this node could not reproduce. */
@@ -235,6 +259,8 @@ final class BftBlockTree {
             entry.status = Status.VALID;
             entry.epochInfo = valid.epochInfo();
             entry.ageMillis = valid.ageMillis();
+            entry.firstAgeMillis = entry.firstAgeMillis < 0 ? valid.ageMillis() : entry.firstAgeMillis;
+            justChecked = block;
         } else if (result instanceof CheckResult.Untimely untimely) {
             entry.status = Status.UNTIMELY;
             if (!entry.certified) {

@@ -183,6 +183,7 @@ final class EpochProtocol {
             proposer.advance();
             finalizer.advance();
         } while (view != core.views().current() || decided != core.views().decided());
+        core.blocks().expireAges();
         pacemaker.update();
         resender.update();
         fetcher.update();

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.spi.consensus.CheckResult;
+import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
 
@@ -23,6 +24,86 @@ class BackdatingTest {
     void aProposalMayBeAsOldAsTheClockSkewAndTheLongestView(long ageMillis, boolean getsVote) {
         propose(1, ageMillis);
         assertThat(hasVotedIn(1)).isEqualTo(getsVote);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20000,true", "20001,false"})
+    void aProposalAgesUntilItsViewBegins(long waitMillis, boolean getsVote) {
+        propose(2, 0);
+        probe.now += waitMillis;
+        nullify(1);
+        assertThat(hasVotedIn(2)).isEqualTo(getsVote);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20000,true", "20001,false"})
+    void aProposalAgesUntilItsParentIsJustified(long waitMillis, boolean getsVote) {
+        nullify(2);
+        propose(3, 0);
+        probe.now += waitMillis;
+        nullify(1);
+        assertThat(hasVotedIn(3)).isEqualTo(getsVote);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20000,true", "20001,false"})
+    void aProposalAgesUntilTheStartIsConfirmed(long waitMillis, boolean getsVote) {
+        probe.start();
+        propose(1, 0);
+        probe.now += waitMillis;
+        probe.confirmStart();
+        assertThat(hasVotedIn(1)).isEqualTo(getsVote);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20000,true", "20001,false"})
+    void aProposalAgesUntilItsSignatureIsVerified(long waitMillis, boolean getsVote) {
+        probe.autoVerify = false;
+        propose(1, 0);
+        probe.now += waitMillis;
+        probe.effects(Effect.Verify.class).forEach(verify -> probe.handle(probe.respond(verify)));
+        assertThat(hasVotedIn(1)).isEqualTo(getsVote);
+    }
+
+    @Test
+    void aBlockAgesUntilItsLeaderProposesItAgain() {
+        ProposedBlock block = propose(1, 0);
+        IntStream.rangeClosed(1, 7).forEach(this::nullify);
+        probe.now += HOUR;
+        probe.receive(1, probe.proposal(8, 0, block));
+        assertThat(hasVotedIn(8)).isFalse();
+    }
+
+    @Test
+    void proposalsThatAgedWhileWaitingSayNothingAboutTheirLeadersClocks() {
+        propose(2, 0);
+        propose(3, 0);
+        probe.now += HOUR;
+        IntStream.rangeClosed(1, 3).forEach(this::nullify);
+        propose(4, HOUR);
+        assertThat(probe.votes(VoteKind.NOTARIZE)).isEmpty();
+    }
+
+    @Test
+    void anEarlyProposalIsJudgedByTheOtherClocksIfTheLocalOneIsAhead() {
+        for (int view = 1; view <= 3; view++) {
+            propose(view, HOUR);
+            nullify(view);
+        }
+        propose(5, HOUR);
+        probe.now += 5_000;
+        nullify(4);
+        assertThat(hasVotedIn(5)).isTrue();
+    }
+
+    @Test
+    void aRefusedProposalIsNotCheckedAgain() {
+        propose(2, 0);
+        probe.now += HOUR;
+        nullify(1);
+        probe.effects.clear();
+        probe.work(9);
+        assertThat(probe.effects(Effect.Check.class)).isEmpty();
     }
 
     @Test

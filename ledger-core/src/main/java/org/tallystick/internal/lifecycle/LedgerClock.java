@@ -1,6 +1,8 @@
 package org.tallystick.internal.lifecycle;
 
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -8,21 +10,26 @@ import org.tallystick.spi.runtime.NodeRuntime;
 /**
  * The clock with which a node creates and validates blocks and transactions, in milliseconds since 1970-01-01T00:00Z. It
  * follows the host's clock, but trusts a forward jump only after 30 seconds, and is never earlier than the last final block.
- * Thread-safe.
+ *
+ * <p>Recent blocks correct a wrong host clock, but no single peer can: a proposal counts only once it is final. A peer can also
+ * deliver a final block late, so blocks set this clock back only as far as an honest validator's clock is behind. Thread-safe.
  */
 public final class LedgerClock {
     /** Maximum time by which a block may be ahead of this clock and still get a vote. */
     public static final long MAX_AHEAD_MS = 5_000;
 
     private static final long JUMP_CONFIRMATION_MS = 30_000;
+    private static final int MAX_PROPOSALS = 256;
     private static final long UNKNOWN = Long.MIN_VALUE / 2;
 
     private final NodeRuntime runtime;
     private final LongSupplier lastBlock;
     // Offsets from the monotonic clock; guarded by this.
     private final long[] blockOffsets = new long[8]; // of recent blocks on arrival, by height
+    private final Map<BlockHeader, Long> proposalOffsets = new LinkedHashMap<>(); // on arrival; oldest first
     private long highest; // of the host's clock, as far as it is trusted
     private long trustedAt;
+    private long validatorLagMillis;
 
     /** {@code lastBlock} gives the timestamp of the last final block. */
     public LedgerClock(NodeRuntime runtime, LongSupplier lastBlock) {
@@ -57,7 +64,7 @@ public final class LedgerClock {
     /** Returns the time implied by recent blocks, or the host's time if they imply none or nearly the same. */
     private synchronized long timeFromBlocks(long host) {
         long newest = newest();
-        long time = base() + newest;
+        long time = Math.max(base() + newest, host - validatorLagMillis);
         return newest == UNKNOWN || Math.abs(time - host) <= MAX_AHEAD_MS ? host : time;
     }
 
@@ -87,17 +94,39 @@ public final class LedgerClock {
         long steady = base();
         long limit = host() + MAX_AHEAD_MS;
         long early = block.timestamp() - Math.max(Math.max(limit, parentTime + 1), steady + newest());
-        boolean confirms = certified && block.timestamp() > limit;
-        if (confirms || (!certified && early <= 0)) { // other certified blocks may be old
+        if (certified && block.timestamp() > limit) { // other certified blocks may be old
             observe(block);
-            highest = confirms ? Math.max(highest, block.timestamp() - steady) : highest;
+            highest = Math.max(highest, block.timestamp() - steady);
+        } else if (!certified && early <= 0) {
+            proposalOffsets.putIfAbsent(block, block.timestamp() - steady);
+            if (proposalOffsets.size() > MAX_PROPOSALS) {
+                proposalOffsets.remove(proposalOffsets.keySet().iterator().next());
+            }
         }
         return certified ? 0 : early;
     }
 
-    /** Records the timestamp of a newly produced block. */
+    /** Counts a final block among the recent blocks, as of its arrival, if it arrived as a timely proposal. */
+    public synchronized void onFinalized(BlockHeader block) {
+        Long offset = proposalOffsets.get(block);
+        if (offset != null) {
+            record(block, offset);
+        }
+        proposalOffsets.keySet().removeIf(proposal -> proposal.height() <= block.height());
+    }
+
+    /** Counts a certified block that has just arrived among the recent blocks. */
     public synchronized void observe(BlockHeader block) {
-        blockOffsets[(int) (block.height() % blockOffsets.length)] = block.timestamp() - base();
+        record(block, block.timestamp() - base());
+    }
+
+    private void record(BlockHeader block, long offset) {
+        blockOffsets[(int) (block.height() % blockOffsets.length)] = offset;
+    }
+
+    /** Sets how many ms, at least, the clocks of more than f validators are behind the host's; 0 if that is not known. */
+    public synchronized void setValidatorLag(long millis) {
+        validatorLagMillis = millis;
     }
 
     /** Whether the host's clock is too far ahead of the time that recent blocks imply, and has not just jumped. */

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -100,6 +103,7 @@ record HealthMonitor(
         if (!Arrays.equals(lastSentStatus.getAndSet(status), status) || (validates && !isIdle && round % 2 == 0)) {
             peerNetwork.peers().forEach(peer -> peerNetwork.send(peer.id(), MessageKind.STATUS, status));
         }
+        clock.setValidatorLag(validatorLagMillis());
         if (areBlocksStale()) {
             clock.forgetBlocks();
         }
@@ -175,6 +179,27 @@ record HealthMonitor(
         IntPredicate agrees = i -> reports.observationOf(validators.get(i).node()).clockOffsetMillis().stream()
                 .anyMatch(offset -> Math.abs(offset) <= LedgerClock.MAX_AHEAD_MS);
         return validators.powerOf(agrees) > validators.maxFaulty();
+    }
+
+    /** The largest lag behind the host's clock that more than f validators report, and so an honest one; 0 if there is none. */
+    private long validatorLagMillis() {
+        ValidatorSet validators = chain.head().epochInfo().config().validators();
+        TreeMap<Long, Long> powerByOffset = new TreeMap<>();
+        for (int i = 0; i < validators.size(); i++) {
+            OptionalLong offset =
+                    reports.observationOf(validators.get(i).node()).clockOffsetMillis();
+            if (offset.isPresent()) {
+                powerByOffset.merge(offset.getAsLong(), validators.power(i), Long::sum);
+            }
+        }
+        long power = 0;
+        for (Map.Entry<Long, Long> entry : powerByOffset.headMap(0L).entrySet()) {
+            power += entry.getValue();
+            if (power > validators.maxFaulty()) {
+                return -entry.getKey();
+            }
+        }
+        return 0;
     }
 
     /** Returns the cause and the remedy while this validator lacks a record of its votes, and logs them. */

@@ -319,6 +319,7 @@ public final class NodeFactory {
                 supervisor.meters().execution);
         committer = new BlockCommitter(chain, tree, coordinator, loadShedder, driver::post, supervisor.meters().sync);
         committer.addListener(step -> watermarkTracker.onFinalized(step.last()));
+        committer.addListener(step -> clock.onFinalized(step.last().header()));
     }
 
     private RejoinPolicy rejoinPolicy() {

@@ -6,8 +6,9 @@ public sealed interface CheckResult {
      * The block is well-formed, executing it gives the header's roots, and its timestamp is not too far ahead: it may be voted for.
      *
      * @param epochInfo the epoch information for its successors
-     * @param ageMillis how far its timestamp is behind this node's clock; 0 if it is not. An engine can use this to refuse
-     *     backdated proposals, but must still make progress if this node's clock is the wrong one.
+     * @param ageMillis how far its timestamp is behind this node's clock at this check; 0 if it is not. An engine can use
+     *     this to refuse backdated proposals, and checks again if it votes later. It must still make progress if this node's
+     *     clock is the wrong one.
      */
     record Valid(EpochInfo epochInfo, long ageMillis) implements CheckResult {
         /** A valid block whose timestamp is not behind this node's clock. */

@@ -147,6 +147,21 @@ class ClocksTest {
     }
 
     @Test
+    void aRefusedProposalDoesNotSetTheClockOfANewNodeBack() {
+        make(Parameters.DEFAULT);
+        cluster.run(6 * HOURS * 1_000_000);
+        cluster.machine(1).clock().setOffset(-6 * HOURS); // it leads the first view
+        start();
+        Ledger ledger = cluster.machine(0).ledger();
+        Instant before = ledger.now();
+        SimMachine leader = cluster.machine(1);
+        leader.run(() -> leader.ledger().account(signer).call(TokenContract.ID, issue));
+        assertThat(cluster.runUntil(() -> ledger.now().isBefore(before), 5 * SECOND))
+                .as("the clock went back")
+                .isFalse();
+    }
+
+    @Test
     void aValidatorWhoseClockIsAheadVotesWhenItIsNeeded() {
         make(Parameters.DEFAULT);
         cluster.machine(3).clock().setOffset(HOURS);
