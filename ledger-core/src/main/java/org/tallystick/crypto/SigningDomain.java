@@ -13,6 +13,10 @@ public enum SigningDomain {
     TRANSACTION("tallystick/tx/1 "),
     /** A consensus message: followed by kind, epoch, view, height and block, as the engine specifies. */
     CONSENSUS("tallystick/cons1"),
+    /** A starting validator's query for its own votes: followed by epoch, requester and nonce. */
+    VOTE_QUERY("tallystick/vquer"),
+    /** A validator's response to such a query: followed by epoch, requester, nonce and what it reports. */
+    VOTE_REPORT("tallystick/vrept"),
     /** A node's signed status message to its peers. */
     NODE("tallystick/node1"),
     /** A new validator's signed readiness statement. */

@@ -59,6 +59,8 @@ final class BftInspector implements EngineInspector {
             return unsigned(
                     "vote report",
                     new CanonicalWriter(Long.BYTES).i64(report.nonce()).toBytes());
+        } else if (item instanceof Item.SignedVoteReport signed) {
+            return describe(context, signed.report());
         } else if (item instanceof Item.CertificateRequest) {
             return unsigned("certificate request", Bytes.EMPTY);
         }

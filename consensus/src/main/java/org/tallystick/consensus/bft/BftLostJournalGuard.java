@@ -30,6 +30,7 @@ final class BftLostJournalGuard {
     private boolean presenceRecorded;
     private boolean hasLostVotes;
     private long nonce;
+    private Item.VoteQuery query; // signed on first use
     private final Set<NodeId> queriedPeers = new HashSet<>();
     private long delay = Timers.RESEND_FIRST;
 
@@ -121,8 +122,8 @@ final class BftLostJournalGuard {
             case CONFIRMING ->
                 Optional.of(
                         core.isVoting()
-                                ? "it is waiting for enough directly connected validators to confirm that they hold no"
-                                        + " later vote from it, and for their blocks"
+                                ? "it is waiting for enough validators to confirm that they hold no later vote"
+                                        + " from it, and for their blocks"
                                 : missingReports());
             case BELOW_WATERMARK ->
                 Optional.of(
@@ -177,10 +178,16 @@ final class BftLostJournalGuard {
     private void checkForRollback() {
         for (int i = 0; i < core.committee().size(); i++) {
             if (i != core.committee().self()) {
-                Item question = new Item.VoteQuery(core.committee().self(), nonce);
-                core.out().send(core.committee().node(i), List.of(question), false);
+                core.out().send(core.committee().node(i), List.of(query()), false);
             }
         }
+    }
+
+    private Item.VoteQuery query() {
+        if (query == null) {
+            query = core.committee().signQuery(nonce);
+        }
+        return query;
     }
 
     /** Keeps a verified vote, to report it to its validator on request. */
@@ -293,10 +300,10 @@ final class BftLostJournalGuard {
             return;
         }
         if (hasLostVotes) {
-            core.out().send(peer, List.of(new Item.VoteQuery(core.committee().self(), nonce)), false);
+            core.out().send(peer, List.of(query()), false);
         }
         if (core.role() == Role.VALIDATOR && queriedPeers.add(peer)) {
-            core.out().send(peer, List.of(new Item.VoteQuery(core.committee().self(), nonce)), false);
+            core.out().send(peer, List.of(query()), false);
         } else {
             core.out().send(peer, pendingQueries(other), false);
         }
@@ -306,7 +313,7 @@ final class BftLostJournalGuard {
     private List<Item> pendingQueries(int validator) {
         List<Item> questions = new ArrayList<>(2);
         if (isConfirming() && !hasConfirmed(validator)) {
-            questions.add(new Item.VoteQuery(core.committee().self(), nonce));
+            questions.add(query());
         }
         if (needsPresenceRecord() && !sawOpen[validator]) {
             questions.add(new Item.EpochQuery());
@@ -368,38 +375,54 @@ final class BftLostJournalGuard {
         core.journal().mark(Journal.Kind.PRESENCE);
     }
 
-    /** Responds to a validator's query for its own votes. */
-    void onVoteQuery(Item.VoteQuery query, NodeId from) {
-        if (core.committee().node(query.validator()).equals(from) && catchUpServer.allows(from)) {
-            Optional<Vote> held = Optional.ofNullable(highest[query.validator()]);
-            List<Item> response = new ArrayList<>();
-            response.add(new Item.VoteReport(
-                    query.validator(), query.nonce(), core.views().headHeight(), held));
-            ViewSlot last = core.views().peek(core.views().current() - 1);
-            if (last != null && last.nullified()) {
-                response.add(last.certificate(VoteKind.NULLIFY)); // block sync does not lead to the current view
-            }
-            core.out().send(from, response, false);
+    /** What this node knows of a requester's votes. */
+    Item.VoteReport reportFor(Item.VoteQuery request) {
+        Optional<Vote> held = Optional.ofNullable(highest[request.validator()]);
+        return new Item.VoteReport(
+                request.validator(), request.nonce(), core.views().headHeight(), held);
+    }
+
+    /** Handles an unsigned report, which is a confirmation only from a validator's own node. */
+    void onVoteReport(Item.VoteReport report, NodeId from) {
+        int reporter = core.committee().indexOf(from);
+        if (examine(report, reporter, from)) {
+            count(report, reporter);
+        }
+    }
+
+    /** Handles a signed report from any peer. The signature covers the vote, so a relay cannot remove it. */
+    void onSignedVoteReport(Item.SignedVoteReport signed, NodeId peer) {
+        if (examine(signed.report(), signed.reporter(), peer) && isConfirming()) {
+            signatureChecks.check(core.committee().signatureCheck(signed), peer, valid -> {
+                if (valid) {
+                    count(signed.report(), signed.reporter());
+                }
+            });
         }
     }
 
     /**
-     * Handles a vote report. A vote is authenticated by its signature. A report counts as a confirmation only from a
-     * validator's own node and with this start's nonce, so relayed and replayed ones do not.
+     * Examines the vote in a report, which its own signature authenticates.
+     *
+     * @return whether the report is a new confirmation if it is authentic; one without this start's nonce never is
      */
-    void onVoteReport(Item.VoteReport report, NodeId from) {
-        int reporter = core.committee().indexOf(from);
+    private boolean examine(Item.VoteReport report, int reporter, NodeId from) {
         if (report.about() != core.committee().self()) {
-            return;
+            return false;
         }
         if (report.highest().isPresent() && !isKnown(report.highest().get())) {
             onOwnVote(report.highest().get(), from);
-        } else if (report.nonce() == nonce
-                && reporter >= 0
-                && reporter != core.committee().self()) {
-            reportedHeights[reporter] = Math.min(reportedHeights[reporter], report.height());
-            confirmIfEnough();
+            return false;
         }
+        return report.nonce() == nonce
+                && reporter >= 0
+                && reporter != core.committee().self()
+                && report.height() < reportedHeights[reporter];
+    }
+
+    private void count(Item.VoteReport report, int reporter) {
+        reportedHeights[reporter] = Math.min(reportedHeights[reporter], report.height());
+        confirmIfEnough();
     }
 
     /** A report counts once this node has reached its height, so a false height has the same effect as silence. */

@@ -31,6 +31,7 @@ final class BftMessageCodec {
     private static final int VOTE_REPORT = 8;
     private static final int EPOCH_QUERY = 9;
     private static final int EPOCH_REPORT = 10;
+    private static final int SIGNED_VOTE_REPORT = 11;
 
     /** Identifies redundant certificates. */
     interface CertificateFilter {
@@ -190,14 +191,12 @@ final class BftMessageCodec {
         } else if (item instanceof Item.CertificateRequest request) {
             out.u8(CERTIFICATE_REQUEST).u64(request.from()).u64(request.to());
         } else if (item instanceof Item.VoteQuery query) {
-            out.u8(VOTE_QUERY).u16(query.validator()).u64(query.nonce());
+            out.u8(VOTE_QUERY).u16(query.validator()).u64(query.nonce()).bytes16(query.signature());
         } else if (item instanceof Item.VoteReport report) {
-            out.u8(VOTE_REPORT)
-                    .u16(report.about())
-                    .u64(report.nonce())
-                    .u64(report.height())
-                    .u8(report.highest().isPresent() ? 1 : 0);
-            report.highest().ifPresent(vote -> writeVote(out, vote));
+            writeReport(out.u8(VOTE_REPORT), report);
+        } else if (item instanceof Item.SignedVoteReport signed) {
+            writeReport(out.u8(SIGNED_VOTE_REPORT), signed.report());
+            out.u16(signed.reporter()).bytes16(signed.signature());
         } else if (item instanceof Item.EpochQuery) {
             out.u8(EPOCH_QUERY);
         } else if (item instanceof Item.EpochReport) {
@@ -211,7 +210,7 @@ final class BftMessageCodec {
             case PROPOSAL -> {
                 long view = in.u64("view");
                 long parentView = in.u64("view of the parent");
-                Bytes signature = in.bytes16("signature", Limits.MAX_SIGNATURE);
+                Bytes signature = readSignature(in);
                 yield new BftProposal(view, parentView, readBlock(in), signature);
             }
             case VOTE -> readVote(in);
@@ -219,15 +218,27 @@ final class BftMessageCodec {
             case BLOCK_REQUEST -> new Item.BlockRequest(in.hash("block"));
             case BLOCK_REPLY -> new Item.BlockReply(readBlock(in));
             case CERTIFICATE_REQUEST -> new Item.CertificateRequest(in.u64("first view"), in.u64("last view"));
-            case VOTE_QUERY -> new Item.VoteQuery(readValidator(in), in.u64("nonce"));
+            case VOTE_QUERY -> new Item.VoteQuery(readValidator(in), in.u64("nonce"), readSignature(in));
             case VOTE_REPORT -> readReport(in);
+            case SIGNED_VOTE_REPORT -> new Item.SignedVoteReport(readReport(in), readValidator(in), readSignature(in));
             case EPOCH_QUERY -> new Item.EpochQuery();
             case EPOCH_REPORT -> new Item.EpochReport();
             default -> throw new MalformedException("unknown kind of item " + tag);
         };
     }
 
-    private Item readReport(CanonicalReader in) throws MalformedException {
+    private static Bytes readSignature(CanonicalReader in) throws MalformedException {
+        return in.bytes16("signature", Limits.MAX_SIGNATURE);
+    }
+
+    /** Writes a report's fields, for a message or for its signature. */
+    static void writeReport(CanonicalWriter out, Item.VoteReport report) {
+        out.u16(report.about()).u64(report.nonce()).u64(report.height());
+        out.u8(report.highest().isPresent() ? 1 : 0);
+        report.highest().ifPresent(vote -> writeVote(out, vote));
+    }
+
+    private Item.VoteReport readReport(CanonicalReader in) throws MalformedException {
         int about = readValidator(in);
         long nonce = in.u64("nonce");
         long height = in.u64("height");
@@ -281,7 +292,7 @@ final class BftMessageCodec {
     private Vote readVote(CanonicalReader in) throws MalformedException {
         Subject subject = readSubject(in);
         int validator = readValidator(in);
-        return new Vote(subject, validator, in.bytes16("signature", Limits.MAX_SIGNATURE));
+        return new Vote(subject, validator, readSignature(in));
     }
 
     private int readValidator(CanonicalReader in) throws MalformedException {
@@ -320,7 +331,7 @@ final class BftMessageCodec {
             if (needless) {
                 in.skip16("signature", Limits.MAX_SIGNATURE);
             } else {
-                votes.add(new Vote(subject, i, in.bytes16("signature", Limits.MAX_SIGNATURE)));
+                votes.add(new Vote(subject, i, readSignature(in)));
             }
         }
         return needless ? null : new Certificate(subject, votes);

@@ -63,21 +63,34 @@ final class BftSignatureChecks {
 
     /** Submits several votes of one certificate as a batch. */
     boolean check(List<Vote> votes, NodeId from, Outcome outcome) {
-        int running = certificates.getOrDefault(from, 0);
-        boolean member = committee.indexOf(from) >= 0;
-        if (running >= (member ? Limits.MAX_CERTIFICATE_CHECKS : 1)
-                || certificates.size() >= Limits.MAX_SENDERS
-                || !votes.stream().allMatch(committee::hasValidSignatureLength)) {
+        if (!hasCapacity(from) || !votes.stream().allMatch(committee::hasValidSignatureLength)) {
             return false;
         }
-        certificates.put(from, running + 1);
         List<SignatureCheck> checks = new ArrayList<>(votes.size());
         votes.forEach(vote -> checks.add(checkOf(vote)));
+        submitFor(from, checks, outcome);
+        return true;
+    }
+
+    /** Submits a signature that is not a vote, unless it is malformed. It shares its sender's limit with certificates. */
+    void check(SignatureCheck check, NodeId from, Outcome outcome) {
+        if (hasCapacity(from)
+                && check.signature().size() == check.key().scheme().signatureSize()) {
+            submitFor(from, List.of(check), outcome);
+        }
+    }
+
+    private boolean hasCapacity(NodeId from) {
+        int limit = committee.indexOf(from) >= 0 ? Limits.MAX_CERTIFICATE_CHECKS : 1;
+        return certificates.getOrDefault(from, 0) < limit && certificates.size() < Limits.MAX_SENDERS;
+    }
+
+    private void submitFor(NodeId from, List<SignatureCheck> checks, Outcome outcome) {
+        certificates.merge(from, 1, Integer::sum);
         submit(checks, valid -> {
             certificates.computeIfPresent(from, (node, count) -> count == 1 ? null : count - 1);
             outcome.decided(valid);
         });
-        return true;
     }
 
     /** Handles the result of a request; unknown requests are ignored. */

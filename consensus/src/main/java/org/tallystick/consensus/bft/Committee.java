@@ -5,7 +5,9 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.Signer;
+import org.tallystick.crypto.SigningDomain;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -14,7 +16,7 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.ViewId;
 
-/** An epoch's validator set, this node's index in it, and vote signing. Immutable. */
+/** An epoch's validator set, this node's index in it, and signing. Immutable. */
 final class Committee {
     private final Hash chainId;
     private final ValidatorSet validators;
@@ -137,6 +139,38 @@ final class Committee {
     /** Signs a vote with this node's key. */
     Vote sign(Subject subject) {
         return new Vote(subject, self, signer.sign(subject.signedMessage(chainId, epoch())));
+    }
+
+    /** Signs a report with this node's key. */
+    Item.SignedVoteReport sign(Item.VoteReport report) {
+        return new Item.SignedVoteReport(report, self, signer.sign(reportMessage(report, self)));
+    }
+
+    /** Signs a query for this validator's votes. */
+    Item.VoteQuery signQuery(long nonce) {
+        return new Item.VoteQuery(self, nonce, signer.sign(queryMessage(self, nonce)));
+    }
+
+    SignatureCheck signatureCheck(Item.VoteQuery query) {
+        Bytes message = Bytes.wrap(queryMessage(query.validator(), query.nonce()));
+        return new SignatureCheck(key(query.validator()), message, query.signature());
+    }
+
+    SignatureCheck signatureCheck(Item.SignedVoteReport signed) {
+        Bytes message = Bytes.wrap(reportMessage(signed.report(), signed.reporter()));
+        return new SignatureCheck(key(signed.reporter()), message, signed.signature());
+    }
+
+    private byte[] queryMessage(int requester, long nonce) {
+        CanonicalWriter content =
+                new CanonicalWriter(32).u64(epoch()).u16(requester).u64(nonce);
+        return SigningDomain.VOTE_QUERY.message(chainId, content.toArray());
+    }
+
+    private byte[] reportMessage(Item.VoteReport report, int reporter) {
+        CanonicalWriter content = new CanonicalWriter(160).u64(epoch());
+        BftMessageCodec.writeReport(content, report);
+        return SigningDomain.VOTE_REPORT.message(chainId, content.u16(reporter).toArray());
     }
 
     /** The signed message of a vote. */

@@ -41,6 +41,7 @@ final class EpochProtocol {
     private final NotarizationFetcher notarizationFetcher;
     private final BftCatchUpServer catchUpServer;
     private final BftLostJournalGuard journalGuard;
+    private final VoteReportServer reportServer;
     private final BftMessageValidator messageValidator;
     private final BftProposalHandler proposalHandler;
     private final BftPacemaker pacemaker;
@@ -68,6 +69,7 @@ final class EpochProtocol {
         catchUpServer = new BftCatchUpServer(core, self);
         journalGuard = new BftLostJournalGuard(
                 core, signatureChecks, catchUpServer, !context.signers().isEmpty());
+        reportServer = new VoteReportServer(core, signatureChecks, catchUpServer, journalGuard);
         messageValidator =
                 new BftMessageValidator(core, signatureChecks, journalGuard, equivocationDetector, certifier);
         proposalHandler = new BftProposalHandler(core, signatureChecks, messageValidator, fetcher);
@@ -144,7 +146,7 @@ final class EpochProtocol {
     private boolean apply(EngineEvent event) {
         if (event instanceof EngineEvent.Received received) {
             // The origin of a relayed message is unknown. Attribute it to this node, so that only its signatures count.
-            return received(received.relayed() ? self : received.from(), received.message());
+            return received(received.relayed() ? self : received.from(), received.from(), received.message());
         } else if (event instanceof EngineEvent.Verified verified) {
             signatureChecks.onResult(verified.request(), verified.allGood());
         } else if (event instanceof EngineEvent.Checked checked) {
@@ -190,8 +192,13 @@ final class EpochProtocol {
         notarizationFetcher.update();
     }
 
-    /** Never throws on network input; undecodable messages are ignored. */
-    private boolean received(NodeId from, Bytes message) {
+    /**
+     * Never throws on network input; undecodable messages are ignored.
+     *
+     * @param from the author, as far as the connection authenticates it
+     * @param peer the node that delivered the message
+     */
+    private boolean received(NodeId from, NodeId peer, Bytes message) {
         Envelope envelope;
         try {
             envelope = core.codec().decode(message, messageValidator::isKnown);
@@ -203,7 +210,7 @@ final class EpochProtocol {
             if (!envelope.repeat() && (item instanceof Vote || item instanceof BftProposal)) {
                 pacemaker.heardFrom(from);
             }
-            changed |= dispatch(item, from);
+            changed |= dispatch(item, from, peer);
         }
         if (envelope.repeat()) {
             catchUpServer.onRetransmission(envelope.items(), from);
@@ -211,7 +218,7 @@ final class EpochProtocol {
         return changed;
     }
 
-    private boolean dispatch(Item item, NodeId from) {
+    private boolean dispatch(Item item, NodeId from, NodeId peer) {
         if (item instanceof Vote vote) {
             notarizationFetcher.onVote(vote, from);
             return messageValidator.vote(vote, from);
@@ -226,9 +233,11 @@ final class EpochProtocol {
         } else if (item instanceof Item.CertificateRequest request) {
             catchUpServer.certificates(request, from);
         } else if (item instanceof Item.VoteQuery query) {
-            journalGuard.onVoteQuery(query, from);
+            reportServer.onQuery(query, from, peer);
         } else if (item instanceof Item.VoteReport report) {
             journalGuard.onVoteReport(report, from);
+        } else if (item instanceof Item.SignedVoteReport signed) {
+            journalGuard.onSignedVoteReport(signed, peer);
         } else if (item instanceof Item.EpochQuery) {
             journalGuard.onEpochQuery(from);
         } else if (item instanceof Item.EpochReport) {
@@ -249,6 +258,7 @@ final class EpochProtocol {
             case Timers.HEARTBEAT -> pacemaker.heartbeatFired();
             case Timers.QUERY -> journalGuard.sendQueries();
             case Timers.RESPONSE -> catchUpServer.onTimer();
+            case Timers.REPORT -> reportServer.onTimer();
             case Timers.FETCH -> fetcher.onTimer();
             case Timers.NOTARIZATION -> notarizationFetcher.onTimer();
             case Timers.RECHECK -> core.blocks().unpark();

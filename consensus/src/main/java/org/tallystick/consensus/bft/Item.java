@@ -1,11 +1,12 @@
 package org.tallystick.consensus.bft;
 
 import java.util.Optional;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /** An item in a consensus message. */
-sealed interface Item permits Item.Unsigned, Certificate, BftProposal, Vote {
+sealed interface Item permits Item.Unsigned, Item.VoteQuery, Item.SignedVoteReport, Certificate, BftProposal, Vote {
     /** Unsigned requests and responses. */
     sealed interface Unsigned extends Item {}
 
@@ -29,12 +30,18 @@ sealed interface Item permits Item.Unsigned, Certificate, BftProposal, Vote {
         }
     }
 
-    /** Queries which of a validator's votes the receiver has seen. The nonce identifies this start of the sender. */
-    record VoteQuery(int validator, long nonce) implements Unsigned {}
+    /**
+     * Queries which of a validator's votes the receiver has seen.
+     *
+     * @param validator the requester
+     * @param nonce identifies this start of the requester
+     * @param signature by the requester's voting key; verified unless its own node delivers the query
+     */
+    record VoteQuery(int validator, long nonce, Bytes signature) implements Item {}
 
     /**
-     * The response to {@link VoteQuery}. Counts only when the reporter's own node delivers it, which makes it authentic
-     * without a signature.
+     * The response to a {@link VoteQuery} from a connected validator. Counts only when the reporter's own node delivers it, which
+     * makes it authentic without a signature.
      *
      * @param about the validator asked about
      * @param nonce that of the query, which makes the report fresh
@@ -42,6 +49,9 @@ sealed interface Item permits Item.Unsigned, Certificate, BftProposal, Vote {
      * @param highest its vote with the highest view that the reporter holds, if any
      */
     record VoteReport(int about, long nonce, long height, Optional<Vote> highest) implements Unsigned {}
+
+    /** The response to a relayed {@link VoteQuery}, signed with the reporter's voting key. Counts from any sender. */
+    record SignedVoteReport(VoteReport report, int reporter, Bytes signature) implements Item {}
 
     /** Queries whether the receiver considers the epoch open. */
     record EpochQuery() implements Unsigned {}

@@ -50,6 +50,9 @@ final class Limits {
     /** Maximum responses of each kind per peer and rate limit window. */
     static final int MAX_RESPONSES = 4;
 
+    /** The number of a requester's latest starts for which the signed vote report is kept. */
+    static final int MAX_SIGNED_REPORTS = 64;
+
     /** Nullifications below the final view that are kept to detect equivocation. */
     static final int ARCHIVED_VIEWS = 64;
 

@@ -5,7 +5,7 @@ final class Timers {
     /** The lowest timer number in use. */
     static final int FIRST = 1;
     /** The highest timer number in use. */
-    static final int LAST = 10;
+    static final int LAST = 11;
 
     /** The view timeout. */
     static final int VIEW = 1;
@@ -29,6 +29,9 @@ final class Timers {
     /** Request a notarization that other validators have, and this one could not assemble. */
     static final int NOTARIZATION = 10;
 
+    /** Reset the rate limit for signed vote reports. */
+    static final int REPORT = 11;
+
     /** Up to this many transactions are proposed without a batching delay. */
     static final int MAX_UNBATCHED = 2;
     /** With this many new transactions, the fixed cost of a block no longer justifies a batching delay. */
@@ -50,6 +53,8 @@ final class Timers {
     static final long FETCH_FIRST = 50;
     /** The rate limit window for responses to a peer's stale messages, in ms. */
     static final long RESPONSE_WINDOW = 100;
+    /** The rate limit window for signed vote reports, in ms. */
+    static final long REPORT_WINDOW = 1_000;
 
     private Timers() {}
 }

@@ -29,7 +29,8 @@ class BftMessageCodecTest {
                 new Item.BlockRequest(block.hash()),
                 new Item.BlockReply(block),
                 new Item.CertificateRequest(5, 5 + Limits.MAX_RANGE - 1),
-                new Item.VoteQuery(4, 0),
+                probe.query(4, 0),
+                probe.committeeOf(1, Probe.CHAIN, 0).sign(new Item.VoteReport(4, 7, 9, Optional.empty())),
                 new Item.VoteReport(4, 7, 9, Optional.empty()),
                 new Item.VoteReport(4, 7, 9, Optional.of(probe.vote(4, Subject.nullify(2)))));
     }
@@ -107,7 +108,9 @@ class BftMessageCodecTest {
         Vote vote = new Vote(
                 Subject.nullify(1), 10, probe.vote(1, Subject.nullify(1)).signature());
         assertRejected(larger.encode(vote));
-        assertRejected(larger.encode(new Item.VoteQuery(10, 0)));
+        assertRejected(larger.encode(new Item.VoteQuery(10, 0, vote.signature())));
+        Item.VoteReport report = new Item.VoteReport(4, 7, 9, Optional.empty());
+        assertRejected(larger.encode(new Item.SignedVoteReport(report, 10, vote.signature())));
         // The same number of bytes holds the signers of 10 and of 11 validators; the eleventh bit must be rejected.
         assertRejected(larger.encode(new Certificate(Subject.nullify(1), List.of(vote))));
     }
@@ -126,11 +129,11 @@ class BftMessageCodecTest {
     void tooManyItemsOrNoneAreRejected() {
         List<Item> many = new ArrayList<>();
         for (int i = 0; i <= Limits.MAX_ITEMS; i++) {
-            many.add(new Item.VoteQuery(1, 0));
+            many.add(probe.query(1, 0));
         }
         assertThatThrownBy(() -> new Envelope(false, many)).isInstanceOf(IllegalArgumentException.class);
         byte[] none =
-                java.util.Arrays.copyOf(codec.encode(new Item.VoteQuery(1, 0)).toArray(), 2 + 32 + 8 + 1);
+                java.util.Arrays.copyOf(codec.encode(probe.query(1, 0)).toArray(), 2 + 32 + 8 + 1);
         none[none.length - 1] = 0;
         assertRejected(Bytes.wrap(none));
     }

@@ -2,6 +2,7 @@ package org.tallystick.consensus.bft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Bytes;
@@ -134,7 +135,10 @@ class BoundsTest {
             probe.codec.encode(probe.vote(0, Probe.notarize(1, block))),
             probe.codec.encode(probe.certificate(Probe.finalize(1, block), 0, 1, 2)),
             probe.codec.encode(new Item.CertificateRequest(0, 63)),
-            probe.codec.encode(new Item.VoteReport(3, 0, 0, java.util.Optional.of(probe.vote(3, Subject.nullify(1)))))
+            probe.codec.encode(probe.query(1, 7)),
+            probe.codec.encode(
+                    probe.committeeOf(1, Probe.CHAIN, 0).sign(new Item.VoteReport(3, 0, 0, Optional.empty()))),
+            probe.codec.encode(new Item.VoteReport(3, 0, 0, Optional.of(probe.vote(3, Subject.nullify(1)))))
         };
         for (int i = 0; i < 20_000; i++) {
             byte[] bytes = seeds[random.nextInt(seeds.length)].toArray();
@@ -152,8 +156,8 @@ class BoundsTest {
         probe.handle(new EngineEvent.Verified(99, true));
         probe.handle(new EngineEvent.Built(
                 99,
-                java.util.Optional.of(probe.block(3, genesis, 5)),
-                java.util.Optional.of(probe.ledger.epochInfo())));
+                Optional.of(probe.block(3, genesis, 5)),
+                Optional.of(probe.ledger.epochInfo())));
         probe.handle(new EngineEvent.Checked(
                 genesis.hash(), new org.tallystick.spi.consensus.CheckResult.Valid(probe.ledger.epochInfo())));
         assertThat(probe.sent()).isEmpty();

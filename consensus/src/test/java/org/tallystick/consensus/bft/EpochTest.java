@@ -144,7 +144,10 @@ class EpochTest {
         List<Item> asked = probe.effects(Effect.Send.class).stream()
                 .map(send -> decode(1, send.message()))
                 .toList();
-        assertThat(asked).as("its journal may be an old one").hasSize(3).containsOnly(new Item.VoteQuery(3, 0));
+        assertThat(asked)
+                .as("its journal may be an old one")
+                .hasSize(3)
+                .containsOnly(probe.committeeOf(3, Probe.CHAIN, 1).signQuery(0));
     }
 
     private static Item decode(long epoch, Bytes message) {

@@ -60,7 +60,7 @@ class LostJournalTest {
         probe.effects.clear();
         probe.fire(Timers.QUERY);
         assertThat(probe.sent())
-                .filteredOn(sent -> sent.envelope().items().contains(new Item.VoteQuery(3, 0)))
+                .filteredOn(sent -> sent.envelope().items().contains(probe.query(3, 0)))
                 .extracting(Probe.Sent::to)
                 .containsExactly(probe.node(1), probe.node(2));
         probe.handle(new EngineEvent.PeerConnected(probe.node(1)));
@@ -96,7 +96,7 @@ class LostJournalTest {
 
     /** Any peer may have others relay what it likes, in nobody's name. */
     @Test
-    void aReportThatWasPassedOnIsNobodys() {
+    void anUnsignedReportThatWasRelayedIsNobodys() {
         probe.start();
         for (int i = 0; i < 3; i++) {
             probe.relay(i, none(3));
@@ -236,19 +236,20 @@ class LostJournalTest {
     @Test
     void aRequestReturnsTheHighestKnownVote() {
         Probe voter = Probe.running(4, 3);
-        voter.receive(0, new Item.VoteQuery(0, 0));
+        voter.receive(0, voter.query(0, 0));
         assertThat(voter.items(Item.VoteReport.class)).containsExactly(new Item.VoteReport(0, 0, 0, Optional.empty()));
         voter.receive(0, voter.vote(0, Subject.nullify(3)));
         voter.receive(0, voter.vote(0, Subject.nullify(2)));
         voter.effects.clear();
-        voter.receive(0, new Item.VoteQuery(0, 0));
+        voter.receive(0, voter.query(0, 0));
         assertThat(voter.items(Item.VoteReport.class))
                 .containsExactly(new Item.VoteReport(0, 0, 0, Optional.of(voter.vote(0, Subject.nullify(3)))));
         voter.effects.clear();
-        voter.receive(1, new Item.VoteQuery(0, 0));
+        voter.receive(1, voter.query(0, 0));
         assertThat(voter.effects(Effect.Send.class))
                 .as("only the validator itself is told")
-                .isEmpty();
+                .extracting(Effect.Send::to)
+                .containsExactly(voter.node(0));
     }
 
     @Test
@@ -257,7 +258,7 @@ class LostJournalTest {
         ProposedBlock block = voter.notarized(1, 0, genesis, 5);
         voter.finalizedBy(1, block, 0, 1);
         voter.restart();
-        voter.receive(0, new Item.VoteQuery(0, 0));
+        voter.receive(0, voter.query(0, 0));
         assertThat(voter.items(Item.VoteReport.class))
                 .containsExactly(new Item.VoteReport(0, 0, 1, Optional.of(voter.vote(0, Probe.finalize(1, block)))));
     }

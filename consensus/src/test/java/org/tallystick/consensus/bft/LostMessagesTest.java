@@ -97,7 +97,7 @@ class LostMessagesTest {
         probe.receive(0, probe.certificate(Subject.nullify(1), 0, 1, 2));
         probe.receive(0, probe.certificate(Subject.nullify(2), 0, 1, 2));
         probe.effects.clear();
-        probe.relay(1, new Item.CertificateRequest(1, 2), new Item.VoteQuery(1, 0), new Item.EpochQuery());
+        probe.relay(1, new Item.CertificateRequest(1, 2), new Item.EpochQuery());
         assertThat(probe.sent()).as("nobody knows who asks").isEmpty();
         for (int i = 0; i < 3; i++) {
             probe.relay(1, probe.vote(i, Subject.nullify(3)));

@@ -273,6 +273,17 @@ final class Probe {
         return new Vote(subject, validator, MockSigner.numbered(validator).sign(subject.signedMessage(CHAIN, 0)));
     }
 
+    /** The committee as a validator sees it, which signs with that validator's key. */
+    Committee committeeOf(int validator, Hash chain, long epoch) {
+        ValidatorSet set = new ValidatorSet(epoch, validators.validators());
+        return new Committee(new EngineContext(
+                chain, set, parameters, node(validator), Optional.of(MockSigner.numbered(validator))));
+    }
+
+    Item.VoteQuery query(int validator, long queryNonce) {
+        return committeeOf(validator, CHAIN, 0).signQuery(queryNonce);
+    }
+
     Certificate certificate(Subject subject, int... signers) {
         return new Certificate(
                 subject, Arrays.stream(signers).mapToObj(i -> vote(i, subject)).toList());

@@ -53,6 +53,8 @@ final class BftForensics implements SimForensics {
             certificate.votes().forEach(this::add);
         } else if (item instanceof BftProposal proposal) {
             add(proposal.vote((int) (proposal.view() % validators.size())));
+        } else if (item instanceof Item.SignedVoteReport signed) {
+            signed.report().highest().ifPresent(this::add);
         } else if (item instanceof Item.VoteReport report) {
             report.highest().ifPresent(this::add);
         }

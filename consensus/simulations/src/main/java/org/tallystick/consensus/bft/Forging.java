@@ -47,7 +47,11 @@ record Forging() implements ByzantineBehaviour {
                 remember(proposal.vote(committee.leader(proposal.view())));
                 forge(proposal.subject());
             } else if (item instanceof Item.VoteQuery query) {
-                sendTo(query.validator(), new Item.VoteReport(query.validator(), query.nonce(), 0, Optional.empty()));
+                Item.VoteReport denial = new Item.VoteReport(query.validator(), query.nonce(), 0, Optional.empty());
+                sendTo(query.validator(), denial);
+                int other = (committee.self() + 1) % committee.size();
+                Bytes signature = committee.sign(denial).signature();
+                sendTo(query.validator(), new Item.SignedVoteReport(denial, other, signature));
             }
         }
 

@@ -130,6 +130,10 @@ public final class TwoFacedEngine implements ConsensusEngine {
     private static void censor(Item item, int self, List<Item> items) {
         if (item instanceof Item.VoteReport report && report.about() == self) {
             items.add(new Item.VoteReport(self, report.nonce(), report.height(), Optional.empty()));
+        } else if (item instanceof Item.SignedVoteReport signed) {
+            if (signed.report().highest().isEmpty()) {
+                items.add(item);
+            }
         } else if (item instanceof Certificate certificate && certificate.of(self) != null) {
             certificate.votes().stream()
                     .filter(vote -> vote.validator() != self)

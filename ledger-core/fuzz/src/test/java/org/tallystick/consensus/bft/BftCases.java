@@ -21,13 +21,17 @@ public final class BftCases {
     public static List<FuzzCase> all(Genesis genesis, List<Bytes> messages) {
         BftMessageCodec codec = codecOf(genesis);
         Hash block = GenesisCodec.chainId(genesis);
+        Vote vote = vote(Subject.nullify(1));
+        Item.VoteReport report = new Item.VoteReport(0, 1, 1, Optional.of(vote));
         List<Bytes> seeds = new ArrayList<>(messages);
         seeds.add(codec.encode(new Envelope(
                 true,
                 List.of(
                         new Item.BlockRequest(block),
                         new Item.CertificateRequest(1, 2),
-                        new Item.VoteReport(0, 1, 1, Optional.of(vote(Subject.nullify(1)))),
+                        new Item.VoteQuery(0, 1, vote.signature()),
+                        report,
+                        new Item.SignedVoteReport(report, 0, vote.signature()),
                         new Item.EpochQuery(),
                         new Item.EpochReport()))));
         return List.of(

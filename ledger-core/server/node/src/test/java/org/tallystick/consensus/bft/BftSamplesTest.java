@@ -26,9 +26,12 @@ class BftSamplesTest extends WireSamplesContract {
         addItem("block-request", new Item.BlockRequest(block().hash()));
         addItem("block-reply", new Item.BlockReply(block()));
         addItem("certificate-request", new Item.CertificateRequest(5, 9));
-        addItem("vote-query", new Item.VoteQuery(4, 11));
+        addItem("vote-query", new Item.VoteQuery(4, 11, SIGNATURE));
         addItem("vote-report", new Item.VoteReport(4, 11, 7, Optional.of(nullify)));
         addItem("empty-vote-report", new Item.VoteReport(4, 11, 7, Optional.empty()));
+        addItem(
+                "signed-vote-report",
+                new Item.SignedVoteReport(new Item.VoteReport(4, 11, 7, Optional.of(nullify)), 2, SIGNATURE));
         addItem("epoch-query", new Item.EpochQuery());
         addItem("epoch-report", new Item.EpochReport());
         addEnvelope("retransmission", new Envelope(true, List.of(nullify, new Item.CertificateRequest(5, 9))));
