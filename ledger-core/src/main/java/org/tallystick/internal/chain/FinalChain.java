@@ -185,7 +185,6 @@ public final class FinalChain {
     public BlockState install(Snapshot snapshot, List<TriePrefix> prefixes) {
         headLock.writeLock().lock();
         try {
-
             SnapshotInstaller.run(store, snapshot, prefixes);
             load();
             return head;

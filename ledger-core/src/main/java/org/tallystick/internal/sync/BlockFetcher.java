@@ -1,7 +1,10 @@
 package org.tallystick.internal.sync;
 
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,12 +33,19 @@ public final class BlockFetcher {
     /** One each for this fetcher, block sync and snapshot sync, which may query the same peer. Any more are unsolicited. */
     private static final int MAX_UNREAD = 3;
 
-    private record PendingRequest(long id, NodeId peer, Consumer<Optional<List<StoredBlock>>> done) {}
+    /** Beyond this number of slow peers, the one that was measured first is forgotten. */
+    private static final int MAX_SLOW_PEERS = 1_024;
+
+    private record PendingRequest(long id, NodeId peer, long sentAt, Consumer<Optional<List<StoredBlock>>> done) {}
 
     private final NodeRuntime runtime;
     private final Executor thread;
     private final ChainSynchronizer.Sender sender;
     private final TreeSet<NodeId> peers = new TreeSet<>();
+
+    /** The whole seconds that a peer's last request took, unless zero. Reconnecting does not clear it. */
+    private final Map<NodeId, Long> responseSeconds = new LinkedHashMap<>();
+
     private Optional<NodeId> last = Optional.empty();
     private volatile Optional<PendingRequest> inFlight = Optional.empty(); // written only on the executor thread
     private final AtomicInteger unread = new AtomicInteger();
@@ -70,7 +80,8 @@ public final class BlockFetcher {
     }
 
     /**
-     * Sends a request to the next peer in round-robin order.
+     * Sends a request to one of the fastest peers, in round-robin order. A peer that responds just before each timeout would
+     * otherwise set the pace.
      *
      * @param except peers to skip
      * @param done receives the response, which may have fewer or different blocks; empty on timeout or a malformed response
@@ -86,7 +97,7 @@ public final class BlockFetcher {
         peer.ifPresent(asked -> {
             last = peer;
             long id = ++lastId;
-            PendingRequest request = new PendingRequest(id, asked, done);
+            PendingRequest request = new PendingRequest(id, asked, runtime.nanoTime(), done);
             inFlight = Optional.of(request);
             new TransferTimeout(
                             (delay, task) -> runtime.schedule(delay, () -> thread.execute(task)),
@@ -103,11 +114,19 @@ public final class BlockFetcher {
                 .orElse(Set.of());
         return Stream.concat(behind.stream(), peers.stream())
                 .filter(peer -> !except.contains(peer))
-                .findFirst();
+                .min(Comparator.comparingLong(peer -> responseSeconds.getOrDefault(peer, 0L)));
     }
 
     private void complete(PendingRequest request, Optional<List<StoredBlock>> blocks) {
         inFlight = Optional.empty();
+        long seconds = Duration.ofNanos(runtime.nanoTime() - request.sentAt()).toSeconds();
+        responseSeconds.remove(request.peer());
+        if (seconds > 0) {
+            responseSeconds.put(request.peer(), seconds);
+        }
+        if (responseSeconds.size() > MAX_SLOW_PEERS) {
+            responseSeconds.remove(responseSeconds.keySet().iterator().next());
+        }
         request.done().accept(blocks);
     }
 
