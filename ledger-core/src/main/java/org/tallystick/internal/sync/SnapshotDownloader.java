@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,7 @@ final class SnapshotDownloader {
     private static final int ROUNDS_WITHOUT_OFFER = 20;
     private static final int ROUNDS_PER_OFFER = 10;
     private static final int MAX_ROUNDS_WITH_TRANSFER = 80;
+    private static final int ROUNDS_BEFORE_HEDGE = 4;
     /** Maximum number of peers queried concurrently. Bounds the memory for responses, even maximum-size ones from attackers. */
     private static final int MAX_CONCURRENT_PEERS = 4;
 
@@ -61,6 +63,7 @@ final class SnapshotDownloader {
     private static final class Server {
         private Hash block; // whose state it serves; null until it has made an offer
         private ChunkRequest inFlight;
+        private int requestRound; // of the chunk in flight
         private long id;
         private int failures;
         private int queuedAt; // the number of abandoned snapshots when it connected, or when its own was abandoned
@@ -125,6 +128,7 @@ final class SnapshotDownloader {
     private final Map<Hash, Snapshot> offers = new HashMap<>();
     private final Deque<ChunkRequest> stack = new ArrayDeque<>();
     private final List<TriePrefix> done = new ArrayList<>();
+    private final Set<ChunkRequest> hedged = new HashSet<>(); // looked up, never iterated
     private Snapshot chosen;
     private EpochCursor furthest;
     private Optional<String> lastRejection = Optional.empty();
@@ -197,6 +201,7 @@ final class SnapshotDownloader {
             return;
         }
         replaceSlowest();
+        hedge();
         assign();
         port.later(ROUND, this::run);
     }
@@ -291,6 +296,21 @@ final class SnapshotDownloader {
         }
     }
 
+    /**
+     * Once nothing else is left to request, asks an idle peer for a chunk that another is slow to send. That happens once for a
+     * chunk, since the node's own link may be the slow one.
+     */
+    private void hedge() {
+        if (chosen == null || !stack.isEmpty() || servers.values().stream().noneMatch(this::isFree)) {
+            return;
+        }
+        servers.values().stream()
+                .filter(server -> server.inFlight != null && queueRound - server.requestRound > ROUNDS_BEFORE_HEDGE)
+                .map(server -> server.inFlight)
+                .filter(hedged::add)
+                .forEach(stack::push);
+    }
+
     private boolean isFree(Server server) {
         return serves(server) && server.inFlight == null && !server.paused;
     }
@@ -343,6 +363,7 @@ final class SnapshotDownloader {
         offers.clear();
         stack.clear();
         done.clear();
+        hedged.clear();
         servers.values().forEach(server -> {
             server.block = null;
             release(server);
@@ -429,6 +450,7 @@ final class SnapshotDownloader {
         long id = ++lastId;
         server.id = id;
         server.inFlight = wanted;
+        server.requestRound = queueRound;
         server.isOfferPending = false;
         new TransferTimeout(
                         port::later,
@@ -446,12 +468,20 @@ final class SnapshotDownloader {
 
     /** Reassigns this peer's chunk to other peers. */
     private void release(Server server) {
-        if (server.inFlight != null) {
-            if (chosen != null) {
-                stack.push(server.inFlight);
-            }
-            server.inFlight = null;
+        ChunkRequest wanted = server.inFlight;
+        server.inFlight = null;
+        if (wanted != null
+                && chosen != null
+                && !stack.contains(wanted)
+                && serversSending(wanted).isEmpty()) {
+            stack.push(wanted);
         }
+    }
+
+    private List<Server> serversSending(ChunkRequest chunk) {
+        return servers.values().stream()
+                .filter(server -> chunk.equals(server.inFlight))
+                .toList();
     }
 
     private void backOff(Server server) {
@@ -568,6 +598,11 @@ final class SnapshotDownloader {
         }
         server.inFlight = null;
         server.failures = 0;
+        stack.remove(wanted); // a hedge that was not sent yet
+        for (Server slower : serversSending(wanted)) {
+            slower.inFlight = null;
+            backOff(slower);
+        }
         assign();
         checkComplete();
     }

@@ -134,6 +134,15 @@ class SnapshotTest extends SnapshotTestBase {
     }
 
     @Test
+    void aChunkThatAPeerDripsIsAlsoRequestedFromAnIdleOne() {
+        peer(0, offersAndHangs());
+        dripping.addAll(peers.keySet());
+        peer(1, honest());
+        join(Duration.ofSeconds(19));
+        assertJoined();
+    }
+
+    @Test
     void aSlowPeerThatOffersFirstGivesWayToTheValidators() {
         peer(0, older, honest());
         slow.addAll(peers.keySet());

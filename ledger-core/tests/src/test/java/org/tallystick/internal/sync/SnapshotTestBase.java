@@ -80,6 +80,7 @@ abstract class SnapshotTestBase {
     long bytesAsked;
     int certificatesChecked;
     final Set<NodeId> slow = new TreeSet<>(); // they send each part just in time
+    final Set<NodeId> dripping = new TreeSet<>(); // bytes keep arriving from them
 
     /** How a peer responds. */
     interface PeerBehaviour {
@@ -168,6 +169,11 @@ abstract class SnapshotTestBase {
                     joiner.onResponse(to, part);
                 }
             });
+        }
+
+        @Override
+        public long bulkBytesReceived(NodeId peer) {
+            return dripping.contains(peer) ? scheduler.now() / 10_000 : 0;
         }
 
         private SyncCodec.Response honest(Peer peer, SyncCodec.Request request) {
