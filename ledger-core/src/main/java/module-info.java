@@ -155,6 +155,8 @@ module org.tallystick.core {
             org.tallystick.testkit;
     exports org.tallystick.internal.sync to
             org.tallystick.testkit;
+    exports org.tallystick.internal.sync.wire to
+            org.tallystick.testkit;
     exports org.tallystick.internal.text to
             org.tallystick,
             org.tallystick.cli;

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimForensics;
@@ -33,6 +34,11 @@ public final class BftSimEngine implements SimEngine {
 
     @Override
     public boolean isAccountable() {
+        return true;
+    }
+
+    @Override
+    public boolean tolerates(FaultType fault) {
         return true;
     }
 

@@ -35,6 +35,7 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
         List<Mutant> all = new ArrayList<>(EngineMutants.ALL);
         all.addAll(EngineMutants.FIRST_START);
         all.addAll(NodeMutants.ALL);
+        all.addAll(NodeMutants.SYNC);
         all.addAll(AttachmentMutants.ALL);
         all.addAll(StakeMutants.COUNTING_HEADS);
         all.addAll(StakeMutants.HIDING_CULPRITS);

@@ -7,6 +7,33 @@ import org.tallystick.consensus.mutants.Mutant.Edit;
 final class NodeMutants {
     private static final String CORE = "ledger-core/src/main/java/org/tallystick/";
 
+    /** Bugs of a node that catches up. */
+    static final List<Mutant> SYNC = List.of(
+            Mutant.of(
+                    "one peer's height stops block sync",
+                    new Edit(
+                            CORE + "internal/sync/SnapshotSynchronizer.java",
+                            "(now.isJoin && dependencies.limits().skipsHistory())",
+                            "now.isJoin"),
+                    new Edit(
+                            CORE + "internal/sync/SnapshotDownloader.java",
+                            "Math.max(trust.trusted().height() + 1, port.minHeight())",
+                            "trust.trusted().height() + 1"),
+                    new Edit(CORE + "internal/sync/SnapshotDownloader.java", "|| isStalled()", "")),
+            Mutant.of(
+                    "a snapshot deletes the blocks below it",
+                    new Edit(
+                            CORE + "internal/chain/SnapshotInstaller.java",
+                            "removeState(); for",
+                            "removeState(); for (ColumnFamily column : List.of(ColumnFamily.BODIES, ColumnFamily.RECEIPTS))"
+                                    + " { Backup.removeIf(store, column, (key, value) -> Columns.toHeight(key) > 0); } for")),
+            Mutant.of(
+                    "a snapshot deletes the key history",
+                    new Edit(
+                            CORE + "internal/chain/SnapshotInstaller.java",
+                            "removeState(); for",
+                            "removeState(); if (oldHead > 0) { KeyHistoryStore.clear(store); } for")));
+
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "receipts before the block is on disk",

@@ -23,6 +23,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.testkit.SimCrypto;
+import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimFault;
@@ -50,13 +51,16 @@ public final class BftTraceRecorder implements SimNodes, SimProbe {
     }
 
     /**
-     * Runs the random scenario of a seed, and writes one trace for each epoch. The signature has only JDK types, so that a test
-     * can call a copy of this class that runs a mutant.
+     * Runs the random scenario of a seed without its sync faults, and writes one trace for each epoch. The signature has only JDK
+     * types, so that a test can call a copy of this class that runs a mutant.
      *
      * @return the files
      */
     public static List<Path> record(long seed, Path directory) throws IOException {
-        Scenario scenario = Scenario.random(seed, new BftSimEngine());
+        Scenario drawn = Scenario.random(seed, new BftSimEngine());
+        Scenario scenario = drawn.with(drawn.faults().stream()
+                .filter(planned -> FaultCatalogue.type(planned.fault().name()).scope() != FaultType.Scope.SYNC)
+                .toList());
         BftTraceRecorder recorder = new BftTraceRecorder(scenario);
         SimRun.run(scenario, SimCrypto.MOCK, recorder, null, recorder);
         Files.createDirectories(directory);

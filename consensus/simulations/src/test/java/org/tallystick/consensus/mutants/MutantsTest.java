@@ -53,6 +53,16 @@ class MutantsTest {
 
     @Test
     @LongRun
+    void randomScenariosFindAHaltedSyncAndADestructiveSnapshot() throws Exception {
+        assumeTrue(RunLength.isFull(), "each bug costs a compilation and about a hundred runs");
+        MutantHunt hunt = new MutantHunt(MutantHunt.enclosingCheckout(), 1, 300, Duration.ofDays(1), 1);
+        for (Mutant mutant : NodeMutants.SYNC) {
+            assertThat(hunt.search(mutant.name()).violation()).as(mutant.name()).isPresent();
+        }
+    }
+
+    @Test
+    @LongRun
     void eachCheckOfAttachmentsFindsItsSeededBug() throws Exception {
         assumeTrue(RunLength.isFull(), "each bug costs a compilation and a cold run");
         MutantHunt hunt = new MutantHunt(MutantHunt.enclosingCheckout(), 1, 60, Duration.ofDays(1), 1);

@@ -35,11 +35,13 @@ public record FaultType(
         /** Contracts, protocol, members or keys: also a reconfiguration, not a fault. */
         RULES,
         /** A call that the contract checker should have prevented. */
-        CALLS;
+        CALLS,
+        /** A node that has to catch up with the chain, or a peer that misleads it. */
+        SYNC;
 
-        /** Whether it affects machines or the network, and so needs nothing from the genesis. */
+        /** Whether it affects only the machines or the network below the nodes. */
         public boolean isInfrastructure() {
-            return !needsGovernance() && this != CALLS;
+            return !needsGovernance() && this != CALLS && this != SYNC;
         }
 
         /** Whether it needs governors. */

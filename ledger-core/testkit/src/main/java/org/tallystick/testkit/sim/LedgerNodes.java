@@ -109,7 +109,7 @@ public final class LedgerNodes implements SimNodes {
 
     /** An archive node without a checkpoint executes all blocks, and no node rejoins, so that every divergence is reported. */
     private static SyncLimits strictSyncLimits(Parts parts) {
-        return new SyncLimits(parts.retention().keepsAllBlocks() ? Long.MAX_VALUE : Retention.MIN_BLOCKS)
+        return new SyncLimits(parts.retention().equals(Retention.ARCHIVE) ? Long.MAX_VALUE : Retention.MIN_BLOCKS)
                 .withAutoRejoin(false);
     }
 

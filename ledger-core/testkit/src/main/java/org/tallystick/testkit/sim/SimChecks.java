@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.tallystick.api.Retention;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.EvidenceCodec;
@@ -24,8 +25,8 @@ import org.tallystick.spi.storage.WriteBatch;
 
 /**
  * Checks safety invariants continuously, by observing the nodes' disk writes rather than their reports: no two nodes commit
- * different blocks at a height, no node rolls back or acknowledges an uncommitted transaction, and no transaction has two
- * receipts.
+ * different blocks at a height, no node rolls back or acknowledges an uncommitted transaction, no transaction has two
+ * receipts, and no node deletes blocks, receipts or key history that its retention covers.
  */
 public final class SimChecks implements SimDisk.Observer {
     private static final byte[] HEAD = Bytes.utf8("head").toArray(); // the key of the last final block in META
@@ -42,6 +43,7 @@ public final class SimChecks implements SimDisk.Observer {
     private final BitSet joining = new BitSet(); // machines that may skip blocks
     private final boolean[] hasLostDisk;
     private final Map<Integer, Map<Long, Hash>> chains = new TreeMap<>(); // by machine, if forks are expected
+    private final RetentionCheck retentionCheck = new RetentionCheck();
     private SimProbe probe;
     private SimForensics forensics;
     private final NavigableMap<Long, List<Bytes>> faultyCertificates =
@@ -140,6 +142,16 @@ public final class SimChecks implements SimDisk.Observer {
         return persisted[machine];
     }
 
+    /** Whether the retention of a machine's node covers a block at or below that machine's head. */
+    public boolean mustRetain(int machine, long height) {
+        return retentionCheck.covers(machine, height, persisted[machine]);
+    }
+
+    /** Records the retention with which a machine's node starts. */
+    void starting(int machine, Retention retention) {
+        retentionCheck.setRetention(machine, retention);
+    }
+
     /** Records a violation. */
     public void violation(String what) {
         violations.add(String.format(java.util.Locale.ROOT, "at %.6f s: %s", scheduler.now() / 1e9, what));
@@ -172,6 +184,10 @@ public final class SimChecks implements SimDisk.Observer {
                 }
             }
         }
+        retentionCheck
+                .loss(machine, batch, persisted[machine])
+                .ifPresent(lost -> violation("SAFETY: n" + machine + " deletes " + lost + " at height "
+                        + persisted[machine] + ", although its retention covers it"));
     }
 
     private void recordCertificates(WriteBatch batch) {
@@ -238,6 +254,7 @@ public final class SimChecks implements SimDisk.Observer {
         if (expectsForks()) {
             chains.computeIfAbsent(machine, first -> new TreeMap<>()).put(header.height(), HeaderCodec.hash(header));
         }
+        retentionCheck.onHeader(header);
         long height = header.height();
         Hash hash = HeaderCodec.hash(header);
         Hash known = forked ? null : blocks.putIfAbsent(height, hash);

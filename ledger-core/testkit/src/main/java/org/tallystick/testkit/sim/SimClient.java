@@ -100,6 +100,12 @@ public final class SimClient {
         }
     }
 
+    /** Resumes sending transactions, with another maximum pause. */
+    void resume(long nanos) {
+        pause = nanos;
+        resume();
+    }
+
     /** Sets the minimum delay between a response and the next transaction. */
     void slowDown(long nanos) {
         pause = Math.max(pause, nanos);

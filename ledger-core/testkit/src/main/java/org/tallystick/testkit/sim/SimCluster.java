@@ -228,6 +228,7 @@ public final class SimCluster {
                 number, scheduler, machine.clock(), random.nextLong(), trace, (node, fault) -> taskFailed(node, fault));
         life.setCosts(costs);
         machine.start(life);
+        checks.starting(number, machine.retention());
         life.enter(SimTrace.Kind.START, machine.startCount(), () -> {
             try {
                 machine.opened(life, open(machine, life));

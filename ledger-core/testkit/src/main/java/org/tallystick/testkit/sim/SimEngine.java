@@ -87,9 +87,13 @@ public interface SimEngine {
         return Optional.empty();
     }
 
-    /** Whether the engine claims to tolerate a fault type; random scenarios omit the others. */
+    /**
+     * Whether the engine claims to tolerate a fault type; random scenarios omit the others. An engine opts in to
+     * {@link FaultType.Scope#SYNC} faults, which need snapshot sync.
+     */
     default boolean tolerates(FaultType fault) {
-        return !fault.scope().needsGovernance() || engine().supportsReconfiguration();
+        return fault.scope() != FaultType.Scope.SYNC
+                && (!fault.scope().needsGovernance() || engine().supportsReconfiguration());
     }
 
     /** Clamps a tolerated fault to the engine's network assumptions. */

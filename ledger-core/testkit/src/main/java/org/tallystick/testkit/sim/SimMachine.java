@@ -56,6 +56,11 @@ public final class SimMachine {
         return externalStorage;
     }
 
+    /** Sets the retention from the node's next start. With any but {@link Retention#ARCHIVE}, it may use snapshot sync. */
+    public void setRetention(Retention value) {
+        retention = value;
+    }
+
     Retention retention() {
         return retention;
     }

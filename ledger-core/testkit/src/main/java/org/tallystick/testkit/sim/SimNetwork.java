@@ -30,6 +30,8 @@ public final class SimNetwork {
     private static final long MIN_OBSOLETE = 1_000_000_000L;
     private static final int BAN_AFTER = 10;
     private static final long BAN = 30_000_000_000L;
+    private static final long MAX_DRIP_DURATION = 70_000_000_000L; // of a response; most beat their timeout
+    private static final long DRIP_NANOS_PER_BYTE = 50_000;
     private static final int ANNOUNCEMENT_LANE = 6;
     static final int OVERHEAD = 90; // TCP, IP and TLS overhead in bytes
 
@@ -40,6 +42,7 @@ public final class SimNetwork {
     private final Pair[][] pairs;
     private final SimEndpoint[] endpoints;
     private final boolean[] relayDisabled;
+    private final SyncLie[] syncLies; // null for a truthful machine
     private final Map<NodeId, List<Integer>> slots = new HashMap<>(); // looked up, never iterated
     private final List<String> penalties = new ArrayList<>();
     private long consensusBytes;
@@ -67,6 +70,7 @@ public final class SimNetwork {
         pairs = new Pair[machines][machines];
         endpoints = new SimEndpoint[machines];
         relayDisabled = new boolean[machines];
+        syncLies = new SyncLie[machines];
         for (int a = 0; a < machines; a++) {
             for (int b = 0; b < machines; b++) {
                 links[a][b] = new SimLink();
@@ -113,6 +117,11 @@ public final class SimNetwork {
     /** Disables relaying from, to and through a machine, since the adversary controls which peers it reaches. */
     void disableRelay(int machine) {
         relayDisabled[machine] = true;
+    }
+
+    /** Makes a machine lie to syncing peers, across restarts; null ends that. */
+    public void setSyncLie(int machine, SyncLie lie) {
+        syncLies[machine] = lie;
     }
 
     /** The time in nanoseconds at which the last ban expires and the two peers reconnect. */
@@ -174,9 +183,10 @@ public final class SimNetwork {
     }
 
     LinkStatus linkStatus(int machine, int peer) {
+        long dripped = syncLies[peer] == SyncLie.DRIPPED_SNAPSHOT ? scheduler.now() / DRIP_NANOS_PER_BYTE : 0;
         return new LinkStatus(
                 uplinks[machine].sendCapacity(peer),
-                uplinks[peer].bulkBytesSent(machine),
+                uplinks[peer].bulkBytesSent(machine) + dripped,
                 uplinks[peer].isSending(machine));
     }
 
@@ -315,6 +325,25 @@ public final class SimNetwork {
         if (kind == MessageKind.REPORT) {
             return sendReport(from, to, payload);
         }
+        SyncLie lie = syncLies[from.slot()];
+        if (lie == null) {
+            return sendDirectly(from, to, kind, payload, queueing);
+        }
+        Pair pair = pairs[from.slot()][to];
+        if (lie.drips(kind, payload)) {
+            int generation = pair.generation;
+            scheduler.after(random.nextLong(MAX_DRIP_DURATION), () -> {
+                if (pair.generation == generation) {
+                    sendDirectly(from, to, kind, payload, queueing);
+                }
+            });
+        } else {
+            lie.apply(kind, payload).ifPresent(content -> sendDirectly(from, to, kind, content, queueing));
+        }
+        return pair.up;
+    }
+
+    private boolean sendDirectly(SimEndpoint from, int to, MessageKind kind, byte[] payload, Queueing queueing) {
         boolean lies = kind != MessageKind.CONSENSUS && links[from.slot()][to].corruptsSync();
         byte[] content = lies ? corrupt(payload) : payload;
         long what = trace.digestOf(content);

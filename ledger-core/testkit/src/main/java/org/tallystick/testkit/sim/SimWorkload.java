@@ -73,6 +73,11 @@ public final class SimWorkload {
         clients.forEach(SimClient::resume);
     }
 
+    /** Resumes only the first client, with a maximum pause in nanoseconds. Each of its transactions makes a block. */
+    public void resumeOneClient(long pause) {
+        clients.get(0).resume(pause);
+    }
+
     /** Whether every transaction made so far has a known outcome. */
     public boolean isIdle() {
         return clients.stream().allMatch(SimClient::isIdle);

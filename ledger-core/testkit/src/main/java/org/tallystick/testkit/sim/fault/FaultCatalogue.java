@@ -8,6 +8,7 @@ import org.tallystick.testkit.sim.Fault;
 import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.FaultType.Scope;
 import org.tallystick.testkit.sim.SimOperators;
+import org.tallystick.testkit.sim.SyncLie;
 import org.tallystick.testkit.sim.fault.MembershipChange.Kind;
 
 /** The registry of all fault types, by name. */
@@ -56,7 +57,14 @@ public final class FaultCatalogue {
             plain("age", Scope.VALIDATORS, new Age()),
             call("nondeterministic-call", "abcdefghijklmnopqrstuvwxyz", "0123456789", "aEbcdEfghijklm"),
             call("slow-call", "S", "aSbcdefghijklm"),
-            new FaultType("slow-links", Scope.CLUSTER, false, 1_000, 1_000, 10_000, SlowLinks::new));
+            new FaultType("slow-links", Scope.CLUSTER, false, 1_000, 1_000, 10_000, SlowLinks::new),
+            lie(SyncLie.FALSE_HEIGHT),
+            lie(SyncLie.FALSE_PRUNING),
+            lie(SyncLie.WITHHELD_SNAPSHOT),
+            lie(SyncLie.DRIPPED_SNAPSHOT),
+            finalPhase("mixed-retention"),
+            finalPhase("long-absence"),
+            finalPhase("late-join"));
 
     private FaultCatalogue() {}
 
@@ -66,6 +74,15 @@ public final class FaultCatalogue {
 
     private static FaultType losingVotes(String name, Fault fault) {
         return new FaultType(name, Scope.MACHINE, true, 0, 0, 0, value -> fault);
+    }
+
+    private static FaultType lie(SyncLie lie) {
+        Fault fault = new LyingSyncPeer(lie);
+        return new FaultType(fault.name(), Scope.SYNC, true, 0, 0, 0, value -> fault);
+    }
+
+    private static FaultType finalPhase(String name) {
+        return plain(name, Scope.SYNC, new FinalPhaseFault(name));
     }
 
     private static FaultType rules(String name, Consumer<SimOperators> change) {

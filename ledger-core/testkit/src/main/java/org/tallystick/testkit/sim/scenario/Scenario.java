@@ -182,7 +182,48 @@ public record Scenario(
     public static Scenario random(long seed, SimEngine engine) {
         Scenario changed = withChanges(withFaults(seed, engine), engine, FaultType.Scope.VALIDATORS, 2);
         changed = withChanges(changed, engine, FaultType.Scope.CALLS, 23);
-        return withOutage(withChanges(changed, engine, FaultType.Scope.RULES, 5), engine);
+        return withSyncFaults(withOutage(withChanges(changed, engine, FaultType.Scope.RULES, 5), engine), engine);
+    }
+
+    /**
+     * Adds a node that falls behind, and mostly a peer that lies to it, to every third scenario in which all validators can vote.
+     * Only a third of those outgrow the shortest retention, since that takes five times as many blocks as the rest of a run.
+     */
+    private static Scenario withSyncFaults(Scenario scenario, SimEngine engine) {
+        SplittableRandom random = randomSource(scenario.seed(), 30);
+        List<FaultType> types = FaultCatalogue.types().stream()
+                .filter(type -> type.scope() == FaultType.Scope.SYNC)
+                .toList();
+        boolean canAllVote = scenario.with(Optional.empty()).missing() == 0
+                && scenario.faults().stream()
+                        .noneMatch(fault -> fault.fault().name().equals("age"));
+        if (!types.stream().allMatch(engine::tolerates) || !canAllVote || random.nextInt(3) != 0) {
+            return scenario;
+        }
+        int machines = scenario.shape().machines();
+        int absent = random.nextInt(machines);
+        boolean isLong = random.nextInt(3) == 0;
+        List<String> names = isLong
+                ? List.of(
+                        SimCatchUp.MIXED_RETENTION,
+                        random.nextInt(4) == 0 ? SimCatchUp.LATE_JOIN : SimCatchUp.LONG_ABSENCE)
+                : List.of(SimCatchUp.LATE_JOIN);
+        List<SimFault> faults = new ArrayList<>(scenario.faults());
+        for (String name : names) {
+            faults.add(new SimFault(FaultCatalogue.parse(name), 1, 0, 0, absent, random.nextLong(Long.MAX_VALUE)));
+        }
+        if (!isLong || random.nextInt(4) != 0) {
+            List<FaultType> lies = types.stream().filter(FaultType::costsVotes).toList();
+            faults.add(new SimFault(
+                    lies.get(random.nextInt(lies.size())).createDefault(),
+                    1 + random.nextLong(scenario.heights() - 1),
+                    0,
+                    (long) (1e6 * Math.pow(USUAL_MAX_FAULT_MS, random.nextDouble())),
+                    (absent + 1 + random.nextInt(machines - 1)) % machines,
+                    random.nextLong(Long.MAX_VALUE)));
+        }
+        faults.sort(Comparator.comparingLong(SimFault::atHeight));
+        return scenario.with(faults);
     }
 
     /** Appends an outage to every fourth scenario, if the engine tolerates outages. */

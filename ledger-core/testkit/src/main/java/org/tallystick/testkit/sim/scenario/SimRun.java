@@ -238,6 +238,9 @@ public final class SimRun {
         if (hasAged && cluster.checks().violations().isEmpty()) {
             new SimRejoin(cluster, Scenario.randomSource(scenario.seed(), 20)).run();
         }
+        if (cluster.checks().violations().isEmpty()) {
+            new SimCatchUp(scenario, cluster, workload, Scenario.randomSource(scenario.seed(), 31)).run();
+        }
     }
 
     private long growthTimeout() {
@@ -264,7 +267,7 @@ public final class SimRun {
         }
         return grown
                 || violation("LIVENESS: the chain has only got to height "
-                        + cluster.checks().head() + health());
+                        + cluster.checks().head() + health(cluster));
     }
 
     private boolean hasGrown() {
@@ -294,7 +297,7 @@ public final class SimRun {
         boolean grew = cluster.runUntil(() -> cluster.checks().head() > height, bound);
         recovery = cluster.scheduler().now() - healed;
         cluster.startAll(); // restart the nodes that the outage killed
-        return grew || violation("LIVENESS: no block since everything was healed, at height " + height + health());
+        return grew || violation("LIVENESS: no block since everything was healed, at height " + height + health(cluster));
     }
 
     private void runOutage(SimOutage outage) {
@@ -350,7 +353,7 @@ public final class SimRun {
         return true;
     }
 
-    private String health() {
+    static String health(SimCluster cluster) {
         StringBuilder text = new StringBuilder();
         for (SimMachine machine : cluster.machines()) {
             text.append("; n").append(machine.number()).append(machine.isUp() ? " " : " down");
