@@ -12,11 +12,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.Tallystick;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.node.cluster.LocalCluster;
 
 /** What an application's class path and Java runtime may lack, each tried in a JVM of its own. */
@@ -24,6 +31,17 @@ class HostEnvironmentIT {
     private static final Path THIS_JAVA = Path.of(System.getProperty("java.home"));
     private static final String CLASS_PATH =
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+    private static final Pattern JDK_REQUIREMENT = Pattern.compile("requires (?:transitive )?((?:java|jdk)\\.[\\w.]+);");
+    private static final List<String> NODE_MODULES = List.of(
+            "consensus",
+            "ledger-core",
+            "ledger-core/extensions/attachments",
+            "ledger-core/server/embedded",
+            "ledger-core/server/gateway",
+            "ledger-core/server/node",
+            "ledger-core/support",
+            "p2p",
+            "storage");
 
     @TempDir
     private Path directory;
@@ -34,6 +52,33 @@ class HostEnvironmentIT {
             try (LocalCluster cluster = TokenLedger.in(Path.of(words[0])).found()) {
                 cluster.startAll();
                 TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
+                System.out.println("It is final.");
+            }
+        }
+    }
+
+    /** Takes long enough for the node to sample the executing thread. */
+    static final class Counter extends RecordContract {
+        record Count(long limit) implements Call<Long> {}
+
+        Counter() {
+            super("counter", 1);
+            call(Count.class, (count, context) -> {
+                long characters = 0;
+                for (long number = 0; number < count.limit(); number++) {
+                    characters += String.format("%,d", number).length();
+                }
+                return characters;
+            });
+        }
+    }
+
+    /** Opens a ledger, makes a slow call, and prints how that went. */
+    static final class SlowCall {
+        public static void main(String[] words) {
+            try (Tallystick ledger = Tallystick.open(Path.of(words[0]), new Counter())) {
+                System.out.println("It is open.");
+                ledger.account().call(new Counter.Count(50_000)).join().resultOrThrow();
                 System.out.println("It is final.");
             }
         }
@@ -83,17 +128,44 @@ class HostEnvironmentIT {
 
     @Test
     void aRuntimeWithOnlyTheDocumentedModulesIsEnough() throws Exception {
-        String modules = "java.base,java.logging,jdk.crypto.ec";
-        assertThat(Files.readString(Path.of("../ledger-core/docs/reference/embedding.md")))
-                .contains("`" + modules + "`");
         Path reduced = directory.resolve("runtime");
+        String modules = String.join(",", documentedModules());
         ToolProvider jlink = ToolProvider.findFirst("jlink").orElseThrow();
         assertThat(jlink.run(System.out, System.err, "--add-modules", modules, "--output", reduced.toString()))
                 .isZero();
 
         assertThat(run(reduced, CLASS_PATH)).contains("It is final.").doesNotContain("ERROR");
-        assertThat(run(reduced, CLASS_PATH, "--limit-modules", "java.base,jdk.crypto.ec"))
-                .contains("LedgerException: the Java runtime lacks the module java.logging");
+        assertThat(run(SlowCall.class, reduced, CLASS_PATH))
+                .contains("It is final.")
+                .doesNotContain("ERROR");
+    }
+
+    /** The compiler keeps the descriptors complete, also for code that a node runs only rarely. */
+    @Test
+    void everyModuleThatANodeRequiresIsDocumentedAndCheckedWhenItOpens() throws Exception {
+        Set<String> required = new TreeSet<>();
+        for (String module : NODE_MODULES) {
+            JDK_REQUIREMENT
+                    .matcher(Files.readString(Path.of("..", module, "src/main/java/module-info.java")))
+                    .results()
+                    .forEach(match -> required.add(match.group(1)));
+        }
+        assertThat(required).isNotEmpty().isSubsetOf(documentedModules());
+
+        for (String module : required) {
+            List<String> others = new ArrayList<>(documentedModules());
+            others.remove(module);
+            assertThat(run(SlowCall.class, THIS_JAVA, CLASS_PATH, "--limit-modules", String.join(",", others)))
+                    .contains("LedgerException: the Java runtime lacks the module " + module)
+                    .doesNotContain("It is open.");
+        }
+    }
+
+    private static List<String> documentedModules() throws IOException {
+        Matcher modules = Pattern.compile("`(java\\.base,[^`]+)`")
+                .matcher(Files.readString(Path.of("../ledger-core/docs/reference/embedding.md")));
+        assertThat(modules.find()).isTrue();
+        return List.of(modules.group(1).split(",", -1));
     }
 
     @Test
@@ -107,10 +179,16 @@ class HostEnvironmentIT {
     }
 
     private String run(Path java, String classPath, String... options) throws IOException, InterruptedException {
+        return run(Cluster.class, java, classPath, options);
+    }
+
+    private String run(Class<?> main, Path java, String classPath, String... options)
+            throws IOException, InterruptedException {
+        Path home = Files.createTempDirectory(directory, "run");
         List<String> command = new ArrayList<>(
                 List.of(java.resolve("bin").resolve("java").toString(), "-Xmx512m", "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of(options));
-        command.addAll(List.of("-cp", classPath, Cluster.class.getName(), directory.toString()));
+        command.addAll(List.of("-cp", classPath, main.getName(), home.toString()));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();

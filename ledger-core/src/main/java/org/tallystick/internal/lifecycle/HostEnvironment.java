@@ -18,7 +18,10 @@ public final class HostEnvironment {
             new Library("org/objectweb/asm/", "ClassReader", "ASM 9.1", "asm.version"),
             new Library("org/rocksdb/", "RocksDB", "RocksDB 11.8.1", "rocksdb.version"));
 
-    /** The JDK modules required by BouncyCastle, protobuf, the projection and its drivers. */
+    /** The JDK modules in this module's descriptor. On the class path, the JVM would miss one only at its first use. */
+    private static final List<String> REQUIRED_MODULES = List.of("java.logging", "java.management");
+
+    /** The JDK modules required by the CLI, the projection and its drivers. */
     private static final Map<String, String> MODULES_BY_PACKAGE = Map.of(
             "java/util/logging/",
             "java.logging",
@@ -45,6 +48,11 @@ public final class HostEnvironment {
 
     /** Like {@link #open}, for a component that needs no cryptography. */
     public static <T> T explaining(Supplier<T> opening) {
+        for (String module : REQUIRED_MODULES) {
+            if (ModuleLayer.boot().findModule(module).isEmpty()) {
+                throw new LedgerException(missingModuleMessage(module));
+            }
+        }
         try {
             return opening.get();
         } catch (RuntimeException | LinkageError e) {
