@@ -10,6 +10,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.model.Hash;
 import org.tallystick.p2p.wire.Wire;
 import org.tallystick.testkit.net.TestNode;
@@ -42,11 +44,12 @@ class HandshakeTest extends TransportTestBase {
         assertThat(rejections(node1).get(0).text()).contains("version 1").contains("7");
     }
 
-    @Test
-    void aPeerWithOtherFramesIsToldSoBeforeAnythingElse() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 99})
+    void aPeerWithOtherFramesIsToldSoBeforeAnythingElse(int wireVersion) throws Exception {
         TestNode node = start(1, transport());
         RawPeer peer = connect(node);
-        peer.send(FrameType.HELLO, RawPeer.hello().setWireVersion(99).build());
+        peer.send(FrameType.HELLO, RawPeer.hello().setWireVersion(wireVersion).build());
         assertThat(peer.readGoodbye()).isEqualTo(DisconnectReason.WRONG_VERSION);
     }
 

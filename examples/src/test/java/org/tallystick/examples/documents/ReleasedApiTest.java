@@ -2,7 +2,6 @@ package org.tallystick.examples.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.api.BuildInfo;
 import org.tallystick.examples.modules.MavenModule;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * The API keeps every stable declaration of a release. Each file in {@code src/test/resources/api} has the listings of one release;
@@ -54,26 +53,30 @@ class ReleasedApiTest {
         }
     }
 
-    static File[] releases() {
-        return RELEASES.toFile().listFiles();
+    private static List<Path> releases() throws IOException {
+        return Files.isDirectory(RELEASES)
+                ? AtomicFiles.namesIn(RELEASES).stream().map(RELEASES::resolve).toList()
+                : List.of();
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void noStableDeclarationIsRemovedOrChanged(File release) throws IOException {
-        assertThat(lostDeclarations(Files.readString(release.toPath()), currentListings()))
-                .as(
-                        "lost since %s. A version that may break the API deletes that file, and has migration notes in the changelog",
-                        release)
-                .isEmpty();
+    @Test
+    void noStableDeclarationIsRemovedOrChanged() throws IOException {
+        for (Path release : releases()) {
+            assertThat(lostDeclarations(Files.readString(release), currentListings()))
+                    .as(
+                            "lost since %s. A version that may break the API deletes that file, and has migration notes in the changelog",
+                            release)
+                    .isEmpty();
+        }
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void existingImplementationsStillCompile(File release) throws IOException {
-        assertThat(newObligations(Files.readString(release.toPath()), currentListings()))
-                .as("added since %s to a type that users implement; give the method a default", release)
-                .isEmpty();
+    @Test
+    void existingImplementationsStillCompile() throws IOException {
+        for (Path release : releases()) {
+            assertThat(newObligations(Files.readString(release), currentListings()))
+                    .as("added since %s to a type that users implement; give the method a default", release)
+                    .isEmpty();
+        }
     }
 
     @ParameterizedTest

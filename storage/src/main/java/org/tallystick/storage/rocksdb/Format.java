@@ -51,6 +51,13 @@ record Format(int layout, int schema, Hash chainId) {
                     StorageException.Kind.WRONG_SCHEMA,
                     directory + " has storage layout " + layout + ", and this version reads layout " + expected.layout);
         }
+        if (schema != expected.schema) {
+            throw new StorageException(
+                    StorageException.Kind.WRONG_SCHEMA,
+                    directory + " was written with schema " + schema + ", and this program writes schema "
+                            + expected.schema + ". Nothing was changed. Open it with the version that wrote it, or"
+                            + " use another directory");
+        }
         if (!chainId.equals(expected.chainId)) {
             throw new StorageException(
                     StorageException.Kind.WRONG_CHAIN,
@@ -59,12 +66,6 @@ record Format(int layout, int schema, Hash chainId) {
                             + " genesis defines another ledger, even if only its contracts were edited or compiled"
                             + " differently. Keep the genesis in a file (GenesisFile), and upgrade contracts with a"
                             + " release");
-        }
-        if (schema != expected.schema) {
-            throw new StorageException(
-                    StorageException.Kind.WRONG_SCHEMA,
-                    directory + " was written with schema " + schema + ", and this program writes schema "
-                            + expected.schema);
         }
     }
 }

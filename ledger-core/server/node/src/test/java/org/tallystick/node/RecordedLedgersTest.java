@@ -1,6 +1,7 @@
 package org.tallystick.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.File;
@@ -13,9 +14,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +47,7 @@ import org.tallystick.model.Governor;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
+import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.testkit.store.InMemoryStorage;
 
@@ -119,16 +124,56 @@ class RecordedLedgersTest {
         return KEPT.toFile().listFiles();
     }
 
-    @ParameterizedTest
-    @MethodSource("kept")
-    @Timeout(120)
-    void itOpensContinuesAndIsExecutedToTheSameState(File kept, @TempDir Path directory) throws Exception {
-        try (var zip = FileSystems.newFileSystem(kept.toPath());
+    private static void unzip(Path file, Path directory) throws IOException {
+        try (var zip = FileSystems.newFileSystem(file);
                 Stream<Path> all = Files.walk(zip.getPath("/"))) {
             for (Path entry : all.skip(1).toList()) {
                 Files.copy(entry, directory.resolve(entry.toString().substring(1)));
             }
         }
+    }
+
+    private static Map<Path, Bytes> contentsOf(Path directory) throws IOException {
+        Map<Path, Bytes> contents = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                contents.put(file, Bytes.wrap(Files.readAllBytes(file)));
+            }
+        }
+        return contents;
+    }
+
+    @Test
+    void aStoreOrBackupWithAnOlderSchemaIsRefusedByNameAndLeftUntouched(@TempDir Path directory) throws IOException {
+        unzip(Path.of("src/test/resources/schema-3.zip"), directory);
+        Genesis genesis = GenesisFile.load(directory.resolve("genesis.json"));
+        Path store = directory.resolve("store");
+        Map<Path, Bytes> before = contentsOf(directory);
+        List<ThrowingCallable> uses = List.of(
+                () -> node(genesis, store).open().close(),
+                () -> LedgerStores.verify(RocksDbStorage.at(store), genesis, true),
+                () -> LedgerStores.restore(
+                        directory.resolve("backup"),
+                        RocksDbStorage.at(directory.resolve("restored")),
+                        genesis,
+                        new BftEngine()));
+
+        for (ThrowingCallable use : uses) {
+            assertThatThrownBy(use)
+                    .isInstanceOfSatisfying(
+                            StorageException.class,
+                            thrown -> assertThat(thrown.kind()).isEqualTo(StorageException.Kind.WRONG_SCHEMA))
+                    .hasMessageContaining("schema 3");
+        }
+
+        assertThat(contentsOf(directory)).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @MethodSource("kept")
+    @Timeout(120)
+    void itOpensContinuesAndIsExecutedToTheSameState(File kept, @TempDir Path directory) throws Exception {
+        unzip(kept.toPath(), directory);
         Genesis genesis = GenesisFile.load(directory.resolve("genesis.json"));
         assertThat(LightClient.of(genesis, new BftEngine()::finalityVerifier)
                         .verify(Bytes.wrap(Files.readAllBytes(directory.resolve("proof")))))
