@@ -20,7 +20,7 @@ public enum SigningDomain {
     /** The governors' signed statement to recover a ledger that has lost its quorum. */
     RECOVERY("tallystick/recov"),
     /** A signed statement for a contract: followed by contract, record and account. */
-    STATEMENT("tallystick/state"),
+    STATEMENT("tallystick/stmnt"),
     /** A reader's access token for a gateway. */
     READER("tallystick/read1"),
     /** A custodian's confirmation that it stores an attachment. */

@@ -41,10 +41,17 @@ final class LinkProofs {
     private final Set<Hash> barredTags = new HashSet<>();
 
     LinkProofs(PublicKey ownPort, Hash ownNonce, PublicKey otherPort, Hash otherNonce) {
-        outgoing = hash(
-                "tallystick/binds", ownPort.encoded(), ownNonce.toBytes(), otherPort.encoded(), otherNonce.toBytes());
-        incoming = hash(
-                "tallystick/binds", otherPort.encoded(), otherNonce.toBytes(), ownPort.encoded(), ownNonce.toBytes());
+        outgoing = binding(ownPort, ownNonce, otherPort, otherNonce);
+        incoming = binding(otherPort, otherNonce, ownPort, ownNonce);
+    }
+
+    private static Hash binding(PublicKey sender, Hash senderNonce, PublicKey receiver, Hash receiverNonce) {
+        return hash(
+                "tallystick/binds",
+                sender.encoded(),
+                senderNonce.toBytes(),
+                receiver.encoded(),
+                receiverNonce.toBytes());
     }
 
     /** A ledger's identifier in offers to a port. It reveals nothing without the chain id. */

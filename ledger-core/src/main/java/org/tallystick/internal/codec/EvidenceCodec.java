@@ -14,11 +14,11 @@ public final class EvidenceCodec {
     public static final int MAX_BYTES = 2 * Evidence.MAX_MESSAGE + 512;
 
     private static final int VERSION = 1;
-    private static final Bytes ID_TAG = Bytes.utf8("tallystick/proof");
+    private static final Bytes ID_TAG = Bytes.utf8("tallystick/evidn");
 
     private EvidenceCodec() {}
 
-    /** The evidence's id: SHA-256 of the ASCII text {@code tallystick/proof} and the encoded evidence. */
+    /** The evidence's id: SHA-256 of the ASCII text {@code tallystick/evidn} and the encoded evidence. */
     public static Hash id(Evidence evidence) {
         return id(encode(evidence));
     }

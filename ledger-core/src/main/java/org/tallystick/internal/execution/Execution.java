@@ -142,7 +142,7 @@ public final class Execution {
 
     private Receipt newReceipt(
             EncodedTransaction transaction, Outcome outcome, ResourceMeter meter, List<ContractEvent> events) {
-        Bytes salt = salts.ofReceipt(transaction);
+        Bytes salt = salts.nextReceipt(transaction);
         return new Receipt(transaction.id(), block.height(), receipts.size(), outcome, meter.used(), events, salt);
     }
 
@@ -151,7 +151,7 @@ public final class Execution {
         BlockState parent = block.parent();
         chargingPolicy.endBlock();
         if (!receipts.isEmpty()) {
-            salts.addToSubtrees(block.state(), lastReceipt(), hasher);
+            salts.renewSubtrees(block.state(), hasher);
         }
         ReleaseActivation.apply(parent, block.state(), block.timestamp());
         Map<HashedKey, Optional<Bytes>> changes =

@@ -12,39 +12,49 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Receipt;
 
 /**
- * Derives salts that prevent third parties from brute-forcing the hashes in headers and proofs. A receipt, or all rows of a
- * small contract, may be guessable, but a signature is not. Salts are therefore derived from signed transactions: they are
- * deterministic, but known only to readers of the blocks. Not thread-safe.
+ * Derives the salts of one block, which prevent third parties from brute-forcing the hashes in headers and proofs. A receipt, or
+ * all rows of a small contract, may be guessable, but a signature is not. Salts are therefore derived from signed transactions.
+ *
+ * <p>A subtree's salt depends on every transaction of every block that has changed the subtree, and on nothing that a receipt or
+ * header discloses. Only a party that can compute the rows can therefore compute their salt. Not thread-safe.
  */
 final class Salts {
-    private static final Bytes TAG = Bytes.utf8("tallystick/salt ");
+    private static final Bytes RECEIPT_TAG = Bytes.utf8("tallystick/salt ");
+    private static final Bytes SEED_TAG = Bytes.utf8("tallystick/seed ");
+    private static final Bytes SUBTREE_TAG = Bytes.utf8("tallystick/subtr");
 
     private final MessageDigest digest = Sha256.digest();
+    private final MessageDigest seedDigest = Sha256.digest();
 
-    /** The salt of a transaction's receipt. */
-    Bytes ofReceipt(EncodedTransaction transaction) {
-        TAG.updateDigest(digest);
-        transaction.bytes().updateDigest(digest);
-        return finish();
+    Salts() {
+        SEED_TAG.updateDigest(seedDigest);
     }
 
-    /** Adds a salt row to each state subtree that the block changed and that is not yet salted. */
-    void addToSubtrees(StateOverlay block, Receipt lastOfBlock, StateKeys.Hasher keys) {
+    /** Returns the salt of the block's next receipt. The rest of the same hash goes into the block's seed. */
+    Bytes nextReceipt(EncodedTransaction transaction) {
+        RECEIPT_TAG.updateDigest(digest);
+        transaction.bytes().updateDigest(digest);
+        byte[] hash = digest.digest();
+        seedDigest.update(hash, Receipt.SALT_SIZE, hash.length - Receipt.SALT_SIZE);
+        return Bytes.copyOf(hash, 0, Receipt.SALT_SIZE);
+    }
+
+    /** Renews the salt row of each state subtree that the block changed. Call it once, after the last receipt. */
+    void renewSubtrees(StateOverlay block, StateKeys.Hasher keys) {
+        byte[] seed = seedDigest.digest();
         Set<Integer> changed = new HashSet<>();
         block.changes().keySet().forEach(key -> changed.add(StateKeys.subtreeOf(key.hash())));
         for (int subtree : changed) {
             Bytes name = StateKeys.salt(subtree);
             HashedKey key = HashedKey.of(new StateKey(StateKeys.LEDGER, name), keys);
-            if (block.get(key) == null) {
-                TAG.updateDigest(digest);
-                name.updateDigest(digest);
-                lastOfBlock.salt().updateDigest(digest);
-                block.put(key, finish());
+            Bytes previous = block.get(key);
+            SUBTREE_TAG.updateDigest(digest);
+            name.updateDigest(digest);
+            digest.update(seed);
+            if (previous != null) {
+                previous.updateDigest(digest);
             }
+            block.put(key, Bytes.copyOf(digest.digest(), 0, Receipt.SALT_SIZE));
         }
-    }
-
-    private Bytes finish() {
-        return Bytes.copyOf(digest.digest(), 0, Receipt.SALT_SIZE);
     }
 }

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -62,10 +64,10 @@ class ProofPrivacyTest {
 
     /** The changes of a block in which an account writes the only row of the private contract. */
     private static Map<HashedKey, Optional<Bytes>> written(int account, Map<HashedKey, Optional<Bytes>> before) {
-        return executed(account, before).changes();
+        return executed(before, account).changes();
     }
 
-    private static BlockState.Executed executed(int account, Map<HashedKey, Optional<Bytes>> before) {
+    private static BlockState.Executed executed(Map<HashedKey, Optional<Bytes>> before, int... accounts) {
         Execution execution = ExecutionFixture.execution(
                 new RawContract(PRIVATE, (call, context) -> {
                     context.put(Bytes.utf8("row 0"), Bytes.utf8("7"));
@@ -75,8 +77,9 @@ class ProofPrivacyTest {
                 key -> before.getOrDefault(key, Optional.empty()).orElse(null),
                 height -> Hash.ZERO,
                 new MockVerifier());
-        EncodedTransaction call = ExecutionFixture.call(account, PRIVATE);
-        assertThat(execution.add(call)).isEmpty();
+        for (int account : accounts) {
+            assertThat(execution.add(ExecutionFixture.call(account, PRIVATE))).isEmpty();
+        }
         return execution.finish();
     }
 
@@ -113,12 +116,36 @@ class ProofPrivacyTest {
     }
 
     @Test
-    void aSaltDependsOnTheTransactionAndIsWrittenOnce() {
+    void aSaltDependsOnEveryTransactionOfEveryBlockThatChangedItsSubtree() {
         HashedKey salt = saltBeside(key(PRIVATE, 0));
-        Map<HashedKey, Optional<Bytes>> first = written(1, Map.of());
+        List<Optional<Bytes>> salts = List.of(
+                written(1, Map.of()).get(salt),
+                written(3, Map.of()).get(salt),
+                written(3, written(1, Map.of())).get(salt),
+                written(3, written(2, Map.of())).get(salt),
+                executed(Map.of(), 1, 3).changes().get(salt),
+                executed(Map.of(), 2, 3).changes().get(salt),
+                executed(Map.of(), 1, 2).changes().get(salt));
 
-        assertThat(written(2, Map.of()).get(salt)).isNotEqualTo(first.get(salt));
-        assertThat(written(2, first)).doesNotContainKey(salt);
+        assertThat(salts).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aSaltIsDerivedFromTheHalfOfAHashThatTheReceiptOmits() {
+        Bytes hash = hash("salt ", ExecutionFixture.call(1, PRIVATE).bytes());
+        Bytes name = StateKeys.salt(StateKeys.subtreeOf(key(PRIVATE, 0).hash()));
+        Bytes salt = hash("subtr", name, hash("seed ", hash.slice(16, 16))).slice(0, 16);
+
+        BlockState.Executed block = executed(Map.of(), 1);
+
+        assertThat(block.receipts().receipts().get(0).salt()).isEqualTo(hash.slice(0, 16));
+        assertThat(block.changes().get(saltBeside(key(PRIVATE, 0)))).contains(salt);
+    }
+
+    private static Bytes hash(String purpose, Bytes... parts) {
+        CanonicalWriter input = new CanonicalWriter(256).raw(Bytes.utf8("tallystick/" + purpose));
+        List.of(parts).forEach(input::raw);
+        return Sha256.hash(input.toBytes()).toBytes();
     }
 
     @Test
@@ -128,7 +155,6 @@ class ProofPrivacyTest {
                 TransactionCodec.sign(call.transaction().body(), List.of(MockSigner.numbered(2))));
 
         assertThat(signedByAnother.id()).isEqualTo(call.id());
-        assertThat(new Salts().ofReceipt(signedByAnother)).isNotEqualTo(new Salts().ofReceipt(call));
-        assertThat(executed(1, Map.of()).receipts().receipts().get(0).salt()).isEqualTo(new Salts().ofReceipt(call));
+        assertThat(new Salts().nextReceipt(signedByAnother)).isNotEqualTo(new Salts().nextReceipt(call));
     }
 }

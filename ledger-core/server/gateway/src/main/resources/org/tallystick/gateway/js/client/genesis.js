@@ -268,7 +268,7 @@ function trustingPeriod(since, periodMs) {
  */
 export function readCheckpoint(bytes) {
   return ByteReader.whole(bytes, (input) => {
-    input.expect('mark of a checkpoint', tag('check'));
+    input.expect('mark of a checkpoint', checkpointMark());
     const version = input.uint(U8, EXPIRING_CHECKPOINT_VERSION);
     check(version >= VERSION, 'the version of a checkpoint is not known');
     const fields = { chainId: input.hash(), height: input.uint(U64), block: input.hash(), config: readConfig(input) };
@@ -283,7 +283,7 @@ export function readCheckpoint(bytes) {
 export function writeCheckpoint({ chainId, height, block, config, trust }) {
   const version = trust ? EXPIRING_CHECKPOINT_VERSION : VERSION;
   const period = trust ? [uint(U64, trust.since), uint(U64, trust.periodMs)] : [];
-  return join(tag('check'), version, chainId, uint(U64, height), block, config.bytes, period);
+  return join(checkpointMark(), version, chainId, uint(U64, height), block, config.bytes, period);
 }
 
 /**
@@ -305,4 +305,8 @@ export function trustAnchor({ chainId, config, time, trustingPeriodMs }, checkpo
   const since = anchor.trust?.since ?? (anchor.height === 0 ? Date.parse(time) : undefined);
   check(since !== undefined, 'the checkpoint does not state the time of its block, which a trusting period needs');
   return { ...anchor, trust: trustingPeriod(since, period) };
+}
+
+function checkpointMark() {
+  return tag('check');
 }

@@ -109,7 +109,7 @@ export async function signTransaction(transaction, keys) {
  */
 function statementMessage(chainId, schema, name, fields, signer) {
   const record = encode(schema, { type: 'named', of: [name] }, fields, name);
-  return [tag('state'), chainId, sizedText(schema.contract), record, signer];
+  return [tag('stmnt'), chainId, sizedText(schema.contract), record, signer];
 }
 
 /**
