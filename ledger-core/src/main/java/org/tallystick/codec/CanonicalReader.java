@@ -15,6 +15,8 @@ import org.tallystick.model.SignatureScheme;
  * trailing bytes. Allocation is bounded by the input size.
  */
 public final class CanonicalReader {
+    private static final int MAX_LABEL = 200;
+
     private final boolean zeroCopy;
     private Bytes source;
     private int position;
@@ -59,7 +61,7 @@ public final class CanonicalReader {
         try {
             return part.read(this);
         } catch (IllegalArgumentException e) {
-            throw new MalformedException(what + ": " + e.getMessage(), e);
+            throw new MalformedException(label(what) + ": " + e.getMessage(), e);
         }
     }
 
@@ -74,10 +76,10 @@ public final class CanonicalReader {
 
     /** Reads a one-byte format version, which must equal {@code known}. */
     public void version(String what, int known) throws MalformedException {
-        int version = u8(remaining() == 0 ? what + " version" : what); // build the message only on error
+        int version = u8(remaining() == 0 ? label(what) + " version" : what); // build the message only on error
         if (version != known) {
             throw new MalformedException(
-                    what + " version " + version + " is not supported; the current version is " + known);
+                    label(what) + " version " + version + " is not supported; the current version is " + known);
         }
     }
 
@@ -105,7 +107,7 @@ public final class CanonicalReader {
     public int u32(String what, int max) throws MalformedException {
         int value = (int) number(what, Integer.BYTES);
         if (value < 0 || value > max) {
-            throw new MalformedException(what + " is " + Integer.toUnsignedString(value) + ", at most " + max);
+            throw new MalformedException(label(what) + " is " + Integer.toUnsignedString(value) + ", at most " + max);
         }
         return value;
     }
@@ -114,7 +116,8 @@ public final class CanonicalReader {
     public long u64(String what) throws MalformedException {
         long value = number(what, Long.BYTES);
         if (value < 0) {
-            throw new MalformedException(what + " is " + Long.toUnsignedString(value) + ", at most " + Long.MAX_VALUE);
+            throw new MalformedException(
+                    label(what) + " is " + Long.toUnsignedString(value) + ", at most " + Long.MAX_VALUE);
         }
         return value;
     }
@@ -146,7 +149,7 @@ public final class CanonicalReader {
         }
         if (length > max || length == remaining()) {
             throw new MalformedException(
-                    what + (length > max ? " has more than " + max + " bytes" : " has no zero byte at its end"));
+                    label(what) + (length > max ? " has more than " + max + " bytes" : " has no zero byte at its end"));
         }
         String text = text(what, source.view(position, length));
         position += length + 1;
@@ -188,7 +191,7 @@ public final class CanonicalReader {
     public Bytes bytes32(String what, int max) throws MalformedException {
         int length = u32(what, Integer.MAX_VALUE); // build the message only on error
         if (length > max) {
-            throw new MalformedException("length of " + what + " is " + length + ", at most " + max);
+            throw new MalformedException("length of " + label(what) + " is " + length + ", at most " + max);
         }
         return raw(what, length);
     }
@@ -197,7 +200,7 @@ public final class CanonicalReader {
     public Bytes bytes16(String what, int max) throws MalformedException {
         int length = u16(what);
         if (length > max) {
-            throw new MalformedException(what + " has " + length + " bytes, at most " + max);
+            throw new MalformedException(label(what) + " has " + length + " bytes, at most " + max);
         }
         return raw(what, length);
     }
@@ -206,7 +209,7 @@ public final class CanonicalReader {
     public void skip16(String what, int max) throws MalformedException {
         int length = u16(what);
         if (length > max) {
-            throw new MalformedException(what + " has " + length + " bytes, at most " + max);
+            throw new MalformedException(label(what) + " has " + length + " bytes, at most " + max);
         }
         requireRemaining(length, what);
         position += length;
@@ -240,7 +243,7 @@ public final class CanonicalReader {
                     .decode(utf8.toBuffer())
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new MalformedException(what + " is not UTF-8", e);
+            throw new MalformedException(label(what) + " is not UTF-8", e);
         }
     }
 
@@ -265,7 +268,7 @@ public final class CanonicalReader {
         try {
             return SignatureScheme.ofTag(tag);
         } catch (IllegalArgumentException e) {
-            throw new MalformedException(what + ": " + e.getMessage(), e);
+            throw new MalformedException(label(what) + ": " + e.getMessage(), e);
         }
     }
 
@@ -296,7 +299,7 @@ public final class CanonicalReader {
     public void end(String what) throws MalformedException {
         if (position != source.size()) {
             throw new MalformedException(
-                    what + " is followed by " + (source.size() - position) + " unexpected trailing bytes");
+                    label(what) + " is followed by " + (source.size() - position) + " unexpected trailing bytes");
         }
     }
 
@@ -307,7 +310,12 @@ public final class CanonicalReader {
     private void requireRemaining(int count, String what) throws MalformedException {
         if (count > source.size() - position) {
             throw new MalformedException(
-                    what + " needs " + count + " bytes, but only " + (source.size() - position) + " are left");
+                    label(what) + " needs " + count + " bytes, but only " + (source.size() - position) + " are left");
         }
+    }
+
+    /** A contract chooses the name of what it reads, and does not pay for the message. */
+    private static String label(String what) {
+        return what == null || what.length() <= MAX_LABEL ? what : what.substring(0, MAX_LABEL);
     }
 }

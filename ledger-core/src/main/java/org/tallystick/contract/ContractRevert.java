@@ -1,5 +1,6 @@
 package org.tallystick.contract;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -29,7 +30,7 @@ public final class ContractRevert extends Exception {
 
     private ContractRevert(
             String code, String message, Reason reason, Bytes values, ContractId contract, OptionalInt call) {
-        super(SafeText.line(message), null, false, false);
+        super(message, null, false, false);
         this.code = code;
         this.reason = reason;
         this.values = values;
@@ -62,7 +63,7 @@ public final class ContractRevert extends Exception {
     private ContractRevert(String code, byte[] message) {
         this(
                 code,
-                RevertText.decode(code, message).orElseThrow(),
+                new String(message, 1, message.length - 1, StandardCharsets.UTF_8), // after the marker
                 null,
                 Bytes.wrap(message),
                 null,
@@ -124,16 +125,22 @@ public final class ContractRevert extends Exception {
 
     /** Returns a copy with the index of the call in a batch. The index has no effect on the receipt if any other contract sets it. */
     public ContractRevert inCall(int index) {
-        return new ContractRevert(code, getMessage(), reason, values, contract, OptionalInt.of(index));
+        return new ContractRevert(code, super.getMessage(), reason, values, contract, OptionalInt.of(index));
     }
 
     /** Returns a copy with the reason converted to the calling contract's classes. */
     ContractRevert withReason(Optional<Reason> copy) {
-        return new ContractRevert(code, getMessage(), copy.orElse(null), values, contract, call);
+        return new ContractRevert(code, super.getMessage(), copy.orElse(null), values, contract, call);
     }
 
     /** Returns a copy with the reason encoded, as it propagates out of a contract. */
     ContractRevert encoded(ContractId from, Bytes encodedValues) {
-        return new ContractRevert(code, getMessage(), reason, encodedValues, from, call);
+        return new ContractRevert(code, super.getMessage(), reason, encodedValues, from, call);
+    }
+
+    /** Returns the message as one line that is safe to print. */
+    @Override
+    public String getMessage() {
+        return SafeText.line(super.getMessage()); // only here, since a contract does not pay for the escaping
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.model;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.regex.Pattern;
 
@@ -24,6 +25,7 @@ public final class Decimal implements Comparable<Decimal> {
     /** The number 1. */
     public static final Decimal ONE = of(1);
 
+    private static final BigInteger UNITS_PER_ONE = BigInteger.TEN.pow(MAX_PLACES);
     private static final Pattern TEXT = Pattern.compile("-?[0-9]{1,20}(\\.[0-9]{1,18})?");
 
     /** Always has the scale {@link #MAX_PLACES}. */
@@ -151,8 +153,14 @@ public final class Decimal implements Comparable<Decimal> {
 
     /** Converts to a {@code BigDecimal} with scale {@link #places}. For host applications; contracts cannot use that type. */
     public BigDecimal toBigDecimal() {
-        BigDecimal shortest = value.stripTrailingZeros();
-        return shortest.scale() < 0 ? shortest.setScale(0, RoundingMode.UNNECESSARY) : shortest;
+        // stripTrailingZeros would divide a large number once for each zero
+        long fraction = value.unscaledValue().remainder(UNITS_PER_ONE).longValue();
+        int places = MAX_PLACES;
+        while (places > 0 && fraction % 10 == 0) {
+            fraction /= 10;
+            places--;
+        }
+        return value.setScale(places, RoundingMode.UNNECESSARY);
     }
 
     private static int requirePlaces(int places) {

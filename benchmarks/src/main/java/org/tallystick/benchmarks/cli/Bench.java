@@ -15,6 +15,7 @@ import org.tallystick.benchmarks.jmh.JmhCommand;
 import org.tallystick.benchmarks.lab.Lab;
 import org.tallystick.benchmarks.lab.MutantsCommand;
 import org.tallystick.benchmarks.poll.PollBenchCommand;
+import org.tallystick.benchmarks.prices.PricesCommand;
 import org.tallystick.benchmarks.start.StartCommand;
 import org.tallystick.benchmarks.state.GrowthCommand;
 import org.tallystick.benchmarks.state.StateCommitCommand;
@@ -46,7 +47,8 @@ import picocli.CommandLine.ScopeType;
             StateCommitCommand.class,
             GrowthCommand.class,
             StartCommand.class,
-            PollBenchCommand.class
+            PollBenchCommand.class,
+            PricesCommand.class
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

@@ -130,10 +130,6 @@ final class ClassInstrumenter extends ClassVisitor {
         return members.charge(owner, name, descriptor);
     }
 
-    boolean isText(String type) {
-        return members.isText(type);
-    }
-
     boolean mayExposeIdentity(String owner, String name, String descriptor) {
         return members.mayExposeIdentity(owner, name, descriptor);
     }

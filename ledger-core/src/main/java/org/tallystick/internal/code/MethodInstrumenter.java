@@ -225,9 +225,11 @@ final class MethodInstrumenter extends StepCounter {
     public void visitMethodInsn(int opcode, String type, String method, String signature, boolean isInterface) {
         boolean hasReceiver = opcode != Opcodes.INVOKESTATIC && !method.equals("<init>");
         Charge charge = owner.charge(type, method, signature);
-        if (method.equals("<init>") && type.startsWith("java/") && type.endsWith("Exception")) {
+        if (method.equals("<init>") && type.endsWith("Exception") && ClassNames.isProvided(ClassNames.binary(type))) {
             charges.stackTrace();
-            registerMessage(signature);
+            if (type.startsWith("java/")) {
+                registerMessage(signature);
+            }
         }
         boolean isVirtual = opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE;
         Optional<String> substitute = owner.substitute(type, method, signature);
@@ -290,7 +292,7 @@ final class MethodInstrumenter extends StepCounter {
         String linked = signature;
         switch (bootstrap.getOwner()) {
             case "java/lang/invoke/StringConcatFactory" ->
-                linked = charges.concatenation(signature, arguments, owner::isText);
+                linked = charges.concatenation(signature, arguments);
             case "java/lang/runtime/ObjectMethods" -> {
                 charges.recordMethod(method, signature, arguments);
                 isGenerated = true;

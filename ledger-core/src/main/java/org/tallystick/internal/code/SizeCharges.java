@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -24,7 +23,7 @@ final class SizeCharges {
     static final String TO_TEXT = "(Ljava/lang/Object;)Ljava/lang/String;";
 
     private static final Type OBJECT = Type.getType(Object.class);
-    private static final int BYTES_PER_STACK_TRACE = 4 << 10;
+    private static final Type STRING = Type.getType(String.class);
 
     /** Members that read or modify their operands in place. They are charged steps but no memory. */
     private static final Set<String> IN_PLACE = Set.of(
@@ -118,6 +117,10 @@ final class SizeCharges {
         }
         if (charge == Charge.ARITHMETIC) {
             arithmetic(operands);
+        } else if (charge == Charge.HEAVY) {
+            loadLimiter();
+            sum(operands, "shallowSize");
+            call("compute", "(J)V");
         } else if (charge != Charge.LINK) {
             chargeOperands(charge, name, operands, arguments);
         }
@@ -178,6 +181,7 @@ final class SizeCharges {
             case SIZE -> sum(operands, "shallowSize");
             case DEEP -> deepSum(name, operands, arguments);
             case ARGUMENTS, VIEW, CODEC -> sum(arguments, USES_EQUALS.contains(name) ? "keySize" : "deepSize");
+            case ENTRIES -> sum(arguments, "insertedSize");
             case PRODUCT -> product(operands, USES_EQUALS.contains(name) ? "searchedSize" : "deepSize");
             case COUNT -> {
                 out.visitLdcInsn((long) Sizes.ELEMENT);
@@ -197,21 +201,20 @@ final class SizeCharges {
     }
 
     /**
-     * Charges for string concatenation, after converting the parts whose text the JDK must not create.
+     * Charges for string concatenation, after converting the objects among its parts with {@link ValueText}.
      *
      * @param constants those of the recipe
-     * @param isText whether the JDK may convert all objects of a class
      * @return the descriptor for the converted parts
      */
-    String concatenation(String descriptor, Object[] constants, Predicate<String> isText) {
+    String concatenation(String descriptor, Object[] constants) {
         Type[] types = Type.getArgumentTypes(descriptor);
         List<Operand> parts = store(types);
         for (int i = 0; i < types.length; i++) {
-            if (parts.get(i).isObject() && !isText.test(types[i].getInternalName())) {
+            if (parts.get(i).isObject() && !types[i].equals(STRING)) {
                 load(parts.get(i));
                 out.visitMethodInsn(Opcodes.INVOKESTATIC, VALUE_TEXT, "of", TO_TEXT, false);
                 out.visitVarInsn(Opcodes.ASTORE, parts.get(i).variable());
-                types[i] = Type.getType(String.class);
+                types[i] = STRING;
             }
         }
         long fixed = (long) Sizes.BOXED_ELEMENT * parts.size();
@@ -269,9 +272,10 @@ final class SizeCharges {
         call("allocate", "(J)V");
     }
 
-    /** Charges for the stack trace of a new JDK exception. */
+    /** Charges for the stack trace of a new exception. */
     void stackTrace() {
-        allocate(BYTES_PER_STACK_TRACE);
+        loadLimiter();
+        call("newException", "()V");
     }
 
     void allocate(int bytes) {

@@ -27,7 +27,8 @@ public final class ExceptionMessages {
         if (cause == null) {
             return null;
         }
-        String message = String.valueOf(cause.getMessage());
+        // A revert, which is a checked exception, computes its message on every request.
+        String message = cause instanceof RuntimeException ? String.valueOf(cause.getMessage()) : "see the cause";
         return cause.getClass().getName() + ": "
                 + message.substring(0, Math.min(message.length(), MAX_COPIED_CHARACTERS));
     }

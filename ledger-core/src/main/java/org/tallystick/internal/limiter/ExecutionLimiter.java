@@ -29,9 +29,21 @@ public final class ExecutionLimiter {
     private static final int LINKS_PER_FRAME = 8;
 
     private static final int STEPS_PER_CODED_BYTE = 2;
-    private static final int STEPS_PER_OPERATION = 32;
+    private static final int STEPS_PER_OPERATION = 64;
+    private static final int STEPS_PER_COMPUTATION = 100;
     private static final int BYTES_PER_LINK = 64;
-    private static final int BYTES_PER_TRACED_FRAME = 128;
+
+    /** The stack trace of the node's own frames. */
+    private static final int BYTES_PER_STACK_TRACE = 4 << 10;
+
+    /** A call in a stack trace includes the JDK's frames below it, such as those of a stream. */
+    private static final int BYTES_PER_TRACED_CALL = 512;
+
+    /** The JVM records at most 1,024 frames. */
+    private static final int MAX_TRACED_CALLS = 56;
+
+    /** Finding the place of an element in a large tree. */
+    static final int STEPS_PER_INSERTION = 48;
 
     /** Set only for the duration of {@link #run}. */
     private static final ThreadLocal<ExecutionLimiter> CURRENT = new ThreadLocal<>();
@@ -204,9 +216,32 @@ public final class ExecutionLimiter {
         if (thrown instanceof Error error) {
             throw error;
         }
-        allocate((long) BYTES_PER_TRACED_FRAME * depth); // the depth at which it was thrown
+        scan(BYTES_PER_STACK_TRACE); // the JDK may have created it
+        allocate(tracedCallBytes()); // at the depth at which it was thrown
         depth = ownDepth;
         step(steps);
+    }
+
+    /** Called before an exception is created. */
+    public void newException() {
+        allocate(BYTES_PER_STACK_TRACE + tracedCallBytes());
+    }
+
+    /** Charges for an exception that the JDK may create and discard. */
+    void discardedException() {
+        scan(BYTES_PER_STACK_TRACE + tracedCallBytes());
+    }
+
+    /** Long chains put more frames between two calls, in proportion to the call depth that they have used up. */
+    private long tracedCallBytes() {
+        long calls = (long) depth * limits.depth() / Math.max(maxDepth, 1);
+        return BYTES_PER_TRACED_CALL * Math.min(calls, MAX_TRACED_CALLS);
+    }
+
+    /** Charges for a computation on operands of so many bytes, such as hashing, sorting or rounding. */
+    public void compute(long bytes) {
+        allocate(bytes);
+        step(STEPS_PER_COMPUTATION + (int) bytes); // the allocation limit bounds the bytes
     }
 
     /** Charges for bytes that the JDK or the core is about to read. */
@@ -249,6 +284,12 @@ public final class ExecutionLimiter {
         return Sizes.deep(value, this, 1, Sizes.Use.SEARCHED);
     }
 
+    /** Returns the deep size of a collection, map or array, and charges for inserting its elements into a tree. */
+    public long insertedSize(Object elements) {
+        scan((long) STEPS_PER_INSERTION * BYTES_PER_STEP * Sizes.count(elements));
+        return deepSize(elements);
+    }
+
     /** Returns the deep size of the key of a lookup. An entry set compares the value of an entry with {@code equals}. */
     public long keySize(Object value) {
         return value instanceof Map.Entry<?, ?> ? comparedSize(value) : deepSize(value);
@@ -282,7 +323,7 @@ public final class ExecutionLimiter {
             throw tooManyDigits();
         }
         allocate(Sizes.BOXED_ELEMENT + digits);
-        step((int) (STEPS_PER_OPERATION + 4 * digits + digits * digits / 8));
+        step((int) (STEPS_PER_OPERATION + 8 * digits + digits * digits / 8));
     }
 
     /** Called with the result of an operation on large numbers, so that every number of a contract is bounded. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.tallystick.model.Decimal;
 
 /**
  * The hash codes of contract code, which are the same on every node. Where Java specifies a hash code, this is it. Where Java
@@ -52,6 +53,9 @@ public final class HashCodes {
         ValueKind kind = ValueKind.of(value);
         if (kind.isPlain()) {
             limiter.scan(Sizes.shallow(value));
+            if (value instanceof Decimal) {
+                limiter.compute(0); // it hashes its text
+            }
             return value.hashCode();
         } else if (kind.hasHashCode()) {
             return value.hashCode();

@@ -133,6 +133,16 @@ public final class Replacements {
         return stream.map(Replacements::compared).collect(collector);
     }
 
+    /** For {@link Collectors#toCollection}, which may fill a sorted set. */
+    public static <T> Collector<T, ?, ?> toCollection(Supplier<Collection<T>> collections) {
+        return linked(Collectors.mapping(Replacements::inserted, Collectors.toCollection(collections)));
+    }
+
+    private static <T> T inserted(T item) {
+        ExecutionLimiter.current().step(ExecutionLimiter.STEPS_PER_INSERTION);
+        return item;
+    }
+
     /** For {@link Collectors#mapping}. */
     public static <T, U> Collector<T, ?, ?> mapping(Function<T, U> mapper, Collector<U, ?, ?> next) {
         return linked(Collectors.mapping(comparedResults(mapper), next), next);

@@ -41,6 +41,9 @@ public final class Sizes {
     /** Finding the parts of a value takes several type tests, an iterator and, for a record, reflection. */
     private static final int STEPS_PER_CONTAINER = 32;
 
+    /** Comparing two sets or maps looks each key up. */
+    private static final int STEPS_PER_LOOKUP = 16;
+
     /** Comparing two group elements takes four field multiplications, equivalent to reading this many bytes. */
     private static final int GROUP_ELEMENT = 256;
 
@@ -53,6 +56,8 @@ public final class Sizes {
         /** Only the parts are compared. */
         SEARCHED,
         COMPARED,
+        /** Compared as an element of a set, whose lookup charges for the comparison again. */
+        LOOKED_UP,
         /** Compared as part of a record whose fields each JDK visits in its own order, so no billed code may run. */
         COMPARED_IN_ANY_ORDER
     }
@@ -84,6 +89,16 @@ public final class Sizes {
             return (long) ELEMENT * type.getEnumConstants().length;
         }
         return value.getClass().isArray() ? (long) ELEMENT * Array.getLength(value) : 0;
+    }
+
+    /** Returns the number of elements of a collection, map or array of objects; else 0. */
+    static int count(Object value) {
+        if (value instanceof Collection<?> items) {
+            return items.size();
+        } else if (value instanceof Map<?, ?> map) {
+            return map.size();
+        }
+        return value instanceof Object[] items ? items.length : 0;
     }
 
     static long digits(Object value) {
@@ -122,17 +137,22 @@ public final class Sizes {
             return size;
         }
         limiter.step(STEPS_PER_CONTAINER);
+        if (use == Use.COMPARED && (value instanceof Set<?> || value instanceof Map<?, ?>)) {
+            limiter.discardedException(); // their equals catches that of a lookup with a null or another type
+            limiter.step(STEPS_PER_LOOKUP * count(value));
+        }
         Use ofParts = useOfParts(value, use);
         for (Object part : partsOf(value)) {
             limiter.step(2);
-            size += ELEMENT + deep(part, limiter, nesting + 1, ofParts);
+            boolean isKey = ofParts == Use.COMPARED && value instanceof Set<?> && !(part instanceof Map.Entry<?, ?>);
+            size += ELEMENT + deep(part, limiter, nesting + 1, isKey ? Use.LOOKED_UP : ofParts);
         }
         return size;
     }
 
     /** The library's generic records, which are meant to hold contract objects, compare their fields in a fixed order. */
     private static Use useOfParts(Object value, Use use) {
-        if (use == Use.COMPARED
+        if ((use == Use.COMPARED || use == Use.LOOKED_UP)
                 && CoreRecords.isInstance(value)
                 && value.getClass().getTypeParameters().length == 0) {
             return Use.COMPARED_IN_ANY_ORDER;

@@ -1,5 +1,8 @@
 package org.tallystick.internal.limiter;
 
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -8,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
+import org.tallystick.model.Decimal;
 
 /**
  * The string conversion of contract code. It gives plain Java's text for values, records, collections, optionals and objects with
@@ -28,11 +32,7 @@ public final class ValueText {
      * a string, number or other plain value. Returns null if the object's own {@code toString} does.
      */
     public static String of(Object value) {
-        // A large number takes longer to convert than to copy. A builder is copied even if the caller keeps only a
-        // part.
-        if (value instanceof Number || value instanceof StringBuilder) {
-            ExecutionLimiter.current().scan(Sizes.shallow(value));
-        }
+        chargeConversion(value);
         if (isLeaf(value)) {
             return String.valueOf(value);
         } else if (ValueKind.of(value).hasText()) {
@@ -41,6 +41,17 @@ public final class ValueText {
         ValueText conversion = new ValueText();
         conversion.appendContainer(value, 1);
         return conversion.text.toString();
+    }
+
+    /** Some values take longer to convert than to copy. A builder is copied even if the caller keeps only a part. */
+    private static void chargeConversion(Object value) {
+        if (value instanceof BigDecimal || value instanceof BigInteger) {
+            ExecutionLimiter.current().arithmetic(Sizes.digits(value));
+        } else if (value instanceof Instant || value instanceof Decimal) {
+            ExecutionLimiter.current().compute(0);
+        } else if (value instanceof StringBuilder) {
+            ExecutionLimiter.current().scan(Sizes.shallow(value));
+        }
     }
 
     /** For {@link String#valueOf(Object)}. */

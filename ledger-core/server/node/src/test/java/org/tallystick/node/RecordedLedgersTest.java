@@ -84,7 +84,7 @@ class RecordedLedgersTest {
             return;
         }
         writeLedger(directory);
-        Path file = KEPT.resolve(BuildInfo.current().version() + ".zip");
+        Path file = Files.createDirectories(KEPT).resolve(BuildInfo.current().version() + ".zip");
         Files.deleteIfExists(file);
         try (var zip = FileSystems.newFileSystem(file, Map.of("create", true));
                 Stream<Path> all = Files.walk(directory)) {

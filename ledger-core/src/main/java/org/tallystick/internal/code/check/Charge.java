@@ -6,10 +6,14 @@ public enum Charge {
     NONE,
     /** The sum of the sizes of the receiver and the arguments: characters, bytes or elements. */
     SIZE,
+    /** Like {@link #SIZE}, for a member that computes rather than copies: a fixed price, and one more step per byte. */
+    HEAVY,
     /** Like {@link #SIZE}, but includes the elements' contents recursively. */
     DEEP,
     /** Like {@link #DEEP}, but excludes the receiver. */
     ARGUMENTS,
+    /** Like {@link #ARGUMENTS}, plus a search in a tree for each element of the argument. */
+    ENTRIES,
     /** A table encodes or decodes a value. Each byte may be a field, so it costs more than a byte that is copied. */
     CODEC,
     /** The product of the deep sizes of the receiver and the arguments, each plus one. */

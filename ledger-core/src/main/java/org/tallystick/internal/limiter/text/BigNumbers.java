@@ -13,6 +13,9 @@ public final class BigNumbers {
     /** Keeps every scale on the way within an {@code int}. */
     private static final int MAX_ROUNDED_EXPONENT = 1_000_000;
 
+    /** Even a division of short numbers costs as much as one of so many digits. */
+    private static final long MIN_DIVISION_DIGITS = 16;
+
     private BigNumbers() {}
 
     /** JDKs treat an exponent near the range of an {@code int} differently, so a large one never reaches them. */
@@ -30,7 +33,14 @@ public final class BigNumbers {
         return bounded(new BigDecimal(ascii));
     }
 
+    public static BigDecimal newBigDecimal(BigInteger whole) {
+        return newBigDecimal(whole, 0);
+    }
+
+    /** The price includes counting the digits, which every later use needs. */
     public static BigDecimal newBigDecimal(BigInteger unscaled, int scale) {
+        ExecutionLimiter limiter = ExecutionLimiter.current();
+        limiter.arithmetic(limiter.digits(unscaled));
         return bounded(new BigDecimal(unscaled, scale));
     }
 
@@ -90,7 +100,8 @@ public final class BigNumbers {
 
     /** An exact division computes several digits for each digit of the divisor, and then strips zeros one by one. */
     private static BigDecimal charged(BigDecimal divisor) {
-        Metering.steps((long) divisor.precision() * divisor.precision());
+        long digits = divisor.precision() + MIN_DIVISION_DIGITS;
+        Metering.steps(2 * digits * digits);
         return divisor;
     }
 
@@ -126,6 +137,13 @@ public final class BigNumbers {
         return number.scale() < 0 ? number.setScale(0) : number;
     }
 
+    /** Takes a division for each step of Newton's method. */
+    public static BigInteger sqrt(BigInteger number) {
+        ExecutionLimiter limiter = ExecutionLimiter.current();
+        limiter.arithmetic(3 * limiter.digits(number));
+        return number.sqrt();
+    }
+
     public static BigInteger pow(BigInteger base, int exponent) {
         chargePower(base.bitLength() * 3L / 10 + 1, exponent);
         return bounded(base.pow(exponent));
@@ -158,6 +176,9 @@ public final class BigNumbers {
     public static BigInteger modPow(BigInteger base, BigInteger exponent, BigInteger modulus) {
         ExecutionLimiter limiter = ExecutionLimiter.current();
         limiter.arithmetic(limiter.digits(base) + limiter.digits(modulus));
+        if (exponent.signum() < 0) {
+            limiter.arithmetic(2 * limiter.digits(modulus)); // the inverse
+        }
         long words = modulus.bitLength() / Integer.SIZE + 8L;
         Metering.steps(words * words * exponent.bitLength());
         return base.modPow(exponent, modulus);

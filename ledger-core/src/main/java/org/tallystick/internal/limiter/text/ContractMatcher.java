@@ -27,6 +27,7 @@ public final class ContractMatcher extends ContractMatchResult {
     }
 
     public static String quoteReplacement(String literal) {
+        Metering.steps(2L * literal.length());
         Metering.allocate(4L * literal.length());
         return literal.replace("\\", "\\\\").replace("$", "\\$");
     }

@@ -40,6 +40,7 @@ public final class ContractPattern {
     }
 
     public static String quote(String literal) {
+        Metering.steps(2L * literal.length());
         Metering.allocate(4L * literal.length());
         return "\\Q" + literal.replace("\\E", "\\E\\\\E\\Q") + "\\E";
     }
