@@ -13,10 +13,16 @@ public final class MalformedException extends Exception {
     private static final long serialVersionUID = 1L;
 
     public MalformedException(String message) {
-        super(SafeText.line(message));
+        super(message);
     }
 
     public MalformedException(String message, Throwable cause) {
-        super(SafeText.line(message), cause);
+        super(message, cause);
+    }
+
+    /** Returns the message as one line that is safe to print. */
+    @Override
+    public String getMessage() {
+        return SafeText.line(super.getMessage()); // only here, since a contract does not pay for the escaping
     }
 }

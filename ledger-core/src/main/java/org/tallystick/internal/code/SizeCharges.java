@@ -25,6 +25,9 @@ final class SizeCharges {
     private static final Type OBJECT = Type.getType(Object.class);
     private static final Type STRING = Type.getType(String.class);
 
+    /** The JVM creates the inner arrays of a multidimensional one slowly, as if each were larger by this much. */
+    private static final long BYTES_PER_INNER_ARRAY = 32;
+
     /** Members that read or modify their operands in place. They are charged steps but no memory. */
     private static final Set<String> IN_PLACE = Set.of(
             "arraycopy",
@@ -258,6 +261,10 @@ final class SizeCharges {
         for (int i = dimensions - 1; i >= 0; i--) {
             load(lengths.get(i));
             callStatic("arraySize", "(JI)J");
+            if (i > 0) {
+                out.visitLdcInsn(BYTES_PER_INNER_ARRAY);
+                out.visitInsn(Opcodes.LADD);
+            }
         }
         call("allocate", "(J)V");
         lengths.forEach(this::load);

@@ -27,7 +27,7 @@ public final class ExceptionMessages {
         if (cause == null) {
             return null;
         }
-        // A revert, which is a checked exception, computes its message on every request.
+        // The library's checked exceptions escape their whole message on every request.
         String message = cause instanceof RuntimeException ? String.valueOf(cause.getMessage()) : "see the cause";
         return cause.getClass().getName() + ": "
                 + message.substring(0, Math.min(message.length(), MAX_COPIED_CHARACTERS));

@@ -90,7 +90,7 @@ public final class TextEscaper {
     }
 
     private static void appendEscape(StringBuilder out, char unit) {
-        HEX.toHexDigits(HEX.toHexDigits(out.append("\\u"), (byte) (unit >> 8)), (byte) unit);
+        out.append("\\u").append(HEX.toHexDigits(unit));
     }
 
     private static boolean showsAsItself(int codePoint) {

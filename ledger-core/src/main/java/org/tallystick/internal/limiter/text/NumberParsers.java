@@ -19,6 +19,7 @@ public final class NumberParsers {
         char[] characters = text.toCharArray();
         for (int i = 0; i < characters.length; i++) {
             if (characters[i] >= 128) {
+                Metering.steps(2 * STEPS_PER_CHARACTER);
                 int digit = Characters.digit(characters[i], radix);
                 characters[i] = digit < 0 ? '?' : Character.forDigit(digit, radix);
             }
