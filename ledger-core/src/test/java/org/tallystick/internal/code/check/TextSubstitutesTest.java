@@ -66,13 +66,13 @@ class TextSubstitutesTest {
     @Test
     void textMembersGiveJavasResults() throws Exception {
         compareAll("text");
-        test.verify(5, "e04a814a404f");
+        test.verify(5, "3ea94a44329a");
     }
 
     @Test
     void largeNumbersGiveJavasResults() throws Exception {
         compareAll("math");
-        test.verify(5, "2899a81b0570");
+        test.verify(5, "e09c21b250fd");
     }
 
     /** The JDK's method would get an object of the wrong class. */
