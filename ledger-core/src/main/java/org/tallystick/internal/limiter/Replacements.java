@@ -56,6 +56,10 @@ public final class Replacements {
         return item -> compared(function.apply(item));
     }
 
+    private static <T, K> Function<T, K> insertedResults(Function<T, K> function) {
+        return item -> inserted(compared(function.apply(item)));
+    }
+
     /** For {@link Comparator#naturalOrder}. */
     public static Comparator<Object> naturalOrder() {
         return NATURAL_ORDER;
@@ -152,7 +156,7 @@ public final class Replacements {
     public static <T, K, D> Collector<T, ?, ?> groupingBy(
             Function<T, K> key, Supplier<Map<K, D>> maps, Collector<T, ?, D> next) {
         Collector<T, ?, D> charging = Collectors.mapping(Replacements::compared, next);
-        return linked(Collectors.groupingBy(comparedResults(key), maps, charging), next);
+        return linked(Collectors.groupingBy(insertedResults(key), maps, charging), next);
     }
 
     /** Meters a function that the JDK has composed of the given parts. */
@@ -169,7 +173,7 @@ public final class Replacements {
     /** Replaces {@link Collectors#toMap(Function, Function, BinaryOperator, Supplier)}. */
     public static <T, K, V> Collector<T, ?, ?> toMap(
             Function<T, K> key, Function<T, V> value, BinaryOperator<V> merge, Supplier<Map<K, V>> maps) {
-        return linked(Collectors.toMap(comparedResults(key), value, merge, maps));
+        return linked(Collectors.toMap(insertedResults(key), value, merge, maps));
     }
 
     /** For {@link Collectors#joining()}. */
