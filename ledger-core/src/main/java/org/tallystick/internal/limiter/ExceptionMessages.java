@@ -27,7 +27,8 @@ public final class ExceptionMessages {
         if (cause == null) {
             return null;
         }
-        String message = String.valueOf(cause.getMessage());
+        // The library's checked exceptions escape their whole message on every request.
+        String message = cause instanceof RuntimeException ? String.valueOf(cause.getMessage()) : "see the cause";
         return cause.getClass().getName() + ": "
                 + message.substring(0, Math.min(message.length(), MAX_COPIED_CHARACTERS));
     }
