@@ -81,7 +81,9 @@ final class PriceMeter {
                 best = longer;
             }
         }
-        for (int i = 0; i < MAX_SAMPLES && best.isPresent() && best.get().nanosPerStep() > negligibleNanosPerStep; i++) {
+        for (int i = 0;
+                i < MAX_SAMPLES && best.isPresent() && best.get().nanosPerStep() > negligibleNanosPerStep;
+                i++) {
             Usage sample = run(number, rounds, levels).orElseThrow();
             if (sample.nanosPerStep() < best.get().nanosPerStep()) {
                 best = Optional.of(sample);

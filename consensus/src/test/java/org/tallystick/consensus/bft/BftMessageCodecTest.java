@@ -132,8 +132,7 @@ class BftMessageCodecTest {
             many.add(probe.query(1, 0));
         }
         assertThatThrownBy(() -> new Envelope(false, many)).isInstanceOf(IllegalArgumentException.class);
-        byte[] none =
-                java.util.Arrays.copyOf(codec.encode(probe.query(1, 0)).toArray(), 2 + 32 + 8 + 1);
+        byte[] none = java.util.Arrays.copyOf(codec.encode(probe.query(1, 0)).toArray(), 2 + 32 + 8 + 1);
         none[none.length - 1] = 0;
         assertRejected(Bytes.wrap(none));
     }

@@ -155,9 +155,7 @@ class BoundsTest {
     void unsolicitedResponsesAreIgnored() {
         probe.handle(new EngineEvent.Verified(99, true));
         probe.handle(new EngineEvent.Built(
-                99,
-                Optional.of(probe.block(3, genesis, 5)),
-                Optional.of(probe.ledger.epochInfo())));
+                99, Optional.of(probe.block(3, genesis, 5)), Optional.of(probe.ledger.epochInfo())));
         probe.handle(new EngineEvent.Checked(
                 genesis.hash(), new org.tallystick.spi.consensus.CheckResult.Valid(probe.ledger.epochInfo())));
         assertThat(probe.sent()).isEmpty();

@@ -31,7 +31,8 @@ class HostEnvironmentIT {
     private static final Path THIS_JAVA = Path.of(System.getProperty("java.home"));
     private static final String CLASS_PATH =
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    private static final Pattern JDK_REQUIREMENT = Pattern.compile("requires (?:transitive )?((?:java|jdk)\\.[\\w.]+);");
+    private static final Pattern JDK_REQUIREMENT =
+            Pattern.compile("requires (?:transitive )?((?:java|jdk)\\.[\\w.]+);");
     private static final List<String> NODE_MODULES = List.of(
             "consensus",
             "ledger-core",

@@ -82,7 +82,8 @@ class RecoveryEvidenceIT {
 
     @Test
     void aCorruptCommitLogIsReportedByACheckThatChangesNothingAndKeptByAStart() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).validators(1).observers(1).found().startAll()) {
+        try (LocalCluster cluster =
+                TokenLedger.in(directory).validators(1).observers(1).found().startAll()) {
             grow(cluster.node(0), 20);
             cluster.awaitSameHead(0, 1);
             Path store = cluster.storage(1).directory();

@@ -67,8 +67,8 @@ public final class LedgerStores {
      * @throws org.tallystick.spi.storage.StorageException when the store cannot be written, or a node has it open
      */
     public static PruneResult prune(Storage storage, Genesis genesis, Retention retention) {
-        return HostEnvironment.open(() -> DedicatedThread.call(
-                "prune", () -> OfflinePruner.prune(storage, genesis, retention, () -> false)));
+        return HostEnvironment.open(() ->
+                DedicatedThread.call("prune", () -> OfflinePruner.prune(storage, genesis, retention, () -> false)));
     }
 
     /**

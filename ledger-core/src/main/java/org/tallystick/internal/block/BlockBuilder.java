@@ -177,7 +177,7 @@ public record BlockBuilder(
             BiPredicate<EncodedTransaction, ContractId> mayRun = isNotPostponed.and(
                     (transaction, contract) -> filter.contracts().test(contract));
             BlockDraft draft = attempt(parent, timestamp, mayRun, planner.apply(filter));
-            scheduler.charge(draft.trace(), parent.epochInfo().config(), /* isBlock= */ !draft.hasTimedOut());
+            scheduler.charge(draft.trace().costs(), parent.epochInfo().config(), /* isBlock= */ !draft.hasTimedOut());
             if (draft.hasTimedOut()) {
                 isNotPostponed = allowedAfterTimeout(draft, ++timeouts);
             } else if (draft.included().isEmpty() && filters.size() > 1) {
@@ -255,6 +255,6 @@ public record BlockBuilder(
                 timestampAfter(parent, now),
                 (transaction, contract) -> true,
                 new Plan(freeOfDebt, round, MAX_DRY_RUN_NANOS, PayerLeadLimit.NONE));
-        scheduler.charge(draft.trace(), config, /* isBlock= */ false);
+        scheduler.charge(draft.trace().costs(), config, /* isBlock= */ false);
     }
 }

@@ -111,8 +111,8 @@ final class BlockDraft {
 
     /** Executes a transaction and includes it, or returns why it is left out. */
     private Optional<Violation> add(EncodedTransaction transaction) {
-        Optional<Violation> violation = trace.add(
-                execution, transaction, contract -> mayRun.test(transaction, contract));
+        Optional<Violation> violation =
+                trace.add(execution, transaction, contract -> mayRun.test(transaction, contract));
         if (violation.isPresent()) {
             leaveOut(transaction, violation.get());
         } else {

@@ -281,7 +281,7 @@ public final class BlockProcessor {
                 .orElseGet(() -> validator.newTrace(parent, check.isCertified()));
         Verdict verdict = executions.time(() -> validator.execute(block, parent, transactions, trace));
         if (check.attestation() != Attestation.FINAL) { // old blocks say nothing about the current load
-            builder.scheduler().charge(trace, parent.epochInfo().config(), verdict instanceof Verdict.Valid);
+            builder.scheduler().charge(trace.costs(), parent.epochInfo().config(), verdict instanceof Verdict.Valid);
         }
         disputes().executed(parent, block.header(), block.hash(), trace, !(verdict instanceof Verdict.Valid));
         if (verdict instanceof Verdict.Valid valid) {

@@ -57,8 +57,8 @@ final class Pruner {
             return () -> {};
         }
         Columns.Retained next = retained.prunedBelow(retained.boundary(), alsoRemoved);
-        LongPredicate isExpired = height ->
-                !shouldRetain(retention, height, Optional.empty(), head) && !isHeld(retention, height, head);
+        LongPredicate isExpired =
+                height -> !shouldRetain(retention, height, Optional.empty(), head) && !isHeld(retention, height, head);
         for (int i = 0; i < MAX_PER_BLOCK && isExpired.test(next.boundary()); i++) {
             next = pruneLowest(batch, next, isExpired);
         }

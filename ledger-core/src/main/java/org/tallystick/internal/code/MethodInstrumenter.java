@@ -291,8 +291,7 @@ final class MethodInstrumenter extends StepCounter {
         Handle linker = bootstrap;
         String linked = signature;
         switch (bootstrap.getOwner()) {
-            case "java/lang/invoke/StringConcatFactory" ->
-                linked = charges.concatenation(signature, arguments);
+            case "java/lang/invoke/StringConcatFactory" -> linked = charges.concatenation(signature, arguments);
             case "java/lang/runtime/ObjectMethods" -> {
                 charges.recordMethod(method, signature, arguments);
                 isGenerated = true;

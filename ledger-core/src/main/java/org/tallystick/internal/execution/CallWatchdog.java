@@ -102,9 +102,8 @@ public final class CallWatchdog {
                         .filter(contract -> warmVersions.get(contract) == versionOf(contracts, contract))
                         .toList();
         return new CallTimer(
-                contract -> suspended.contains(contract)
-                        ? 0
-                        : callLimit + (warm.contains(contract) ? 0 : WARM_UP_NANOS),
+                contract ->
+                        suspended.contains(contract) ? 0 : callLimit + (warm.contains(contract) ? 0 : WARM_UP_NANOS),
                 BLOCK_FACTOR * limit + WARM_UP_NANOS);
     }
 

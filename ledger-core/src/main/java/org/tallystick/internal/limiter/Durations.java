@@ -15,7 +15,8 @@ public final class Durations {
     @SuppressWarnings("JavaInstantGetSecondsGetNano") // both parts are used
     public static Duration between(Temporal start, Temporal end) {
         if (start instanceof Instant from && end instanceof Instant to) {
-            return Duration.ofSeconds(to.getEpochSecond() - from.getEpochSecond(), (long) to.getNano() - from.getNano());
+            return Duration.ofSeconds(
+                    to.getEpochSecond() - from.getEpochSecond(), (long) to.getNano() - from.getNano());
         }
         return Duration.between(start, end); // throws, since no other allowed type has seconds
     }

@@ -35,13 +35,17 @@ public final class ExecutionScheduler {
     /** Parties in debt get one of this many shares of the ledger's time. */
     private static final int SHARES = 2;
 
+    /** Debts are compared in coarse steps, so that noise in the measurements does not reorder calls. */
+    private static final int RANKS_PER_CREDIT = 16;
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final int MAX_METHOD_BYTES = 64;
 
     /** Never changed. */
     private static final TimeAccounts NO_SENDERS = new TimeAccounts();
 
-    private record Charge(Payer payer, TimeAccounts ofPayer, Object sender, Transaction body, ExecutionTrace.Cost cost) {}
+    private record Charge(
+            Payer payer, TimeAccounts ofPayer, Object sender, Transaction body, ExecutionTrace.Cost cost) {}
 
     private final Function<Transaction, Payer> payerResolver;
     private final ToIntFunction<Parameters> intervalMillis;
@@ -51,6 +55,7 @@ public final class ExecutionScheduler {
     // All guarded by this.
     private final TimeAccounts payers = new TimeAccounts();
     private final Map<Payer, TimeAccounts> senders = new HashMap<>();
+    private long activeNanos;
     private long credit = 1;
     private int validators;
     private long updatedAt;
@@ -95,8 +100,7 @@ public final class ExecutionScheduler {
      *
      * @param isBlock whether the calls with a result form a valid block, which makes their parties active
      */
-    public void charge(ExecutionTrace trace, LedgerConfig config, boolean isBlock) {
-        List<ExecutionTrace.Cost> costs = trace.costs();
+    public void charge(List<ExecutionTrace.Cost> costs, LedgerConfig config, boolean isBlock) {
         List<Payer> resolved = new ArrayList<>(costs.size());
         costs.forEach(cost -> resolved.add(payerResolver.apply(cost.body()))); // may read the store
         if (!costs.isEmpty() && charge(costs, resolved, config, isBlock)) {
@@ -125,15 +129,15 @@ public final class ExecutionScheduler {
         return wasDeferring || isDeferring();
     }
 
-    /** A party stays active for as long as its credit, which is too short to make a view time out. */
+    /** A party stays active for too short a time to make a view time out. */
     private void activate(List<Charge> charges) {
         Set<TimeAccounts> levels = new LinkedHashSet<>(List.of(payers));
         for (Charge charge : charges) {
             if (charge.cost().hasResult()) {
                 TimeAccounts ofPayer = charge.ofPayer();
-                payers.retain(charge.payer(), credit, /* activates= */ true);
-                ofPayer.retain(charge.sender(), credit, /* activates= */ true);
-                ofPayer.retain(charge.body().feePayer(), credit, /* activates= */ false);
+                payers.retain(charge.payer(), activeNanos, /* activates= */ true);
+                ofPayer.retain(charge.sender(), activeNanos, /* activates= */ true);
+                ofPayer.retain(charge.body().feePayer(), activeNanos, /* activates= */ false);
                 levels.add(ofPayer);
             }
         }
@@ -141,7 +145,8 @@ public final class ExecutionScheduler {
     }
 
     private void configure(LedgerConfig config) {
-        credit = blockNanos(config.parameters()) + intervalMillis.applyAsInt(config.parameters()) * 1_000_000L;
+        activeNanos = blockNanos(config.parameters()) + intervalMillis.applyAsInt(config.parameters()) * 1_000_000L;
+        credit = activeNanos / 2;
         validators = config.validators().size();
     }
 
@@ -233,15 +238,15 @@ public final class ExecutionScheduler {
         return ofPayer.debtOf(senderOf(ofPayer, body)) > ofPayer.floor() + credit;
     }
 
-    /** Returns a payer's debt in whole credits, so that noise in the measurements does not reorder calls. Lower goes first. */
+    /** Returns a payer's rounded debt. The lowest goes first. */
     synchronized long rankOf(Payer payer) {
-        return payers.debtOf(payer) / credit;
+        return payers.debtOf(payer) * RANKS_PER_CREDIT / credit;
     }
 
     /** Like {@link #rankOf(Payer)}, among the senders of a payer. */
     synchronized long rankOf(Payer payer, Transaction body) {
         TimeAccounts ofPayer = sendersOf(payer);
-        return ofPayer.debtOf(senderOf(ofPayer, body)) / credit;
+        return ofPayer.debtOf(senderOf(ofPayer, body)) * RANKS_PER_CREDIT / credit;
     }
 
     /** Returns whether neither party of a call is in debt. Only such calls are dry-run, so that blocks get the time first. */
@@ -317,7 +322,8 @@ public final class ExecutionScheduler {
         boolean select(Object party) {
             selected = party;
             debtOfSelected = accounts.debtOf(party);
-            return debtOfSelected + added.getOrDefault(party, 0L) <= floor + credit;
+            boolean hasCompetitor = added.size() > (added.containsKey(party) ? 1 : 0) || accounts.hasCompetitor(party);
+            return !hasCompetitor || debtOfSelected + added.getOrDefault(party, 0L) <= floor + credit;
         }
 
         /** The party counts as active for the rest of the block. */

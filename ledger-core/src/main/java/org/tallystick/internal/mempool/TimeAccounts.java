@@ -26,6 +26,7 @@ final class TimeAccounts {
     private final Map<Object, Account> accounts = new HashMap<>();
     private long floor = NO_FLOOR;
     private long highest;
+    private int active;
 
     boolean contains(Object party) {
         return accounts.containsKey(party);
@@ -43,6 +44,12 @@ final class TimeAccounts {
     /** Returns the lowest debt of an active party, as of the last {@link #elapse}. */
     long floor() {
         return floor;
+    }
+
+    /** Returns whether a party other than the given one is active. */
+    boolean hasCompetitor(Object party) {
+        Account account = accounts.get(party);
+        return active > (account != null && account.isActive ? 1 : 0);
     }
 
     /** Returns by how much the highest debt exceeds the floor; negative if no party is active. */
@@ -83,11 +90,13 @@ final class TimeAccounts {
     private void repay(long perParty, long elapsed) {
         floor = NO_FLOOR;
         highest = 0;
+        active = 0;
         for (Account account : accounts.values()) {
             account.debt = Math.max(0, account.debt - perParty);
             account.retainedFor = Math.max(0, account.retainedFor - elapsed);
             account.isActive &= account.retainedFor > 0;
             floor = account.isActive ? Math.min(floor, account.debt) : floor;
+            active += account.isActive ? 1 : 0;
             highest = Math.max(highest, account.debt);
         }
     }

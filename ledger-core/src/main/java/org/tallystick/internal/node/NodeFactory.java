@@ -276,7 +276,14 @@ public final class NodeFactory {
                         runtime.schedule(delay, () -> runtime.parallel().execute(task)),
                 () -> coordinator.notifyEngine());
         coordinator = new MempoolCoordinator(
-                mempool, payers, chain, clock, submissions, scheduler, supervisor.meters()::blockCostMillis, driver::post);
+                mempool,
+                payers,
+                chain,
+                clock,
+                submissions,
+                scheduler,
+                supervisor.meters()::blockCostMillis,
+                driver::post);
         loadShedder = new LoadShedder(runtime::nanoTime, () -> config.engine().blockIntervalMillis(settings.get()));
     }
 

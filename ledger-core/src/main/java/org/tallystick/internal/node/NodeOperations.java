@@ -104,7 +104,9 @@ final class NodeOperations implements LedgerOperations {
     @Override
     public void advanceConsumer(String name, long nextHeight) {
         NodeParts node = supervisor.node();
-        node.chain().consumers().advance(name, nextHeight, node.chain().head().height(), node.repairer()::nextAvailable);
+        node.chain()
+                .consumers()
+                .advance(name, nextHeight, node.chain().head().height(), node.repairer()::nextAvailable);
     }
 
     @Override

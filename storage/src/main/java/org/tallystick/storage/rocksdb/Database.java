@@ -114,8 +114,8 @@ final class Database implements AutoCloseable {
     private void checkFormat(Format expected) {
         byte[] record;
         try {
-            Opener defaultOnly = (settings, path, all, handles) ->
-                    RocksDB.openReadOnly(settings, path, all.subList(0, 1), handles);
+            Opener defaultOnly =
+                    (settings, path, all, handles) -> RocksDB.openReadOnly(settings, path, all.subList(0, 1), handles);
             defaultColumn = openExisting(new RocksDbTuning(options, false, cache, natives), defaultOnly)
                     .get(DEFAULT_COLUMN_FAMILY);
             record = rocks.get(defaultColumn, Format.key());

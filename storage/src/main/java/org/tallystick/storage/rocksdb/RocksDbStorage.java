@@ -335,8 +335,7 @@ public final class RocksDbStorage implements Storage {
         }
         try {
             Format expected = new Format(Format.LAYOUT, schemaVersion, chainId);
-            return Optional.of(
-                    ReadOnlyDatabase.ofQuarantined(aside, Database.openReadOnly(aside, options, expected)));
+            return Optional.of(ReadOnlyDatabase.ofQuarantined(aside, Database.openReadOnly(aside, options, expected)));
         } catch (StorageException e) {
             if (e.kind() == StorageException.Kind.IO) {
                 throw e;

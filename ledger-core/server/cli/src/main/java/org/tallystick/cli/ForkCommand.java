@@ -28,9 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Shows, exports and acknowledges the fork that a node reports, and the blocks that it could not reproduce. */
-@Command(
-        name = "fork",
-        description = "Show a fork or the node's own divergence, save the evidence, or acknowledge it.")
+@Command(name = "fork", description = "Show a fork or the node's own divergence, save the evidence, or acknowledge it.")
 final class ForkCommand implements Remote {
     @Option(
             names = "--save",
@@ -108,7 +106,8 @@ final class ForkCommand implements Remote {
         StringBuilder text = new StringBuilder()
                 .append("certified header: " + divergence.certified() + "\n")
                 .append("certified state root: " + divergence.certified().stateRoot() + "\n")
-                .append("own state root: " + divergence.stateRoot().map(Hash::toHex).orElse("none") + "\n");
+                .append("own state root: "
+                        + divergence.stateRoot().map(Hash::toHex).orElse("none") + "\n");
         divergence.receipts().forEach(receipt -> text.append(describe("own", receipt)));
         ledger.chain()
                 .block(divergence.height())

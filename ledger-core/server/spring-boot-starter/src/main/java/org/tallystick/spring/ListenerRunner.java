@@ -89,7 +89,8 @@ final class ListenerRunner implements Runnable {
     private void reportCursor() {
         ledger.operations()
                 .advanceConsumer(
-                        consumerName(), cursor.scanned().orElse(cursor.handled()).nextHeight());
+                        consumerName(),
+                        cursor.scanned().orElse(cursor.handled()).nextHeight());
     }
 
     private Method resetMethod(Class<?> beanType, String methodName) {

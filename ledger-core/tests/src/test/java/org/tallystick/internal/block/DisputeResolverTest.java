@@ -74,7 +74,8 @@ class DisputeResolverTest {
 
     private Hash execute(long height) {
         Hash block = HeaderCodec.hash(header(height));
-        ExecutionTrace trace = CallWatchdog.disabled().newTrace(CallWatchdog.disabled().certifiedTimer(Duration.ofSeconds(1)));
+        ExecutionTrace trace =
+                CallWatchdog.disabled().newTrace(CallWatchdog.disabled().certifiedTimer(Duration.ofSeconds(1)));
         resolver.executed(head, header(height), block, trace, false);
         return block;
     }

@@ -83,8 +83,8 @@ class PrunerTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void newBlocksWaitForAnAbsentConsumerUpToTheGraceAndItsGapSurvivesARestart(boolean isByAge) {
-        Retention policy = (isByAge ? Retention.ofAge(Duration.ofMillis(255)) : Retention.ofBlocks(256))
-                .withConsumerGrace(30);
+        Retention policy =
+                (isByAge ? Retention.ofAge(Duration.ofMillis(255)) : Retention.ofBlocks(256)).withConsumerGrace(30);
         advance(FinalChain.open(store, GENESIS, policy), 5);
         FinalChain chain = FinalChain.open(store, GENESIS, policy);
 

@@ -57,7 +57,8 @@ class StepPricesTest {
                 }
             }
             """;
-    private static final Contract<?> PRICED = LoadedCode.load(Compiled.of(SOURCE).code("Priced"));
+    private static final Contract<?> PRICED =
+            LoadedCode.load(Compiled.of(SOURCE).code("Priced"));
 
     private static long stepsOf(String name) throws Exception {
         ExecutionLimiter limiter = ExecutionLimiter.forQuery();

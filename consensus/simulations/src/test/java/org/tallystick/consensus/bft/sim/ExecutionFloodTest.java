@@ -42,7 +42,7 @@ import org.tallystick.testkit.sim.SimGovernors;
 @LongRun
 class ExecutionFloodTest {
     private static final long SECOND = 1_000_000_000L;
-    private static final long LATENCY = Long.getLong("lat", SECOND / 200);
+    private static final long LATENCY = Long.getLong("flood.latency", SECOND / 200); // one way, in nanoseconds
     private static final long NANOS_PER_UNIT = 50;
     private static final int CLIENT = 100;
     private static final int FIRST_FLOODER = 1_000;

@@ -482,7 +482,7 @@ class QuarantineTest {
     }
 
     @Test
-    void aCallThatExceedsOnlyTheReducedLimitIsDeferredButNotQuarantined() {
+    void aTimeoutQuarantinesNoOtherSlowCallOfTheContract() {
         long[] cost = {100 * SECOND};
         openWithCost((machine, time) -> cost[0]);
         cluster.setFaultyContract(TokenContract.ID);

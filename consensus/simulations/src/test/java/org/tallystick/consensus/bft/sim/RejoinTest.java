@@ -228,7 +228,8 @@ class RejoinTest {
                 onNode3(LedgerOperations::divergenceEvidence).get(0);
         assertThat(evidence.height()).isEqualTo(offender.height());
         assertThat(evidence.stateRoot().isPresent()).isEqualTo(call.equals("aaab"));
-        assertThat(evidence.stateRoot()).isNotEqualTo(Optional.of(evidence.certified().stateRoot()));
+        assertThat(evidence.stateRoot())
+                .isNotEqualTo(Optional.of(evidence.certified().stateRoot()));
         onNode3(operations -> operations.acknowledgeDivergence(offender.height() - 1));
         assertThat(warnings()).hasSize(1);
         onNode3(operations -> operations.acknowledgeDivergence(offender.height()));

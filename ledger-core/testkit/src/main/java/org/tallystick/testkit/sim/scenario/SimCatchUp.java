@@ -193,7 +193,8 @@ final class SimCatchUp {
         workload.stop();
         return require(
                 () -> cluster.checks().quietFor() > 3 * SECOND
-                        && cluster.checks().persisted(number) == cluster.checks().head()
+                        && cluster.checks().persisted(number)
+                                == cluster.checks().head()
                         && (isNew || node.ledger().health().isRunning()),
                 TIMEOUT,
                 "a node that has caught up does not follow the chain");

@@ -297,7 +297,8 @@ public final class SimRun {
         boolean grew = cluster.runUntil(() -> cluster.checks().head() > height, bound);
         recovery = cluster.scheduler().now() - healed;
         cluster.startAll(); // restart the nodes that the outage killed
-        return grew || violation("LIVENESS: no block since everything was healed, at height " + height + health(cluster));
+        return grew
+                || violation("LIVENESS: no block since everything was healed, at height " + height + health(cluster));
     }
 
     private void runOutage(SimOutage outage) {
