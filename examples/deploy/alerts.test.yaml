@@ -7,7 +7,7 @@ tests:
       - {series: 'tallystick_quorum', values: '2+0x9 2+0x10'}
       - {series: 'tallystick_validator_online{validator="assen"}', values: '1+0x9 1+0x10'}
       - {series: 'tallystick_validator_online{validator="breda"}', values: '1+0x9 0+0x10'}
-      - {series: 'tallystick_unreproduced_blocks_total', values: '0+0x9 1+0x10'}
+      - {series: 'tallystick_unreproduced_blocks', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_quarantined_transactions_total', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_forked', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_ready', values: '1+0x9 0+0x10'}

@@ -147,6 +147,10 @@ public record Metrics(
                         "tallystick_forked",
                         "1 while the node reports a fork",
                         health.fork().isPresent() ? 1 : 0),
+                Series.of(
+                        "tallystick_unreproduced_blocks",
+                        "Final blocks that this validator could not reproduce, until the operator acknowledges them",
+                        health.warningsOf(Health.UnreproducedBlock.class).size()),
                 Series.of("tallystick_store_bytes", "Size of the store", storeBytes),
                 Series.of("tallystick_store_damaged_records", "Corrupt records that could not be repaired", damaged),
                 Series.of(

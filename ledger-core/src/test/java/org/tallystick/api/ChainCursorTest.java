@@ -110,6 +110,7 @@ class ChainCursorTest {
                 case "head" -> head();
                 case "chain" -> proxy(LedgerChain.class);
                 case "firstRetained" -> (long) firstRetained;
+                case "nextAvailable" -> Math.max(firstRetained, (long) arguments[0]);
                 case "blockHash" -> blockHash(Math.toIntExact((long) arguments[0]));
                 default -> throw new UnsupportedOperationException(method.getName());
             };

@@ -152,12 +152,7 @@ final class NodeMeters {
                 "tallystick_quarantined_transactions_total",
                 "Transactions quarantined as nondeterministic, too slow or failing with an Error",
                 quarantined.get());
-        Metrics.Series unreproduced = Metrics.Series.of(
-                "tallystick_unreproduced_blocks_total",
-                "Final blocks that this validator could not reproduce, and skips by snapshot sync",
-                rejoins.count());
-        return Stream.concat(services.stream(), Stream.of(counter, unreproduced))
-                .toList();
+        return Stream.concat(services.stream(), Stream.of(counter)).toList();
     }
 
     private static List<Metrics.Series> withPendingActions(

@@ -7,7 +7,7 @@ import org.tallystick.model.SafeText;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.ThrottledLogger;
 
-/** Counts the final blocks that a validator could not reproduce, and spaces out its snapshot downloads. Thread-safe. */
+/** Spaces out the snapshot downloads of a validator that cannot reproduce final blocks. Thread-safe. */
 final class RejoinTracker {
     private static final ThrottledLogger LOG = ThrottledLogger.of(RejoinTracker.class);
 
@@ -17,7 +17,7 @@ final class RejoinTracker {
     private static final long DELAY_RESET_NANOS = 600_000_000_000L;
 
     private final LongSupplier nanoTime;
-    private long count;
+    private boolean hasRecorded;
     private long recordedAt;
     private int repetitions;
 
@@ -29,14 +29,10 @@ final class RejoinTracker {
     synchronized Duration record(UnreproducedBlock block) {
         LOG.error("{}", SafeText.line(block.suggestion()));
         long now = nanoTime.getAsLong();
-        boolean isRepeated = count > 0 && now - recordedAt < DELAY_RESET_NANOS;
+        boolean isRepeated = hasRecorded && now - recordedAt < DELAY_RESET_NANOS;
         repetitions = isRepeated ? repetitions + 1 : 0;
         recordedAt = now;
-        count++;
+        hasRecorded = true;
         return BACKOFF.delay(repetitions);
-    }
-
-    synchronized long count() {
-        return count;
     }
 }

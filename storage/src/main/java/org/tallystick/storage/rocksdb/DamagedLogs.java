@@ -36,7 +36,7 @@ record DamagedLogs(Path directory) {
             }
         }
         AtomicFiles.replaceText(folder.resolve("finding.txt"), String.join("\n", losses) + "\n");
-        LOG.error("{}. The files are kept in {}; the lost blocks must come from peers", losses, folder);
+        LOG.error("{}. The files are kept in {}; the lost blocks must be recovered", losses, folder);
     }
 
     private static String nameOf(List<Path> files) throws IOException {
@@ -54,7 +54,8 @@ record DamagedLogs(Path directory) {
     }
 
     String warning() {
-        return "A corrupt log has lost final blocks, which this node must get from its peers. Check the disk. The log is"
-                + " kept in " + directory + "; delete that directory to end this warning.";
+        return "A corrupt log lost this node's latest blocks. It recovers them from its peers or its vote journal. Check"
+                + " the disk, and compare the height with the last one that you know. The log is kept in " + directory
+                + "; delete that directory to end this warning.";
     }
 }

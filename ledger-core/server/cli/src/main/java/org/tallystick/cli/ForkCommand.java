@@ -48,8 +48,8 @@ final class ForkCommand implements Remote {
         List<String> lines = new ArrayList<>();
         if (evidence.isPresent()) {
             showFork(ledger, evidence.get(), lines);
-        } else {
-            lines.add("This node has no evidence of a fork.");
+        } else if (divergences.isEmpty()) {
+            lines.add("This node has no evidence of a fork, or of a block that it could not reproduce.");
         }
         for (DivergenceEvidence divergence : divergences) {
             showDivergence(ledger, divergence, lines);

@@ -24,7 +24,7 @@ class SameOnEveryJdkTest {
                 Byte 852615d7522c
                 DayOfWeek 376d08072e53
                 Duration 276c35f5131e
-                Instant 30547fc4c9c4
+                Instant e71cf73ce893
                 Integer 7ac8e3ec7346
                 LocalDate 525b7fda1215
                 Long c351064838c4

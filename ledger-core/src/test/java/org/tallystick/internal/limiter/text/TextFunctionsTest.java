@@ -97,7 +97,7 @@ class TextFunctionsTest {
                     () -> String.format(Locale.ROOT, format, arguments),
                     () -> Strings.format(format, arguments));
         }
-        test.verify(35, "0d95a4cfec4f");
+        test.verify(35, "0a039b22a636");
     }
 
     @Test

@@ -27,7 +27,7 @@ groups:
         labels: {severity: page}
         annotations: {summary: "Two different blocks are final at one height", runbook: "operating.md#the-ledger-has-forked"}
       - alert: TallystickBlockUnreproduced
-        expr: tallystick_unreproduced_blocks_total > 0
+        expr: tallystick_unreproduced_blocks > 0
         for: 1m
         labels: {severity: page}
         annotations: {summary: "A validator adopted a result that it could not reproduce", runbook: "operating.md#a-validator-could-not-reproduce-a-block"}
