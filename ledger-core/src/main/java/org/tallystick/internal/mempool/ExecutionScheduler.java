@@ -14,7 +14,6 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.tallystick.contract.Payer;
 import org.tallystick.internal.execution.ExecutionTrace;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
@@ -27,7 +26,8 @@ import org.tallystick.model.Transaction;
  * <p>This is fair queueing with the virtual time of WF²Q+ (Bennett and Zhang, 1997). A call cannot be preempted, and a client
  * that waits for each receipt is idle between its calls, so a party stays active briefly (Iyer and Druschel, SOSP 2001).
  *
- * <p>New accounts are free, so a sender without recent calls shares one debt with all such callers of the same method.
+ * <p>Accounts may be free, so a call also waits for the debt of its {@linkplain SenderGroups group}. The group owes the time of
+ * new senders, and of all calls without a result.
  *
  * <p>It only selects what this node proposes or dry-runs, and never affects a receipt or the validity of a block. Thread-safe.
  */
@@ -39,7 +39,6 @@ public final class ExecutionScheduler {
     private static final int RANKS_PER_CREDIT = 16;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
-    private static final int MAX_METHOD_BYTES = 64;
 
     /** Never changed. */
     private static final TimeAccounts NO_SENDERS = new TimeAccounts();
@@ -55,6 +54,7 @@ public final class ExecutionScheduler {
     // All guarded by this.
     private final TimeAccounts payers = new TimeAccounts();
     private final Map<Payer, TimeAccounts> senders = new HashMap<>();
+    private final SenderGroups groups = new SenderGroups();
     private long activeNanos;
     private long credit = 1;
     private int validators;
@@ -119,12 +119,13 @@ public final class ExecutionScheduler {
             Payer payer = resolved.get(i);
             Transaction body = costs.get(i).body();
             TimeAccounts ofPayer = senders.computeIfAbsent(payer, none -> new TimeAccounts());
-            charges.add(new Charge(payer, ofPayer, senderOf(ofPayer, body), body, costs.get(i)));
+            charges.add(new Charge(payer, ofPayer, senderOf(body), body, costs.get(i)));
         }
         if (isBlock) {
             activate(charges);
         }
         charges.forEach(this::book);
+        charges.forEach(charge -> recordStanding(charge, isBlock));
         update();
         return wasDeferring || isDeferring();
     }
@@ -134,11 +135,9 @@ public final class ExecutionScheduler {
         Set<TimeAccounts> levels = new LinkedHashSet<>(List.of(payers));
         for (Charge charge : charges) {
             if (charge.cost().hasResult()) {
-                TimeAccounts ofPayer = charge.ofPayer();
-                payers.retain(charge.payer(), activeNanos, /* activates= */ true);
-                ofPayer.retain(charge.sender(), activeNanos, /* activates= */ true);
-                ofPayer.retain(charge.body().feePayer(), activeNanos, /* activates= */ false);
-                levels.add(ofPayer);
+                payers.activate(charge.payer(), activeNanos);
+                charge.ofPayer().activate(charge.sender(), activeNanos);
+                levels.add(charge.ofPayer());
             }
         }
         levels.forEach(TimeAccounts::cancelCommonDebt);
@@ -164,8 +163,24 @@ public final class ExecutionScheduler {
         TimeAccounts ofPayer = charge.ofPayer();
         payers.charge(charge.payer(), debt);
         ofPayer.charge(charge.sender(), debt);
-        if (!hasResult && !charge.sender().equals(charge.body().feePayer())) {
-            ofPayer.charge(charge.body().feePayer(), debt); // or it would stay first in line among the new senders
+        if (!hasResult) {
+            ofPayer.charge(secondDebtorOf(charge.body(), ofPayer), debt);
+        }
+    }
+
+    /** Wasted time is owed by the account and by a group. A single account cannot delay the established callers of a method. */
+    private Object secondDebtorOf(Transaction body, TimeAccounts ofPayer) {
+        if (groups.isNew(body)) {
+            return body.feePayer();
+        }
+        String wasteful = SenderGroups.wastefulGroupOf(body);
+        return ofPayer.debtOf(wasteful) > credit ? groups.groupOf(body) : wasteful;
+    }
+
+    private void recordStanding(Charge charge, boolean isBlock) {
+        boolean hasResult = charge.cost().hasResult();
+        if (hasResult ? isBlock : debtFor(charge.cost().nanos(), /* hasResult= */ false) > credit) {
+            groups.record(charge.body(), /* hasWasted= */ !hasResult);
         }
     }
 
@@ -174,12 +189,14 @@ public final class ExecutionScheduler {
         long now = nanoTime.getAsLong();
         long elapsed = now - updatedAt;
         updatedAt = now;
-        payers.elapse(elapsed);
-        spread = payers.spread();
-        for (TimeAccounts ofPayer : senders.values()) {
-            ofPayer.elapse(elapsed);
+        spread = Long.MIN_VALUE;
+        senders.forEach((payer, ofPayer) -> {
+            // A deferred payer has no time to share. Its senders keep their debts, and so their order, for its next turn.
+            ofPayer.elapse(payers.exceeds(payer, credit) ? 0 : elapsed);
             spread = Math.max(spread, ofPayer.spread());
-        }
+        });
+        payers.elapse(elapsed);
+        spread = Math.max(spread, payers.spread());
         senders.values().removeIf(TimeAccounts::isEmpty);
         if (isDeferring() && !isPolling) {
             isPolling = true;
@@ -201,19 +218,14 @@ public final class ExecutionScheduler {
         return senders.getOrDefault(payer, NO_SENDERS);
     }
 
-    /** Returns the party within a payer: the account that sends or sponsors a call, or its method if that account is new. */
-    private static Object senderOf(TimeAccounts ofPayer, Transaction body) {
-        return ofPayer.contains(body.feePayer()) ? body.feePayer() : methodOf(body);
+    /** Returns the party within a payer: the account that sends or sponsors a call, or its group if that account is new. */
+    private Object senderOf(Transaction body) {
+        return groups.isNew(body) ? groups.groupOf(body) : body.feePayer();
     }
 
-    /** An encoded call starts with the name of its record, which ends with a zero byte. */
-    private static String methodOf(Transaction body) {
-        Bytes call = body.call();
-        StringBuilder name = new StringBuilder(body.contract().name()).append('/');
-        for (int i = 0; i < Math.min(call.size(), MAX_METHOD_BYTES) && call.get(i) != 0; i++) {
-            name.append((char) call.get(i));
-        }
-        return name.toString();
+    /** Returns the debt that a call waits for within its payer. */
+    private long debtOf(TimeAccounts ofPayer, Transaction body) {
+        return Math.max(ofPayer.debtOf(body.feePayer()), ofPayer.debtOf(groups.groupOf(body)));
     }
 
     private boolean isDeferring() {
@@ -228,14 +240,14 @@ public final class ExecutionScheduler {
     /** Returns a test for the calls of a payer that have to wait for others. It needs no lookup unless senders are deferred. */
     synchronized Predicate<Transaction> deferredCallsOf(Payer payer) {
         TimeAccounts ofPayer = sendersOf(payer);
-        if (payers.debtOf(payer) > payers.floor() + credit) {
+        if (payers.exceeds(payer, credit)) {
             return body -> true;
         }
         return ofPayer.spread() > credit ? body -> isDeferred(ofPayer, body) : body -> false;
     }
 
     private synchronized boolean isDeferred(TimeAccounts ofPayer, Transaction body) {
-        return ofPayer.debtOf(senderOf(ofPayer, body)) > ofPayer.floor() + credit;
+        return debtOf(ofPayer, body) > ofPayer.floor() + credit;
     }
 
     /** Returns a payer's rounded debt. The lowest goes first. */
@@ -246,7 +258,7 @@ public final class ExecutionScheduler {
     /** Like {@link #rankOf(Payer)}, among the senders of a payer. */
     synchronized long rankOf(Payer payer, Transaction body) {
         TimeAccounts ofPayer = sendersOf(payer);
-        return ofPayer.debtOf(senderOf(ofPayer, body)) * RANKS_PER_CREDIT / credit;
+        return debtOf(ofPayer, body) * RANKS_PER_CREDIT / credit;
     }
 
     /** Returns whether neither party of a call is in debt. Only such calls are dry-run, so that blocks get the time first. */
@@ -254,7 +266,7 @@ public final class ExecutionScheduler {
         Payer payer = payerResolver.apply(body);
         synchronized (this) {
             TimeAccounts ofPayer = sendersOf(payer);
-            return payers.debtOf(payer) == 0 && ofPayer.debtOf(senderOf(ofPayer, body)) == 0;
+            return payers.debtOf(payer) == 0 && debtOf(ofPayer, body) == 0;
         }
     }
 
@@ -290,11 +302,11 @@ public final class ExecutionScheduler {
         public Turn request(Transaction body) {
             Payer payer = payerResolver.apply(body);
             synchronized (ExecutionScheduler.this) {
-                if (!payerLevel.select(payer)) {
+                if (!payerLevel.select(payer, payers.debtOf(payer))) {
                     return Turn.PAYER_DEFERRED;
                 }
                 senderLevel = senderLevels.computeIfAbsent(payer, none -> new Level(sendersOf(payer)));
-                return senderLevel.select(senderOf(senderLevel.accounts, body)) ? Turn.GRANTED : Turn.SENDER_DEFERRED;
+                return senderLevel.select(senderOf(body), debtOf(senderLevel.accounts, body)) ? Turn.GRANTED : Turn.SENDER_DEFERRED;
             }
         }
 
@@ -319,9 +331,9 @@ public final class ExecutionScheduler {
             this.floor = accounts.floor();
         }
 
-        boolean select(Object party) {
+        boolean select(Object party, long debt) {
             selected = party;
-            debtOfSelected = accounts.debtOf(party);
+            debtOfSelected = debt;
             boolean hasCompetitor = added.size() > (added.containsKey(party) ? 1 : 0) || accounts.hasCompetitor(party);
             return !hasCompetitor || debtOfSelected + added.getOrDefault(party, 0L) <= floor + credit;
         }

@@ -19,18 +19,13 @@ final class TimeAccounts {
 
     private static final class Account {
         long debt;
-        long retainedFor; // the time until it is forgotten, unless it is in debt
-        boolean isActive;
+        long activeFor; // the time until it is no longer active
     }
 
     private final Map<Object, Account> accounts = new HashMap<>();
     private long floor = NO_FLOOR;
     private long highest;
     private int active;
-
-    boolean contains(Object party) {
-        return accounts.containsKey(party);
-    }
 
     boolean isEmpty() {
         return accounts.isEmpty();
@@ -49,7 +44,12 @@ final class TimeAccounts {
     /** Returns whether a party other than the given one is active. */
     boolean hasCompetitor(Object party) {
         Account account = accounts.get(party);
-        return active > (account != null && account.isActive ? 1 : 0);
+        return active > (account != null && account.activeFor > 0 ? 1 : 0);
+    }
+
+    /** Returns whether a party owes more than an active one plus the credit. */
+    boolean exceeds(Object party, long credit) {
+        return debtOf(party) > floor + credit;
     }
 
     /** Returns by how much the highest debt exceeds the floor; negative if no party is active. */
@@ -57,11 +57,9 @@ final class TimeAccounts {
         return highest - floor;
     }
 
-    /** Remembers a party for the given time, and optionally makes it active. */
-    void retain(Object party, long nanos, boolean activates) {
-        Account account = accounts.computeIfAbsent(party, none -> new Account());
-        account.retainedFor = nanos;
-        account.isActive |= activates;
+    /** Makes a party active for the given time. */
+    void activate(Object party, long nanos) {
+        accounts.computeIfAbsent(party, none -> new Account()).activeFor = nanos;
     }
 
     void charge(Object party, long nanos) {
@@ -77,14 +75,14 @@ final class TimeAccounts {
         }
     }
 
-    /** Repays the debts with time that has passed, and forgets the parties that are neither in debt nor retained. */
+    /** Repays the debts with time that has passed, and forgets the parties that are neither in debt nor active. */
     void elapse(long nanos) {
         int debtors = 0;
         for (Account account : accounts.values()) {
             debtors += account.debt > nanos / MAX_SHARES ? 1 : 0; // the others need no more than the minimum
         }
         repay(nanos / Math.max(1, Math.min(debtors, MAX_SHARES)), nanos);
-        accounts.values().removeIf(account -> account.debt == 0 && account.retainedFor == 0);
+        accounts.values().removeIf(account -> account.debt == 0 && account.activeFor == 0);
     }
 
     private void repay(long perParty, long elapsed) {
@@ -93,10 +91,11 @@ final class TimeAccounts {
         active = 0;
         for (Account account : accounts.values()) {
             account.debt = Math.max(0, account.debt - perParty);
-            account.retainedFor = Math.max(0, account.retainedFor - elapsed);
-            account.isActive &= account.retainedFor > 0;
-            floor = account.isActive ? Math.min(floor, account.debt) : floor;
-            active += account.isActive ? 1 : 0;
+            account.activeFor = Math.max(0, account.activeFor - elapsed);
+            if (account.activeFor > 0) {
+                floor = Math.min(floor, account.debt);
+                active++;
+            }
             highest = Math.max(highest, account.debt);
         }
     }

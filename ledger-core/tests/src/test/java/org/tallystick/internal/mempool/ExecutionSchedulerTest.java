@@ -89,6 +89,8 @@ class ExecutionSchedulerTest {
 
     @Test
     void noCallIsTooCheapToCount() {
+        execute(HEAVY, 0);
+        now += 1_000 * MILLISECOND;
         execute(LIGHT, 0);
         IntStream.range(0, 20_000).forEach(i -> execute(HEAVY, 0.02));
 
@@ -154,6 +156,44 @@ class ExecutionSchedulerTest {
         assertThat(isDeferred(call(0, 3, "Slow"))).isTrue();
         assertThat(isDeferred(call(0, 3, "Quick"))).isFalse();
         assertThat(isDeferred(call(0, 1, "Slow"))).as("a known sender").isFalse();
+    }
+
+    @Test
+    void aSenderStaysKnownWhileItIsIdle() {
+        Transaction occasional = call(0, 4, "Slow");
+        execute(occasional, 0);
+        now += 3_600_000 * MILLISECOND;
+        execute(LIGHT, 0);
+        timeOut(call(0, 2, "Slow"));
+        timeOut(call(0, 2, "Slow"));
+
+        assertThat(isDeferred(occasional)).isFalse();
+    }
+
+    @Test
+    void accountsThatAreEstablishedFirstShareTheDebtOfTheirTimeoutsToo() {
+        IntStream.range(1, 5).forEach(sender -> execute(call(0, sender, "Work"), 0));
+        timeOut(call(0, 2, "Slow"));
+        timeOut(call(0, 2, "Slow"));
+        assertThat(isDeferred(call(0, 3, "Slow"))).as("after one account's timeouts").isFalse();
+
+        timeOut(call(0, 4, "Slow"));
+
+        assertThat(isDeferred(call(0, 3, "Slow"))).isTrue();
+        assertThat(isDeferred(call(0, 3, "Work"))).isFalse();
+    }
+
+    @Test
+    void sendersKeepTheirDebtsWhileTheirPayerIsDeferred() {
+        Transaction colleague = call(1, 3, "Work");
+        execute(HEAVY, 0);
+        execute(colleague, 0);
+        execute(colleague, 0);
+        execute(HEAVY, 400);
+        millisDeferred(colleague, LIGHT);
+
+        assertThat(isDeferred(colleague)).isFalse();
+        assertThat(isDeferred(HEAVY)).isTrue();
     }
 
     @Test

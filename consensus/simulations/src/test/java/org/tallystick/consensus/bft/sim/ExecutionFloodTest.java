@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +38,7 @@ import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimContracts;
 import org.tallystick.testkit.sim.SimGovernors;
 
-/** A client that waits for each receipt calls the same method as another organisation's flood. All times are simulated. */
+/** A client that waits for each receipt calls the same method as a flood of the organisation v0. All times are simulated. */
 @Tag("slow")
 @LongRun
 class ExecutionFloodTest {
@@ -45,7 +46,8 @@ class ExecutionFloodTest {
     private static final long LATENCY = Long.getLong("flood.latency", SECOND / 200); // one way, in nanoseconds
     private static final long NANOS_PER_UNIT = 50;
     private static final int CLIENT = 100;
-    private static final int FIRST_FLOODER = 1_000;
+    private static final int BYSTANDER = 101;
+    private static final int FIRST_FLOODER = 2_000;
     private static final int FLOOD_LANES = 400;
     private static final int ADMISSIONS_PER_PROPOSAL = 16;
     private static final Bytes CHEAP = Bytes.utf8("Work\0");
@@ -54,6 +56,10 @@ class ExecutionFloodTest {
 
     private SimCluster cluster;
     private SimCaller caller;
+    private String clientOrganisation = "v1";
+    private Optional<String> bystanderOrganisation = Optional.empty();
+    private long pauseMillis;
+    private long floodCallNanos;
     private long units;
     private long clientSequence;
     private long longestWait;
@@ -83,7 +89,8 @@ class ExecutionFloodTest {
         cluster.network().linksChanged(false);
         cluster.startAll();
         cluster.run(SECOND);
-        admit("v1", CLIENT, CLIENT + 1);
+        admit(clientOrganisation, CLIENT, CLIENT + 1);
+        bystanderOrganisation.ifPresent(organisation -> admit(organisation, BYSTANDER, BYSTANDER + 1));
         for (int first = 0; first < flooders; first += ADMISSIONS_PER_PROPOSAL) {
             admit("v0", FIRST_FLOODER + first, FIRST_FLOODER + Math.min(flooders, first + ADMISSIONS_PER_PROPOSAL));
         }
@@ -93,7 +100,7 @@ class ExecutionFloodTest {
         if (call.equals(ENDLESS)) {
             cluster.machine(machine).runtime().compute(100 * SECOND);
         } else if (call.equals(EXHAUSTING)) {
-            cluster.machine(machine).runtime().compute(units * NANOS_PER_UNIT);
+            cluster.machine(machine).runtime().compute(floodCallNanos);
             Bytes value = Bytes.wrap(new byte[10_000]);
             IntStream.range(0, 1_000_000).forEach(write -> context.put(Bytes.utf8("key"), value));
         }
@@ -142,6 +149,12 @@ class ExecutionFloodTest {
         });
     }
 
+    /** Keeps a third account active. */
+    private void trickle(int lane) {
+        submit(2, BYSTANDER, lane, 0, Bytes.utf8("Other\0"), result -> {});
+        cluster.scheduler().after(SECOND * 3 / 10, () -> trickle(lane + 1));
+    }
+
     private void startFlood(int flooders, Bytes call) {
         IntStream.range(0, FLOOD_LANES).forEach(lane -> flood(FIRST_FLOODER + lane % flooders, lane, 0, call));
     }
@@ -154,10 +167,13 @@ class ExecutionFloodTest {
             long submittedAt = cluster.scheduler().now();
             List<SubmitResult> results = new ArrayList<>();
             submit(1, CLIENT, 0, clientSequence++, CHEAP, results::add);
-            assertThat(cluster.scheduler().runUntil(() -> !results.isEmpty(), 30 * SECOND))
+            assertThat(cluster.scheduler().runUntil(() -> !results.isEmpty(), 90 * SECOND))
                     .isTrue();
             assertThat(results.get(0).receiptOrThrow().succeeded()).isTrue();
             longestWait = Math.max(longestWait, cluster.scheduler().now() - submittedAt);
+            if (pauseMillis > 0) {
+                cluster.run(pauseMillis * 1_000_000);
+            }
         }
         assertThat(cluster.checks().violations()).isEmpty();
         return (double) (clientSequence - first) * SECOND / (cluster.scheduler().now() - start);
@@ -167,13 +183,14 @@ class ExecutionFloodTest {
     private double shareBeside(int flooders, long floodUnits, Bytes call, int seconds) {
         units = floodUnits;
         open(flooders);
+        bystanderOrganisation.ifPresent(organisation -> trickle(0));
         double alone = clientRate(1);
         startFlood(flooders, call);
         double flooded = clientRate(seconds);
         System.out.printf(
                 "%d accounts, %s, %d s: %.0f of %.0f calls/s, longest wait %d ms; the flood made %d calls%n",
                 flooders,
-                call.equals(ENDLESS) ? "timeouts" : units + " units",
+                call.equals(ENDLESS) ? "timeouts" : floodCallNanos / 1_000 + " µs a call",
                 seconds,
                 flooded,
                 alone,
@@ -186,9 +203,10 @@ class ExecutionFloodTest {
     @CsvSource({"1,1000", "400,1000", "1,49999", "400,49999", "1,1000000", "400,1000000"})
     void theClientKeepsAFifthOfItsRate(int flooders, long floodUnits) {
         int seconds = RunLength.of(3, 60);
+        floodCallNanos = floodUnits * NANOS_PER_UNIT;
 
         assertThat(shareBeside(flooders, floodUnits, EXHAUSTING, seconds)).isGreaterThan(0.2);
-        assertThat(floodFinals * units * NANOS_PER_UNIT)
+        assertThat(floodFinals * floodCallNanos)
                 .as("the flood's execution time")
                 .isGreaterThan(seconds * SECOND / 20);
     }
@@ -197,6 +215,27 @@ class ExecutionFloodTest {
     @ValueSource(ints = {1, 400})
     void besideCallsThatTimeOutAllOfTheClientsCallsBecomeFinal(int flooders) {
         assertThat(shareBeside(flooders, 1_000_000, ENDLESS, RunLength.of(20, 60)))
-                .isGreaterThan(0.01);
+                .isGreaterThan(0.2);
+    }
+
+    /** The bystander keeps the client's own organisation to its share, unless it belongs to it. */
+    @ParameterizedTest
+    @CsvSource({"v0,400", "v1,50", "v1,150", "v1,400"})
+    void theClientKeepsATenthBesideAColleague(String bystander, long millis) {
+        clientOrganisation = "v0";
+        bystanderOrganisation = Optional.of(bystander);
+        floodCallNanos = millis * 1_000_000;
+
+        assertThat(shareBeside(1, 1_000_000, EXHAUSTING, RunLength.of(10, 60))).isGreaterThan(0.1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v0,1,1000", "v0,400,1000", "v1,1,0"})
+    void theClientKeepsATenthBesideColleaguesWhoseCallsTimeOut(String bystander, int flooders, long pause) {
+        clientOrganisation = "v0";
+        bystanderOrganisation = Optional.of(bystander);
+        pauseMillis = pause;
+
+        assertThat(shareBeside(flooders, 1_000_000, ENDLESS, RunLength.of(40, 60))).isGreaterThan(0.1);
     }
 }
