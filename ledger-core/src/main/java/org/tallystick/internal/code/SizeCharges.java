@@ -184,7 +184,6 @@ final class SizeCharges {
             case SIZE -> sum(operands, "shallowSize");
             case DEEP -> deepSum(name, operands, arguments);
             case ARGUMENTS, VIEW, CODEC -> sum(arguments, USES_EQUALS.contains(name) ? "keySize" : "deepSize");
-            case ENTRIES -> sum(arguments, "insertedSize");
             case PRODUCT -> product(operands, USES_EQUALS.contains(name) ? "searchedSize" : "deepSize");
             case COUNT -> {
                 out.visitLdcInsn((long) Sizes.ELEMENT);

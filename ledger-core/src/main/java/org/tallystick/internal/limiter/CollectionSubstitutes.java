@@ -96,7 +96,7 @@ public final class CollectionSubstitutes {
     /** For {@link Collections#addAll}, whose cost is independent of the target's size. */
     public static <T> boolean addAll(Collection<T> target, T[] items) {
         ExecutionLimiter limiter = ExecutionLimiter.current();
-        limiter.allocate(limiter.insertedSize(items));
+        limiter.allocate(limiter.deepSize(items));
         boolean isChanged = false;
         for (T item : items) {
             isChanged |= target.add(item);

@@ -42,9 +42,6 @@ public final class ExecutionLimiter {
     /** The JVM records at most 1,024 frames. */
     private static final int MAX_TRACED_CALLS = 56;
 
-    /** Finding the place of an element in a large tree. */
-    static final int STEPS_PER_INSERTION = 48;
-
     /** Set only for the duration of {@link #run}. */
     private static final ThreadLocal<ExecutionLimiter> CURRENT = new ThreadLocal<>();
 
@@ -282,12 +279,6 @@ public final class ExecutionLimiter {
     /** Returns the deep size of a collection whose elements are operands of {@code equals}. */
     public long searchedSize(Object value) {
         return Sizes.deep(value, this, 1, Sizes.Use.SEARCHED);
-    }
-
-    /** Returns the deep size of a collection, map or array, and charges for inserting its elements into a tree. */
-    public long insertedSize(Object elements) {
-        scan((long) STEPS_PER_INSERTION * BYTES_PER_STEP * Sizes.count(elements));
-        return deepSize(elements);
     }
 
     /** Returns the deep size of the key of a lookup. An entry set compares the value of an entry with {@code equals}. */

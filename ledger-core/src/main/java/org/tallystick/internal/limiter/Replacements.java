@@ -1,6 +1,7 @@
 package org.tallystick.internal.limiter;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -42,7 +43,12 @@ public final class Replacements {
 
     /** Charges for comparing a value. A contract-defined {@code compareTo} is metered as it runs. */
     static <T> T compared(T value) {
-        if (value instanceof CharSequence || value instanceof Bytes || value instanceof Number) {
+        // Tests for classes only: a failed test for an interface takes longer than most comparisons.
+        if (value instanceof String
+                || value instanceof StringBuilder
+                || value instanceof Bytes
+                || value instanceof BigInteger
+                || value instanceof BigDecimal) {
             ExecutionLimiter limiter = ExecutionLimiter.current();
             limiter.scan(Sizes.shallow(value));
             if (value instanceof BigDecimal) {
@@ -54,10 +60,6 @@ public final class Replacements {
 
     private static <T, K> Function<T, K> comparedResults(Function<T, K> function) {
         return item -> compared(function.apply(item));
-    }
-
-    private static <T, K> Function<T, K> insertedResults(Function<T, K> function) {
-        return item -> inserted(compared(function.apply(item)));
     }
 
     /** For {@link Comparator#naturalOrder}. */
@@ -137,16 +139,6 @@ public final class Replacements {
         return stream.map(Replacements::compared).collect(collector);
     }
 
-    /** For {@link Collectors#toCollection}, which may fill a sorted set. */
-    public static <T> Collector<T, ?, ?> toCollection(Supplier<Collection<T>> collections) {
-        return linked(Collectors.mapping(Replacements::inserted, Collectors.toCollection(collections)));
-    }
-
-    private static <T> T inserted(T item) {
-        ExecutionLimiter.current().step(ExecutionLimiter.STEPS_PER_INSERTION);
-        return item;
-    }
-
     /** For {@link Collectors#mapping}. */
     public static <T, U> Collector<T, ?, ?> mapping(Function<T, U> mapper, Collector<U, ?, ?> next) {
         return linked(Collectors.mapping(comparedResults(mapper), next), next);
@@ -156,7 +148,7 @@ public final class Replacements {
     public static <T, K, D> Collector<T, ?, ?> groupingBy(
             Function<T, K> key, Supplier<Map<K, D>> maps, Collector<T, ?, D> next) {
         Collector<T, ?, D> charging = Collectors.mapping(Replacements::compared, next);
-        return linked(Collectors.groupingBy(insertedResults(key), maps, charging), next);
+        return linked(Collectors.groupingBy(comparedResults(key), maps, charging), next);
     }
 
     /** Meters a function that the JDK has composed of the given parts. */
@@ -173,7 +165,7 @@ public final class Replacements {
     /** Replaces {@link Collectors#toMap(Function, Function, BinaryOperator, Supplier)}. */
     public static <T, K, V> Collector<T, ?, ?> toMap(
             Function<T, K> key, Function<T, V> value, BinaryOperator<V> merge, Supplier<Map<K, V>> maps) {
-        return linked(Collectors.toMap(insertedResults(key), value, merge, maps));
+        return linked(Collectors.toMap(comparedResults(key), value, merge, maps));
     }
 
     /** For {@link Collectors#joining()}. */

@@ -91,14 +91,9 @@ public final class Sizes {
         return value.getClass().isArray() ? (long) ELEMENT * Array.getLength(value) : 0;
     }
 
-    /** Returns the number of elements of a collection, map or array of objects; else 0. */
-    static int count(Object value) {
-        if (value instanceof Collection<?> items) {
-            return items.size();
-        } else if (value instanceof Map<?, ?> map) {
-            return map.size();
-        }
-        return value instanceof Object[] items ? items.length : 0;
+    /** Returns the number of elements of a set or map. */
+    private static int count(Object value) {
+        return value instanceof Map<?, ?> map ? map.size() : ((Set<?>) value).size();
     }
 
     static long digits(Object value) {

@@ -12,8 +12,6 @@ public enum Charge {
     DEEP,
     /** Like {@link #DEEP}, but excludes the receiver. */
     ARGUMENTS,
-    /** Like {@link #ARGUMENTS}, plus a search in a tree for each element of the argument. */
-    ENTRIES,
     /** A table encodes or decodes a value. Each byte may be a field, so it costs more than a byte that is copied. */
     CODEC,
     /** The product of the deep sizes of the receiver and the arguments, each plus one. */

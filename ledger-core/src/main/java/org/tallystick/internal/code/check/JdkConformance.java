@@ -51,7 +51,8 @@ public final class JdkConformance {
     private static final int ELEMENTS = 12;
 
     /** The substitutes of their constructors still create such objects. */
-    private static final Set<Class<?>> USED_BY_SUBSTITUTES = Set.of(LinkedList.class, PriorityQueue.class);
+    private static final Set<Class<?>> USED_BY_SUBSTITUTES =
+            Set.of(LinkedList.class, PriorityQueue.class, TreeMap.class, TreeSet.class);
 
     private final StringBuilder trace = new StringBuilder();
     private final List<Class<?>> types = new ArrayList<>();

@@ -35,7 +35,34 @@ class StepPricesTest {
                 static Object caught(int zero) {
                     try { return 1 / zero; } catch (ArithmeticException e) { return e; }
                 }
+                static final String LONG = "a".repeat(40000);
+                static final List<String> KEYS = List.of(LONG + 1, LONG + 2, LONG + 3);
+                static final SortedSet<String> CONSTANT = Collections.unmodifiableSortedSet(new TreeSet<>(KEYS));
+                static <M extends Map<String, Integer>> M filled(M map) {
+                    for (String key : KEYS) map.put(key, 0);
+                    return map;
+                }
+                static Collection<?> range(String name) {
+                    String from = KEYS.get(1);
+                    return switch (name) {
+                        case "set" -> new TreeSet<>(KEYS).tailSet(from);
+                        case "collected" -> KEYS.stream().collect(Collectors.toCollection(TreeSet::new)).tailSet(from);
+                        case "nullOrder" -> filled(new TreeMap<>((Comparator<String>) null)).tailMap(from).keySet();
+                        case "caseInsensitive" -> filled(new TreeMap<>(String.CASE_INSENSITIVE_ORDER)).tailMap(from).keySet();
+                        case "constant" -> CONSTANT.tailSet(from);
+                        case "sortedCopy" -> new TreeSet<>(CONSTANT).tailSet(from);
+                        case "nested" -> new TreeSet<>(KEYS).tailSet(from, true).descendingSet().tailSet(from);
+                        case "keys" -> filled(new TreeMap<>()).navigableKeySet().tailSet(from);
+                        case "values" -> new TreeMap<>(filled(new HashMap<>())).tailMap(from).values();
+                        case "entries" -> new TreeMap<>(filled(new TreeMap<>())).descendingMap().headMap(from).entrySet();
+                        default -> new TreeSet<>(List.of(new BigDecimal(LARGE, 998))).tailSet(BigDecimal.ONE);
+                    };
+                }
                 static Object run(String name) {
+                    if (name.contains(" ")) {
+                        Collection<?> range = range(name.substring(2));
+                        return name.startsWith("1") ? range.iterator() : null;
+                    }
                     return switch (name) {
                         case "exception" -> below(0);
                         case "deepException" -> below(60);
@@ -86,5 +113,24 @@ class StepPricesTest {
     })
     void slowWorkHasItsPrice(String name, long minSteps) throws Exception {
         assertThat(stepsOf(name) - stepsOf("nothing")).isGreaterThanOrEqualTo(minSteps);
+    }
+
+    /** The steps are exact, since they must be the same on every JDK. */
+    @ParameterizedTest
+    @CsvSource({
+        "set, 10004",
+        "collected, 10004",
+        "nullOrder, 10004",
+        "caseInsensitive, 480012",
+        "constant, 10004",
+        "sortedCopy, 10004",
+        "nested, 40016",
+        "keys, 10004",
+        "values, 10004",
+        "entries, 20008",
+        "decimals, 4002"
+    })
+    void eachUseOfARangeViewPaysForComparingItsBounds(String range, long steps) throws Exception {
+        assertThat(stepsOf("1 " + range) - stepsOf("0 " + range)).isEqualTo(steps);
     }
 }
