@@ -28,8 +28,8 @@ import org.tallystick.support.Interrupts;
  * <p>Each write to RocksDB stores a new salt, and only frames with that salt continue the database. It is random because the rest
  * of the file holds old transactions, in which a client could otherwise forge a frame.
  *
- * <p>Once a frame is synced, the salt of the next one is written, without a sync. So a salt behind an invalid frame shows that the
- * frame was durable and is corrupt. Without one, it is a torn write.
+ * <p>An invalid frame is a torn write, unless the {@link DurabilityMark} or a later frame shows that it was durable. The latter
+ * matters after a power cut, which can lose the mark's latest updates.
  */
 final class CommitLog implements AutoCloseable {
     static final String FILE = "commits";
@@ -60,12 +60,13 @@ final class CommitLog implements AutoCloseable {
      * Reads the batches that continue a database, up to the first invalid frame.
      *
      * @param salt the salt in the database, or null if it has none
-     * @return the offset of that frame if it is corrupt; empty if the log ends there
+     * @param durableEnd the offset up to which frames are known to be durable
+     * @return the offset of that frame if it was durable; empty if the log ends there
      */
-    static OptionalInt replay(Path database, byte[] salt, Consumer<byte[]> batches) throws IOException {
+    static OptionalInt replay(Path database, byte[] salt, int durableEnd, Consumer<byte[]> batches) throws IOException {
         Path file = database.resolve(FILE);
         if (salt == null || Files.notExists(file)) {
-            return OptionalInt.empty();
+            return durableEnd > 0 ? OptionalInt.of(0) : OptionalInt.empty();
         }
         byte[] in = Interrupts.shield(() -> {
             try (InputStream stream = Files.newInputStream(file)) {
@@ -76,6 +77,9 @@ final class CommitLog implements AutoCloseable {
         for (byte[] batch = batchAt(in, 0, salt); batch != null; batch = batchAt(in, offset, salt)) {
             batches.accept(batch);
             offset += FRAME_HEADER + batch.length;
+        }
+        if (offset < durableEnd) {
+            return OptionalInt.of(offset);
         }
         for (int later = offset + 1; later + SALT_BYTES <= in.length; later++) {
             if (in[later] == salt[0] && Arrays.equals(in, later, later + SALT_BYTES, salt, 0, salt.length)) {
@@ -120,11 +124,11 @@ final class CommitLog implements AutoCloseable {
     }
 
     boolean hasSpaceFor(int batchBytes) {
-        return batchBytes <= capacity - end - FRAME_HEADER - SALT_BYTES;
+        return batchBytes <= capacity - end - FRAME_HEADER;
     }
 
-    /** Writes and syncs a frame. The log must be started, and have space for it. */
-    void append(byte[] batch) throws IOException {
+    /** Writes and syncs a frame, and returns its end offset. The log must be started, and have space for it. */
+    int append(byte[] batch) throws IOException {
         int first = Math.min(batch.length, MAX_WRITE - FRAME_HEADER);
         byte[] start = new byte[FRAME_HEADER + first];
         ByteBuffer.wrap(start)
@@ -140,19 +144,19 @@ final class CommitLog implements AutoCloseable {
             }
             write(start, 0, end);
             write(batch, first, end + start.length);
-            if (frameEnd + SALT_BYTES > allocated) {
+            if (frameEnd > allocated) {
                 allocateAfter(frameEnd);
             }
             channel.force(false);
-            write(salt, 0, frameEnd);
             return null;
         });
         end = frameEnd;
+        return end;
     }
 
-    /** Fills the file with zeros up to the next power of two that leaves space for a salt. */
+    /** Fills the file with zeros up to the next power of two. */
     private void allocateAfter(int offset) throws IOException {
-        int size = Math.min(capacity, Math.max(MAX_WRITE, 2 * Integer.highestOneBit(offset + SALT_BYTES - 1)));
+        int size = Math.min(capacity, Math.max(MAX_WRITE, 2 * Integer.highestOneBit(offset - 1)));
         byte[] zeros = new byte[MAX_WRITE];
         for (int at = offset; at < size; at += MAX_WRITE) {
             write(zeros, Math.max(0, MAX_WRITE - (size - at)), at);

@@ -26,6 +26,7 @@ final class CommitWriter implements AutoCloseable {
     private final Database database;
     private final CommitBuffer buffer;
     private final CommitLog log;
+    private final DurabilityMark mark;
     private final int maxLoggedBytes;
     private final WriteCounter counter;
     private final WriteBufferBudget.Share writeBuffers;
@@ -49,6 +50,7 @@ final class CommitWriter implements AutoCloseable {
         this.database = database;
         this.buffer = new CommitBuffer(database.familyBound());
         this.log = new CommitLog(directory.resolve("db"), capacity);
+        this.mark = new DurabilityMark(directory.resolve("db"));
         this.maxLoggedBytes = capacity / MIN_BATCHES_PER_LOG;
         this.counter = counter;
         this.writeBuffers = writeBuffers;
@@ -66,7 +68,7 @@ final class CommitWriter implements AutoCloseable {
                 // write.
                 WriteAheadLogs.sync(directory.resolve("db"));
             }
-            CommitLog.replay(directory.resolve("db"), database.logSalt(), buffer::add);
+            CommitLog.replay(directory.resolve("db"), database.logSalt(), /* durableEnd= */ 0, buffer::add);
             flushAndRelease();
         });
     }
@@ -81,7 +83,7 @@ final class CommitWriter implements AutoCloseable {
                 if (!log.hasSpaceFor(serialized.length)) {
                     flushBuffer();
                 }
-                log.append(serialized);
+                mark.onAppend(log.append(serialized));
                 buffer.add(serialized);
                 counter.countAppend();
             }
@@ -111,6 +113,7 @@ final class CommitWriter implements AutoCloseable {
         byte[] salt = new byte[CommitLog.SALT_BYTES];
         random.nextBytes(salt);
         int changes = database.write(serialized, salt);
+        mark.onWrite(database.rocks().getLatestSequenceNumber(), salt);
         log.restart(salt);
         counter.countWrite(changes);
         if (!database.isForPruning()) { // or another store could start a flush that the disk has no space for
@@ -157,6 +160,8 @@ final class CommitWriter implements AutoCloseable {
     /** Closes the log, whose batches the next opening replays. */
     @Override
     public synchronized void close() throws IOException {
-        log.close();
+        try (mark) {
+            log.close();
+        }
     }
 }

@@ -62,16 +62,13 @@ final class Database implements AutoCloseable {
     }
 
     /**
-     * Opens or creates the database, and rejects one with an unexpected format.
+     * Opens or creates the database, and rejects one with an unexpected format. That already rewrites files, so check an
+     * existing database with {@link #openReadOnly} first.
      *
      * @param isForPruning whether the caller only deletes and compacts, on one thread
      */
     static Database open(
             Path directory, RocksDbOptions options, RocksDbMemory memory, Format expected, boolean isForPruning) {
-        if (Files.exists(directory.resolve("CURRENT"))) {
-            open(directory, options, memory, database -> database.checkFormat(expected))
-                    .close();
-        }
         return open(directory, options, memory, database -> {
             database.isForPruning = isForPruning;
             database.open(expected);
@@ -107,23 +104,6 @@ final class Database implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             database.close();
             throw e;
-        }
-    }
-
-    /** Rejects another format without writing: opening for writing already replaces the manifest and flushes the log. */
-    private void checkFormat(Format expected) {
-        byte[] record;
-        try {
-            Opener defaultOnly =
-                    (settings, path, all, handles) -> RocksDB.openReadOnly(settings, path, all.subList(0, 1), handles);
-            defaultColumn = openExisting(new RocksDbTuning(options, false, cache, natives), defaultOnly)
-                    .get(DEFAULT_COLUMN_FAMILY);
-            record = rocks.get(defaultColumn, Format.key());
-        } catch (RocksDBException e) {
-            return; // opening for writing recovers from the damage or reports it, and checks the format again
-        }
-        if (record != null) {
-            Format.decode(record, directory).requireSame(expected, directory);
         }
     }
 
@@ -327,7 +307,6 @@ final class Database implements AutoCloseable {
             int changes = batch.count();
             batch.put(defaultColumn, LOG_SALT, logSalt);
             rocks.write(synced, batch);
-            DurableSequence.write(directory, rocks.getLatestSequenceNumber());
             return changes;
         }
     }

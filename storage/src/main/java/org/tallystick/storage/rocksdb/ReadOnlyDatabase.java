@@ -46,14 +46,16 @@ final class ReadOnlyDatabase implements LedgerStore.Snapshot {
 
     private void replayInto(CommitBuffer buffer) throws RocksDBException, IOException {
         long recovered = database.rocks().getLatestSequenceNumber();
-        long durable = DurableSequence.read(directory);
+        DurabilityMark mark = DurabilityMark.read(directory);
+        long durable = mark.sequence();
         if (recovered < durable) {
             losses.add("the write-ahead log in " + directory + " is corrupt or incomplete: the changes after number "
                     + recovered + " are lost, up to at least number " + durable);
         }
-        CommitLog.replay(directory, database.logSalt(), buffer::add)
+        byte[] salt = database.logSalt();
+        CommitLog.replay(directory, salt, mark.logEnd(salt), buffer::add)
                 .ifPresent(offset -> losses.add("the commit log " + directory.resolve(CommitLog.FILE)
-                        + " is corrupt at offset " + offset + ": the commits from there on are lost"));
+                        + " is corrupt or incomplete at offset " + offset + ": the commits from there on are lost"));
     }
 
     /** Takes ownership of a database that is open read-only. */

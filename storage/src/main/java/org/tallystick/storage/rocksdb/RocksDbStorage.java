@@ -268,7 +268,7 @@ public final class RocksDbStorage implements Storage {
             if (!recovered.losses().isEmpty()) {
                 Interrupts.shield(() -> {
                     DamagedLogs.in(directory).keep(recovered.filesAtRisk(), recovered.losses());
-                    DurableSequence.reset(database);
+                    DurabilityMark.reset(database);
                     return null;
                 });
             }

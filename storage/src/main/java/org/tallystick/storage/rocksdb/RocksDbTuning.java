@@ -58,7 +58,7 @@ final class RocksDbTuning {
                 .setAvoidFlushDuringRecovery(isForPruning)
                 .setAllowFAllocate(!isForPruning)
                 // Replay the WAL up to a torn tail, which was never reported durable. Earlier corruption also ends the
-                // replay, which DurableSequence reveals; the node then fetches the missing blocks from its peers.
+                // replay, which DurabilityMark reveals; the node then fetches the missing blocks from its peers.
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 // Recycling a WAL file avoids a size change, and thus a metadata write, on each sync.
                 .setRecycleLogFileNum(RECYCLED_LOGS)

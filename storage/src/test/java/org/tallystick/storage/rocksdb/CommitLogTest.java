@@ -54,9 +54,13 @@ class CommitLogTest {
     }
 
     private List<byte[]> replay(byte[] content, byte[] salt) throws IOException {
+        return replay(content, salt, 0);
+    }
+
+    private List<byte[]> replay(byte[] content, byte[] salt, int durableEnd) throws IOException {
         Files.write(crashed.resolve(CommitLog.FILE), content);
         List<byte[]> batches = new ArrayList<>();
-        corruptAt = CommitLog.replay(crashed, salt, batches::add);
+        corruptAt = CommitLog.replay(crashed, salt, durableEnd, batches::add);
         return batches;
     }
 
@@ -79,7 +83,7 @@ class CommitLogTest {
                 }
                 byte[] before = content();
                 log.append(batch);
-                List<byte[]> found = replay(TornWrites.ofCommitLog(before, content(), random), salt);
+                List<byte[]> found = replay(TornWrites.between(before, content(), random), salt);
                 assertThat(corruptAt).isEmpty();
                 boolean isAbsent = areEqual(found, durable);
                 durable.add(batch);
@@ -92,8 +96,8 @@ class CommitLogTest {
     }
 
     @Test
-    void aFlippedBitEndsTheReplayBeforeItsFrameAndIsReported() throws IOException {
-        try (CommitLog log = new CommitLog(directory, 128 + CommitLog.SALT_BYTES)) {
+    void aFlippedBitOrATruncationEndsTheReplayBeforeItsFrameAndIsReported() throws IOException {
+        try (CommitLog log = new CommitLog(directory, 128)) {
             byte[] salt = restart(log);
             for (int i = 0; i < 4; i++) {
                 log.append(bytes(32 - CommitLog.FRAME_HEADER));
@@ -103,8 +107,12 @@ class CommitLogTest {
             for (int at = 0; at < 128; at++) {
                 byte[] flipped = content();
                 flipped[at] ^= (byte) (1 << random.nextInt(8));
-                assertThat(replay(flipped, salt)).hasSize(at / 32);
-                assertThat(corruptAt).hasValue(at / 32 * 32);
+                for (byte[] damaged : List.of(flipped, Arrays.copyOf(content(), at))) {
+                    assertThat(replay(damaged, salt, 128)).hasSize(at / 32);
+                    assertThat(corruptAt).hasValue(at / 32 * 32);
+                }
+                replay(flipped, salt); // without a mark, only a later frame shows that this one was durable
+                assertThat(corruptAt.isPresent()).isEqualTo(at < 96);
             }
         }
     }

@@ -152,8 +152,15 @@ class CommitWriterTest {
         return store.resolve("db").resolve(CommitLog.FILE);
     }
 
+    private Path markOf(Path store) {
+        return store.resolve("db").resolve(DurabilityMark.FILE);
+    }
+
     private byte[] log() throws IOException {
-        Path file = logOf(storage.directory());
+        return contentOf(logOf(storage.directory()));
+    }
+
+    private static byte[] contentOf(Path file) throws IOException {
         return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
     }
 
@@ -186,15 +193,18 @@ class CommitWriterTest {
             for (int cuts = RunLength.of(8, 40); cuts > 0; ) {
                 Map<String, String> before = new TreeMap<>(model);
                 byte[] logBefore = log();
+                byte[] markBefore = contentOf(markOf(storage.directory()));
                 long writes = storage.writeCounts().databaseWrites();
                 commitRandom(store);
                 if (storage.writeCounts().databaseWrites() > writes || random.nextInt(20) == 0) {
                     cuts--;
-                    byte[] torn = TornWrites.ofCommitLog(logBefore, log(), random);
+                    byte[] torn = TornWrites.between(logBefore, log(), random);
                     Path copy = crash(torn);
+                    Files.write(markOf(copy), markBefore); // it is written after the sync
                     Map<String, String> found = recover(copy);
                     assertThat(found).isIn(List.of(before, model));
                     Files.write(logOf(copy), torn); // the replay was durable, but the deletion of the log was not
+                    Files.write(markOf(copy), markBefore);
                     assertThat(recover(copy)).isEqualTo(found);
                     assertThat(copy.resolve("logs.damaged")).doesNotExist();
                     assertThat(recover(crash(log()))).isEqualTo(model);

@@ -49,11 +49,15 @@ class LostCommitsTest {
         try (LedgerStore store = open(closed)) {
             height = grow(store);
             store.journal().append(List.of(new VoteJournal.Entry(1, new byte[] {1, 2, 3})));
-            for (Path file : files(closed)) {
-                Path copy = directory.resolve("killed").resolve(closed.relativize(file));
-                Files.createDirectories(copy.getParent());
-                Files.copy(file, copy);
-            }
+            copy(closed, directory.resolve("killed"));
+        }
+    }
+
+    private static void copy(Path store, Path target) throws IOException {
+        for (Path file : files(store)) {
+            Path copy = target.resolve(store.relativize(file));
+            Files.createDirectories(copy.getParent());
+            Files.copy(file, copy);
         }
     }
 
@@ -167,14 +171,72 @@ class LostCommitsTest {
         assertThat(evidence(store)).contains(first, second);
     }
 
-    @Test
-    void aTornLastCommitIsNoFinding() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"delete", "empty", "truncate", "zeroTail", "zeroLastBytes"})
+    void aLostTailOfTheCommitLogIsReportedByACheckAndByEveryStart(String damage) throws IOException {
         Path store = directory.resolve("killed");
         Path log = lastFile(store, CommitLog.FILE);
         byte[] content = Files.readAllBytes(log);
-        Arrays.fill(content, usedBytes(content) - 40, content.length, (byte) 0);
-        Files.write(log, content);
+        int used = usedBytes(content);
+        switch (damage) {
+            case "delete" -> Files.delete(log);
+            case "empty" -> Files.write(log, new byte[0]);
+            case "truncate" -> Files.write(log, Arrays.copyOf(content, used / 2));
+            case "zeroTail" -> Files.write(log, Arrays.copyOf(Arrays.copyOf(content, used / 2), content.length));
+            default -> Files.write(log, Arrays.copyOf(Arrays.copyOf(content, used - 1), content.length));
+        }
 
+        assertThat(verifyUnchanged(store).findings()).singleElement().isInstanceOf(StoreReport.BadLog.class);
+
+        for (int start = 0; start < 2; start++) {
+            try (LedgerStore opened = open(store)) {
+                assertThat(opened.warnings()).anyMatch(warning -> warning.contains("logs.damaged"));
+            }
+        }
+        assertThat(verifyUnchanged(store).findings()).isEmpty();
+    }
+
+    @Test
+    void aTornLastCommitIsNoFinding() throws IOException {
+        Path store = directory.resolve("killed");
+        Path mark = lastFile(store, DurabilityMark.FILE);
+        Path log = lastFile(store, CommitLog.FILE);
+        byte[] markBefore;
+        byte[] content;
+        Path torn = directory.resolve("torn");
+        try (LedgerStore opened = open(store)) {
+            FinalChain chain = FinalChain.open(opened, GENESIS);
+            ChainWorkload.step(chain);
+            ChainWorkload.step(chain);
+            markBefore = Files.readAllBytes(mark);
+            ChainWorkload.step(chain);
+            content = Files.readAllBytes(log);
+            copy(store, torn);
+        }
+        Arrays.fill(content, usedBytes(content) - 40, content.length, (byte) 0);
+        Files.write(lastFile(torn, CommitLog.FILE), content);
+        Files.write(lastFile(torn, DurabilityMark.FILE), markBefore);
+
+        assertIntact(torn);
+    }
+
+    /** A power cut can leave any earlier mark, or none. */
+    @ParameterizedTest
+    @CsvSource({"closed,stale", "killed,absent", "killed,empty", "killed,corrupt"})
+    void aLostUpdateOfTheMarkIsNoFinding(String name, String state) throws IOException {
+        Path store = directory.resolve(name);
+        Path mark = lastFile(store, DurabilityMark.FILE);
+        switch (state) {
+            case "stale" -> Files.write(mark, Files.readAllBytes(directory.resolve("killed/db/sequence")));
+            case "absent" -> Files.delete(mark);
+            case "empty" -> Files.write(mark, new byte[0]);
+            default -> flip(mark, 16);
+        }
+
+        assertIntact(store);
+    }
+
+    private static void assertIntact(Path store) throws IOException {
         assertThat(verifyUnchanged(store).findings()).isEmpty();
         open(store).close();
         assertThat(store.resolve("logs.damaged")).doesNotExist();

@@ -9,20 +9,6 @@ final class TornWrites {
 
     private TornWrites() {}
 
-    /** Like {@link #between} for a commit log, without the salt that follows the new frame only once that is synced. */
-    static byte[] ofCommitLog(byte[] before, byte[] after, RandomGenerator random) {
-        byte[] unsynced = after.clone();
-        int size = CommitLog.SALT_BYTES;
-        int at = after.length - size;
-        while (at > 0 && !Arrays.equals(after, at, at + size, after, 0, size)) {
-            at--;
-        }
-        if (at > 0) {
-            System.arraycopy(Arrays.copyOf(before, after.length), at, unsynced, at, size);
-        }
-        return between(before, unsynced, random);
-    }
-
     /** Returns the file with some of its sectors written, in any order. Its size is the old or the new one. */
     static byte[] between(byte[] before, byte[] after, RandomGenerator random) {
         byte[] torn = Arrays.copyOf(before, random.nextBoolean() ? before.length : after.length);
