@@ -160,6 +160,35 @@ class RecoveryEvidenceIT {
         }
     }
 
+    @Test
+    void aConsumerThatSkipsAGapAboveItsStoredPositionIsReported() throws Exception {
+        Retention shortest = Retention.ofBlocks(Retention.MIN_BLOCKS);
+        try (LocalCluster cluster =
+                TokenLedger.in(directory).validators(1).observers(1).found()) {
+            Ledger validator = cluster.start(0, builder -> builder.retention(shortest));
+            Ledger first = cluster.start(1, builder -> builder.retention(shortest));
+            first.operations().registerConsumer("export");
+            cluster.awaitRunning(0);
+            grow(validator, 50);
+            cluster.awaitSameHead(0, 1);
+            long next = first.head().height() + 1;
+            first.operations().advanceConsumer("export", next); // too close to the head to be stored
+            cluster.stop(1);
+            grow(validator, 450);
+
+            Ledger observer = cluster.start(1, builder -> builder.retention(shortest));
+            long resumed = await().atMost(TIMEOUT).until(() -> observer.chain().nextAvailable(next), at -> at > next);
+            Health.ConsumerGap gap = new Health.ConsumerGap("export", resumed - next);
+            assertThat(warnings(observer, Health.ConsumerGap.class)).containsExactly(gap);
+
+            observer.operations().advanceConsumer("export", observer.head().height() + 1);
+            grow(validator, 530);
+            cluster.awaitSameHead(0, 1);
+            assertThat(warnings(observer, Health.HistoryGap.class)).isEmpty();
+            assertThat(warnings(observer, Health.ConsumerGap.class)).containsExactly(gap);
+        }
+    }
+
     /** Four validators with a contract that bypasses the checker, which no public builder allows. */
     private final class UncheckedCluster implements AutoCloseable {
         final Ledger[] nodes = new Ledger[4];

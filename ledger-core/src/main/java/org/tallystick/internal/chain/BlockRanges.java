@@ -31,7 +31,7 @@ public record BlockRanges(List<BlockRange> list) {
     }
 
     /** Returns the first height at or above the given one that is in no range. */
-    long nextOutside(long height) {
+    public long nextOutside(long height) {
         long next = height;
         for (Optional<BlockRange> range = containing(next); range.isPresent(); range = containing(next)) {
             next = range.get().to() + 1;

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.LongUnaryOperator;
 import org.tallystick.api.Health;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.CanonicalReader;
@@ -81,11 +80,11 @@ public final class ConsumerCursors {
     /**
      * Moves a consumer, and counts the blocks that it passes although the node lacks them.
      *
-     * @param nextAvailable see {@link org.tallystick.api.LedgerChain#nextAvailable}
+     * @param unavailable the blocks that consumers must skip
      */
-    public synchronized void advance(String name, long next, long head, LongUnaryOperator nextAvailable) {
+    public synchronized void advance(String name, long next, long head, BlockRanges unavailable) {
         Cursor old = cursors.getOrDefault(name, new Cursor(next, 0, 0));
-        long passed = Math.max(0, Math.min(lacked(old, nextAvailable), next - Math.max(1, old.next())));
+        long passed = lacked(old, next, unavailable);
         move(name, new Cursor(next, old.missed() + passed, old.acknowledged()), head);
     }
 
@@ -129,10 +128,11 @@ public final class ConsumerCursors {
     }
 
     /** Accepts the gap of a running projection, which would report it again if it were forgotten; durable on return. */
-    public synchronized void acknowledgeProjection(LongUnaryOperator nextAvailable) {
+    public synchronized void acknowledgeProjection(BlockRanges unavailable) {
         Map<String, Cursor> changed = new TreeMap<>(cursors);
         Cursor old = changed.getOrDefault(PROJECTION, new Cursor(0, 0, 0));
-        long next = lacked(old, nextAvailable) > 0 ? nextAvailable.applyAsLong(Math.max(1, old.next())) : old.next();
+        long first = Math.max(1, old.next());
+        long next = unavailable.contains(first) ? unavailable.nextOutside(first) : old.next();
         changed.put(PROJECTION, new Cursor(next, old.missed(), old.missed()));
         write(changed);
     }
@@ -142,10 +142,10 @@ public final class ConsumerCursors {
      *
      * @param skippedByProjection the projection's current count, if it is known
      */
-    public List<Health.ConsumerGap> gaps(OptionalLong skippedByProjection, LongUnaryOperator nextAvailable) {
+    public List<Health.ConsumerGap> gaps(OptionalLong skippedByProjection, BlockRanges unavailable) {
         List<Health.ConsumerGap> gaps = new ArrayList<>();
         cursors.forEach((name, cursor) -> {
-            long lacked = lacked(cursor, nextAvailable);
+            long lacked = lacked(cursor, Long.MAX_VALUE, unavailable);
             // The projection's position is polled, so its count may include the blocks that it seems to need.
             long blocks = name.equals(PROJECTION)
                     ? Math.max(lacked, skippedByProjection.orElse(cursor.missed()) - cursor.acknowledged())
@@ -157,10 +157,12 @@ public final class ConsumerCursors {
         return gaps;
     }
 
-    /** The genesis block has no events, so it is never missed. */
-    private static long lacked(Cursor cursor, LongUnaryOperator nextAvailable) {
-        long next = Math.max(1, cursor.next());
-        return nextAvailable.applyAsLong(next) - next;
+    /** Counts the unavailable blocks from a cursor up to a height, exclusive. The genesis block has no events to miss. */
+    private static long lacked(Cursor cursor, long end, BlockRanges unavailable) {
+        long first = Math.max(1, cursor.next());
+        return unavailable.list().stream()
+                .mapToLong(range -> Math.max(0, Math.min(end, range.to() + 1) - Math.max(first, range.from())))
+                .sum();
     }
 
     /** A consumer continues if the disk fails. The node then adds no block, and the next call repeats the write. */

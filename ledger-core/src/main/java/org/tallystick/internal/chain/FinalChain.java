@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.tallystick.api.BlockRange;
 import org.tallystick.api.LedgerState.BlockChanges;
 import org.tallystick.api.Retention;
@@ -368,6 +369,21 @@ public final class FinalChain {
     /** Returns the blocks that snapshots have skipped, and that are neither backfilled nor pruned yet; lowest first. */
     public List<BlockRange> gaps() {
         return pruner.retained().gaps().list();
+    }
+
+    /** Returns the pruned blocks and the selected {@linkplain #gaps gaps}, as of one moment. */
+    public BlockRanges prunedAndGaps(Predicate<BlockRange> isSelected) {
+        Columns.Retained retained = pruner.retained();
+        BlockRanges ranges = BlockRanges.NONE;
+        if (retained.boundary() > 0) {
+            ranges = ranges.append(new BlockRange(0, retained.boundary() - 1));
+        }
+        for (BlockRange gap : retained.gaps().list()) {
+            if (isSelected.test(gap)) {
+                ranges = ranges.append(gap);
+            }
+        }
+        return ranges;
     }
 
     /** Returns the number of bytes pruned. The store reclaims the disk space gradually. */

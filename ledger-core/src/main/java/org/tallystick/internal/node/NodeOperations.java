@@ -106,7 +106,7 @@ final class NodeOperations implements LedgerOperations {
         NodeParts node = supervisor.node();
         node.chain()
                 .consumers()
-                .advance(name, nextHeight, node.chain().head().height(), node.repairer()::nextAvailable);
+                .advance(name, nextHeight, node.chain().head().height(), node.repairer().unavailable());
     }
 
     @Override

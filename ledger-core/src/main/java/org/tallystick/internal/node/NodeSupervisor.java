@@ -364,7 +364,7 @@ public final class NodeSupervisor {
             return parts.chain().consumers().release(name);
         }
         pollProjection(parts.chain());
-        parts.chain().consumers().acknowledgeProjection(parts.repairer()::nextAvailable);
+        parts.chain().consumers().acknowledgeProjection(parts.repairer().unavailable());
         return true;
     }
 
@@ -567,7 +567,7 @@ public final class NodeSupervisor {
                 .filter(lag -> lag.blocks() < parts.chain().head().height()) // otherwise it has not read its database
                 .mapToLong(Projection.Lag::skippedBlocks)
                 .findAny();
-        warnings.addAll(parts.chain().consumers().gaps(skipped, parts.repairer()::nextAvailable));
+        warnings.addAll(parts.chain().consumers().gaps(skipped, parts.repairer().unavailable()));
         warnings.addAll(parts.divergences().warnings());
         warnings.addAll(notices(parts.store().warnings()));
         warnings.addAll(notices(meters.rejections.warnings()));

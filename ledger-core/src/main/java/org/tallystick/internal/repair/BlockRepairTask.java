@@ -52,6 +52,8 @@ public final class BlockRepairTask {
     private long height;
     private boolean seen; // whether the corruption at this height has been recorded
     private boolean requestSingleBlock; // whether to request only this height
+    private boolean hasResponse; // whether a peer has responded for this height
+    private boolean isInconclusive;
     private int writes;
     private int blocksPerRequest = BLOCKS_PER_REQUEST;
     private Optional<Health.Failure> fork = Optional.empty();
@@ -110,6 +112,11 @@ public final class BlockRepairTask {
         return fork;
     }
 
+    /** Returns whether backfill has stopped at a missing block although no peer responded, so that any peer may have it. */
+    boolean isInconclusive() {
+        return isInconclusive;
+    }
+
     /** Starts or continues. */
     void run() {
         for (int i = 0; i < BLOCKS_PER_RUN; i++) {
@@ -161,6 +168,7 @@ public final class BlockRepairTask {
         }
         (changes ? block.corrupt() : block.unrepaired()).forEach(what -> unrepaired.block(height, what));
         if (plan.backfills()) {
+            isInconclusive = !hasResponse;
             finish();
             return false;
         }
@@ -220,6 +228,7 @@ public final class BlockRepairTask {
         height--;
         seen = false;
         requestSingleBlock = false;
+        hasResponse = false;
         writes = 0;
         tried.clear();
     }
@@ -249,6 +258,7 @@ public final class BlockRepairTask {
             if (response.isEmpty()) {
                 sourcePeer.ifPresent(peer -> failures.put(peer, MAX_PEER_FAILURES)); // timeout or malformed response
             }
+            hasResponse |= response.isPresent();
             onResponse(from, response.orElse(List.of()));
             run();
         });

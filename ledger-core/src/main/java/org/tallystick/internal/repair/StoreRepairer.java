@@ -22,6 +22,7 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.RepairReport;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.HeaderCodec;
+import org.tallystick.internal.chain.BlockRanges;
 import org.tallystick.internal.chain.ChainReader;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
@@ -64,7 +65,7 @@ public final class StoreRepairer {
     private static final Duration FULL_CHECK_INTERVAL = Duration.ofHours(1);
     private static final Backoff BACKFILL_BACKOFF = new Backoff(Duration.ofSeconds(2), RETRY_DELAY);
 
-    /** How long consumers still wait for a gap that no source has, since further peers may connect. */
+    /** How long consumers still wait for a gap that the responding peers lack, since further peers may connect. */
     private static final Duration BACKFILL_GRACE = Duration.ofSeconds(10);
 
     /** Backfill yields to other jobs after this many blocks. */
@@ -140,14 +141,16 @@ public final class StoreRepairer {
 
     /** See {@link org.tallystick.api.LedgerChain#nextAvailable}. */
     public long nextAvailable(long height) {
-        long next = Math.max(height, chain.pruningBoundary());
-        for (BlockRange gap : chain.gaps()) {
-            Long stuckSince = gap.contains(next) ? stuckSinceNanos.get(gap.to()) : null;
-            if (stuckSince != null && runtime.nanoTime() - stuckSince > BACKFILL_GRACE.toNanos()) {
-                next = gap.to() + 1;
-            }
-        }
-        return next;
+        return unavailable().nextOutside(Math.max(0, height));
+    }
+
+    /** Returns the blocks that consumers must skip: pruned ones, and the gaps that cannot be backfilled. */
+    public BlockRanges unavailable() {
+        return chain.prunedAndGaps(gap -> isGraceOver(stuckSinceNanos.get(gap.to())));
+    }
+
+    private boolean isGraceOver(Long stuckSince) {
+        return stuckSince != null && runtime.nanoTime() - stuckSince > BACKFILL_GRACE.toNanos();
     }
 
     /** A pass goes through the gaps from the newest to the oldest, one job a round. */
@@ -283,7 +286,7 @@ public final class StoreRepairer {
         Optional<Hash> expected = gap.flatMap(next -> hashOf(next.to(), chain.head())
                 .or(() -> dependencies.records().indexedHeader(next.to()).map(HeaderCodec::hash)));
         if (expected.isEmpty()) {
-            gap.ifPresent(this::postpone);
+            gap.ifPresent(unlinked -> postpone(unlinked, /* isInconclusive= */ false));
             completeJob(OLD_BLOCKS, future, none);
             return;
         }
@@ -299,7 +302,7 @@ public final class StoreRepairer {
             if (chain.retains(gap.get().from())) {
                 LOG.info("fetched the skipped blocks down to block {}", floor);
             } else if (!chain.retains(top)) {
-                postpone(gap.get());
+                postpone(gap.get(), walk[0].isInconclusive());
             }
             completeJob(OLD_BLOCKS, future, none);
             walk[0].fork().ifPresent(lifecycle::fail);
@@ -307,9 +310,14 @@ public final class StoreRepairer {
         walk[0].run();
     }
 
-    private void postpone(BlockRange gap) {
+    /** An attempt without any response says nothing about the peers' blocks, so it cancels a grace period that is running. */
+    private void postpone(BlockRange gap, boolean isInconclusive) {
         backfillBelow = gap.from();
-        stuckSinceNanos.putIfAbsent(gap.to(), runtime.nanoTime());
+        if (!isInconclusive) {
+            stuckSinceNanos.putIfAbsent(gap.to(), runtime.nanoTime());
+        } else if (!isGraceOver(stuckSinceNanos.get(gap.to()))) {
+            stuckSinceNanos.remove(gap.to());
+        }
         stuckSinceNanos.keySet().removeIf(top -> top < chain.pruningBoundary() || chain.retains(top));
     }
 

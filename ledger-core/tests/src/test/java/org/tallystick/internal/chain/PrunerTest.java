@@ -72,12 +72,12 @@ class PrunerTest {
     }
 
     private static List<Health.ConsumerGap> gaps(FinalChain chain) {
-        return chain.consumers().gaps(OptionalLong.empty(), height -> Math.max(height, chain.pruningBoundary()));
+        return chain.consumers().gaps(OptionalLong.empty(), chain.prunedAndGaps(gap -> true));
     }
 
     private static void advance(FinalChain chain, long next) {
         chain.consumers()
-                .advance("test", next, chain.head().height(), height -> Math.max(height, chain.pruningBoundary()));
+                .advance("test", next, chain.head().height(), chain.prunedAndGaps(gap -> true));
     }
 
     @ParameterizedTest

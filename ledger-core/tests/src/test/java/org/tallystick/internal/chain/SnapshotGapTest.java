@@ -9,9 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.BlockRange;
+import org.tallystick.api.Health;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
@@ -21,10 +26,16 @@ import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.merkle.MerkleFrontier;
+import org.tallystick.internal.repair.BlockRepairTask;
+import org.tallystick.internal.repair.StoreCorruptionTracker;
+import org.tallystick.internal.repair.StoreRepairer;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateRows;
+import org.tallystick.internal.sync.BlockFetcher;
+import org.tallystick.internal.sync.PeersWithoutBlocks;
 import org.tallystick.internal.trie.StateChunk;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.BlockHeader;
@@ -35,6 +46,10 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.node.ChainWorkload;
+import org.tallystick.testkit.sim.SimClock;
+import org.tallystick.testkit.sim.SimRuntime;
+import org.tallystick.testkit.sim.SimScheduler;
+import org.tallystick.testkit.sim.SimTrace;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** What a chain holds after snapshots, and while their gaps are backfilled or pruned. */
@@ -247,6 +262,69 @@ class SnapshotGapTest {
         assertThat(backfill(45, 300)).isTrue();
         assertThat(chain.retainedFrom()).isEqualTo(45);
         assertIntact();
+    }
+
+    @Test
+    void everyUnavailableRangeAboveAConsumerCountsOnceAndOutlastsItsGap() throws MalformedException {
+        executeUpTo(10);
+        chain.consumers().register("export", 3);
+        skipTo(20);
+        executeUpTo(25);
+        skipTo(30);
+        BlockRanges unavailable = chain.prunedAndGaps(gap -> true);
+        Health.ConsumerGap both = new Health.ConsumerGap("export", 15);
+        assertThat(chain.consumers().gaps(OptionalLong.empty(), unavailable)).containsExactly(both);
+
+        for (long next : new long[] {8, 15, 15, 23, 31}) {
+            chain.consumers().advance("export", next, 30, unavailable);
+            assertThat(chain.consumers().gaps(OptionalLong.empty(), unavailable))
+                    .containsExactly(both);
+        }
+
+        assertThat(FinalChain.open(store, GENESIS).consumers().gaps(OptionalLong.empty(), BlockRanges.NONE))
+                .containsExactly(both);
+    }
+
+    private StoreRepairer repairer(SimRuntime runtime, Executor thread, BlockFetcher fetcher) {
+        BlockRecordChecker checker = chain.records((header, hash, certificate) -> Optional.of(true));
+        StoreRepairer repairer = new StoreRepairer(
+                runtime,
+                new NodeLifecycle("test"),
+                new BlockRepairTask.Dependencies(chain, checker, fetcher, thread, thread),
+                Optional::empty,
+                new StoreCorruptionTracker(corruption -> {}),
+                /* isAlone= */ false);
+        fetcher.onNewPeer(repairer::backfill);
+        repairer.backfill();
+        return repairer;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"absent", "silent", "leaving"})
+    void consumersSkipAGapOnlyWhilePeersRespondThatTheyLackIt(String peer) throws MalformedException {
+        executeUpTo(10);
+        skipTo(20);
+        SimScheduler scheduler = new SimScheduler();
+        SimRuntime runtime = new SimRuntime(0, scheduler, new SimClock(), 1, new SimTrace(), (node, thrown) -> {
+            throw new AssertionError(thrown);
+        });
+        Executor thread = runtime.serial("repair");
+        BlockFetcher fetcher = new PeersWithoutBlocks(runtime, thread).fetcher();
+        StoreRepairer repairer = repairer(runtime, thread, fetcher);
+        if (!peer.equals("absent")) {
+            fetcher.connected(peer.equals("silent") ? PeersWithoutBlocks.SILENT : PeersWithoutBlocks.PRUNED);
+        }
+        scheduler.run(Duration.ofSeconds(2).toNanos());
+        fetcher.disconnected(PeersWithoutBlocks.PRUNED);
+
+        scheduler.run(Duration.ofHours(1).toNanos());
+        assertThat(repairer.nextAvailable(11)).isEqualTo(11);
+
+        fetcher.connected(PeersWithoutBlocks.PRUNED);
+        scheduler.run(Duration.ofSeconds(9).toNanos());
+        assertThat(repairer.nextAvailable(11)).isEqualTo(11);
+        scheduler.run(Duration.ofSeconds(30).toNanos());
+        assertThat(repairer.nextAvailable(11)).isEqualTo(21);
     }
 
     @Test
