@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.ColumnFamily;

@@ -11,6 +11,7 @@ import org.tallystick.api.Retention;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;

@@ -27,6 +27,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.EpochConfigResolver;
 import org.tallystick.internal.execution.KeyWrite;
 import org.tallystick.internal.execution.TreeChanges;
+import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.runtime.CacheSizes;
 import org.tallystick.internal.state.HashedKey;

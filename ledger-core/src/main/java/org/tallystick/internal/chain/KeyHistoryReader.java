@@ -17,6 +17,7 @@ import org.tallystick.internal.chain.KeyHistoryStore.IndexRow;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.KeyWrite;
+import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;

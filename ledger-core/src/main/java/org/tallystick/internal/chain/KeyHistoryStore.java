@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.KeyWrite;
+import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;

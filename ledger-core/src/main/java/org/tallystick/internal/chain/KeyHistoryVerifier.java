@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.chain.KeyHistoryStore.IndexRow;
 import org.tallystick.internal.execution.KeyWrite;
+import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.internal.state.StateRows;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;

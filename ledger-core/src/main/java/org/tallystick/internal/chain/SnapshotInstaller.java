@@ -8,6 +8,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.state.StateRows;
 import org.tallystick.internal.trie.BucketTrie;

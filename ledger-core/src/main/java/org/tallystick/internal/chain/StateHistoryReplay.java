@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.internal.state.StateRows;
 import org.tallystick.internal.trie.BucketTrie;
 import org.tallystick.internal.trie.StateTree;

@@ -1,2 +1,2 @@
-/** Flat-array indexes for tens of thousands of entries, which avoid the garbage collection cost of one object per entry. */
+/** Compact indexes, which avoid the garbage collection cost of one object per entry: flat hash tables, and ranges of heights. */
 package org.tallystick.internal.index;

@@ -115,7 +115,7 @@ public final class SimNetwork {
     }
 
     /** Disables relaying from, to and through a machine, since the adversary controls which peers it reaches. */
-    void disableRelay(int machine) {
+    public void disableRelay(int machine) {
         relayDisabled[machine] = true;
     }
 

@@ -34,6 +34,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;

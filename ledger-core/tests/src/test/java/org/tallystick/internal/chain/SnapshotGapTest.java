@@ -26,6 +26,7 @@ import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.repair.BlockRepairTask;

@@ -225,8 +225,10 @@ class HealthTest {
         assertThat(health(0)).matches(without(1, "v1", "v2", "v3"));
     }
 
+    /** The first validator relays nothing; otherwise the others would start through it. */
     private void startWithLinksToTheFirstOnly(int observers) {
         make(SimRuns.nodes(), observers);
+        cluster.network().disableRelay(0);
         for (int a = 1; a < 4 + observers; a++) {
             for (int b = 1; b < 4 + observers; b++) {
                 cluster.network().link(a, b).setBlocked(true);

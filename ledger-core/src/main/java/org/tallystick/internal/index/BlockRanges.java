@@ -1,4 +1,4 @@
-package org.tallystick.internal.chain;
+package org.tallystick.internal.index;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,20 +13,20 @@ import org.tallystick.codec.MalformedException;
 
 /** Disjoint ranges of heights, in ascending order. Adjacent ranges stay separate. Immutable. */
 public record BlockRanges(List<BlockRange> list) {
-    static final BlockRanges NONE = new BlockRanges(List.of());
+    public static final BlockRanges NONE = new BlockRanges(List.of());
 
     public BlockRanges {
         list = List.copyOf(list);
     }
 
-    Optional<BlockRange> containing(long height) {
+    public Optional<BlockRange> containing(long height) {
         int index = Collections.binarySearch(
                 list, new BlockRange(height, height), Comparator.comparingLong(BlockRange::to));
         int next = index >= 0 ? index : -index - 1;
         return next < list.size() && list.get(next).contains(height) ? Optional.of(list.get(next)) : Optional.empty();
     }
 
-    boolean contains(long height) {
+    public boolean contains(long height) {
         return containing(height).isPresent();
     }
 
@@ -40,22 +40,22 @@ public record BlockRanges(List<BlockRange> list) {
     }
 
     /** Returns the highest height of the range that contains the given one, or else that height itself. */
-    long roundUp(long height) {
+    public long roundUp(long height) {
         return containing(height).map(BlockRange::to).orElse(height);
     }
 
     /** Returns the height after the last range; 0 if there is none. */
-    long end() {
+    public long end() {
         return list.isEmpty() ? 0 : list.get(list.size() - 1).to() + 1;
     }
 
     /** Adds a range above all others. */
-    BlockRanges append(BlockRange range) {
+    public BlockRanges append(BlockRange range) {
         return new BlockRanges(Stream.concat(list.stream(), Stream.of(range)).toList());
     }
 
     /** Removes the heights from {@code from} up to, but excluding, {@code end}. */
-    BlockRanges without(long from, long end) {
+    public BlockRanges without(long from, long end) {
         List<BlockRange> rest = new ArrayList<>();
         for (BlockRange range : list) {
             if (range.from() < from) {
