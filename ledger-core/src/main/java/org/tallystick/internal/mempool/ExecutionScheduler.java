@@ -191,7 +191,8 @@ public final class ExecutionScheduler {
         updatedAt = now;
         spread = Long.MIN_VALUE;
         senders.forEach((payer, ofPayer) -> {
-            // A deferred payer has no time to share. Its senders keep their debts, and so their order, for its next turn.
+            // A deferred payer has no time to share. Its senders keep their debts, and so their order, for its next
+            // turn.
             ofPayer.elapse(payers.exceeds(payer, credit) ? 0 : elapsed);
             spread = Math.max(spread, ofPayer.spread());
         });
@@ -306,7 +307,9 @@ public final class ExecutionScheduler {
                     return Turn.PAYER_DEFERRED;
                 }
                 senderLevel = senderLevels.computeIfAbsent(payer, none -> new Level(sendersOf(payer)));
-                return senderLevel.select(senderOf(body), debtOf(senderLevel.accounts, body)) ? Turn.GRANTED : Turn.SENDER_DEFERRED;
+                return senderLevel.select(senderOf(body), debtOf(senderLevel.accounts, body))
+                        ? Turn.GRANTED
+                        : Turn.SENDER_DEFERRED;
             }
         }
 

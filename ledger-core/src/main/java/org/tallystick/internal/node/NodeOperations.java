@@ -106,7 +106,11 @@ final class NodeOperations implements LedgerOperations {
         NodeParts node = supervisor.node();
         node.chain()
                 .consumers()
-                .advance(name, nextHeight, node.chain().head().height(), node.repairer().unavailable());
+                .advance(
+                        name,
+                        nextHeight,
+                        node.chain().head().height(),
+                        node.repairer().unavailable());
     }
 
     @Override

@@ -136,6 +136,11 @@ public final class MeteredStorage implements Storage {
         }
 
         @Override
+        public List<String> warnings() {
+            return store.warnings();
+        }
+
+        @Override
         public long sizeInBytes() {
             return store.sizeInBytes();
         }

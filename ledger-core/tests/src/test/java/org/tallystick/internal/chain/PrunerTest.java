@@ -76,8 +76,7 @@ class PrunerTest {
     }
 
     private static void advance(FinalChain chain, long next) {
-        chain.consumers()
-                .advance("test", next, chain.head().height(), chain.prunedAndGaps(gap -> true));
+        chain.consumers().advance("test", next, chain.head().height(), chain.prunedAndGaps(gap -> true));
     }
 
     @ParameterizedTest

@@ -175,7 +175,9 @@ class ExecutionSchedulerTest {
         IntStream.range(1, 5).forEach(sender -> execute(call(0, sender, "Work"), 0));
         timeOut(call(0, 2, "Slow"));
         timeOut(call(0, 2, "Slow"));
-        assertThat(isDeferred(call(0, 3, "Slow"))).as("after one account's timeouts").isFalse();
+        assertThat(isDeferred(call(0, 3, "Slow")))
+                .as("after one account's timeouts")
+                .isFalse();
 
         timeOut(call(0, 4, "Slow"));
 

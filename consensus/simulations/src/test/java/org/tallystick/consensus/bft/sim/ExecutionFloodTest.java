@@ -236,6 +236,7 @@ class ExecutionFloodTest {
         bystanderOrganisation = Optional.of(bystander);
         pauseMillis = pause;
 
-        assertThat(shareBeside(flooders, 1_000_000, ENDLESS, RunLength.of(40, 60))).isGreaterThan(0.1);
+        assertThat(shareBeside(flooders, 1_000_000, ENDLESS, RunLength.of(40, 60)))
+                .isGreaterThan(0.1);
     }
 }

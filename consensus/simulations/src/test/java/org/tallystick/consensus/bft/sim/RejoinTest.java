@@ -216,8 +216,7 @@ class RejoinTest {
                 .asString()
                 .contains("block " + offender.height(), offender.transactionId() + " in contract unchecked");
         assertThat(ledger(3).operations().metrics().series())
-                .anyMatch(series ->
-                        series.family().equals("tallystick_unreproduced_blocks") && series.value() == 1);
+                .anyMatch(series -> series.family().equals("tallystick_unreproduced_blocks") && series.value() == 1);
         assertThat(cluster.checks().evidenceCount()).isZero();
         cluster.crash(3);
         cluster.start(3);
