@@ -38,7 +38,7 @@
     <module>ledger-core/testkit</module>
     <module>ledger-core/tests</module>
     <module>ledger-core/extensions/attachments/tests</module>
-    <module>ledger-core/extensions/contracts</module>
+    <module>examples/municipality/contracts</module>
     <module>consensus</module>
     <module>consensus/research</module>
     <module>consensus/simulations</module>
@@ -52,7 +52,7 @@
     <module>ledger-core/extensions/signers</module>
     <module>ledger-core/extensions/jackson</module>
     <module>ledger-core/processor</module>
-    <module>ledger-core/extensions/certificates</module>
+    <module>examples/municipality/certificates</module>
     <module>ledger-core/extensions/anchor</module>
     <module>ledger-core/extensions/ballot</module>
     <!-- Of the modules that are ready, the first starts first. The acceptance tests wait longest for the examples. -->
@@ -60,8 +60,8 @@
     <module>ledger-core/server/node</module>
     <module>ledger-core/server/embedded</module>
     <module>ledger-core/server/cli</module>
-    <module>ledger-core/server/application</module>
-    <module>ledger-core/server/office-files</module>
+    <module>examples/municipality/application</module>
+    <module>examples/municipality/office-files</module>
     <module>examples/municipality</module>
     <module>examples/municipality/demo</module>
     <module>ledger-core/server/spring-boot-starter</module>

@@ -6,7 +6,7 @@ const GATEWAY_FILES = new URL(
   import.meta.url,
 );
 const KIT_FILES = new URL(
-  '../../ledger-core/server/application/src/main/resources/org/tallystick/application/pages/kit/',
+  '../../examples/municipality/application/src/main/resources/org/tallystick/application/pages/kit/',
   import.meta.url,
 );
 const BALLOT_FILES = new URL(

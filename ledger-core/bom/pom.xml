@@ -51,22 +51,12 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-contracts</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
         <artifactId>tallystick-anchor</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-ballot</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-certificates</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -97,16 +87,6 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-client</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-application</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-office-files</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -27,15 +27,7 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-application</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-cli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-office-files</artifactId>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
@@ -44,10 +36,6 @@
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-processor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-contracts</artifactId>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
@@ -103,7 +91,6 @@
                 <collect from="ledger-core/testkit" as="testkit" />
                 <collect from="ledger-core/support" as="support" />
                 <collect from="ledger-core/processor" as="processor" />
-                <collect from="ledger-core/extensions/contracts" as="contracts" />
                 <collect from="ledger-core/extensions/relay" as="relay" />
                 <collect from="ledger-core/client" as="client" />
                 <collect from="ledger-core/extensions/attachments" as="attachments" />
@@ -111,7 +98,6 @@
                 <collect from="ledger-core/extensions/anchor" as="anchor" />
                 <collect from="ledger-core/extensions/jackson" as="jackson" />
                 <collect from="ledger-core/extensions/ballot" as="ballot" />
-                <collect from="ledger-core/extensions/certificates" as="certificates" />
                 <collect from="ledger-core/server/node" as="node" />
                 <collect from="ledger-core/server/embedded" as="tallystick" artifact="tallystick" />
                 <collect from="ledger-core/server/cli" as="cli" />
@@ -120,8 +106,6 @@
                 <collect from="storage/projection" as="projection" />
                 <collect from="p2p" as="p2p" />
                 <collect from="ledger-core/server/gateway" as="gateway" />
-                <collect from="ledger-core/server/application" as="application" />
-                <collect from="ledger-core/server/office-files" as="office-files" />
                 <collect from="consensus" as="consensus" />
                 <placeholder as="attachments" />
                 <placeholder as="processor" />

@@ -14,6 +14,10 @@
   <name>Tallystick: application</name>
   <description>The application kit: shared components for applications with a web UI.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

@@ -14,6 +14,10 @@
   <name>Tallystick: certificates</name>
   <description>Issues, presents and verifies certificates, as a printed code and as SD-JWT VC.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

@@ -14,6 +14,10 @@
   <name>Tallystick: contracts</name>
   <description>Smart contracts for benefit schemes and for agreements between organisations.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

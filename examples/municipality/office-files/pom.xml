@@ -14,6 +14,10 @@
   <name>Tallystick: office files</name>
   <description>ISO 20022 bank files, and CSV and Excel import.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.commons</groupId>

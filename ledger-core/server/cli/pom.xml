@@ -34,16 +34,6 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-certificates</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-contracts</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-relay</artifactId>
       <scope>runtime</scope>
     </dependency>

@@ -258,8 +258,6 @@
                   <excludes>
                     <exclude>org.tallystick:tallystick-anchor</exclude>
                     <exclude>org.tallystick:tallystick-ballot</exclude>
-                    <exclude>org.tallystick:tallystick-certificates</exclude>
-                    <exclude>org.tallystick:tallystick-contracts</exclude>
                     <exclude>org.tallystick:tallystick-relay</exclude>
                   </excludes>
                   <includes>

@@ -1,4 +1,4 @@
-import '../../../../../ledger-core/server/application/src/test/js/browser.mjs';
+import '../../../../../examples/municipality/application/src/test/js/browser.mjs';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {

@@ -1,5 +1,5 @@
 // What the Java library has recorded for every checker, and the published vectors.
-import '../../../../../ledger-core/server/application/src/test/js/browser.mjs';
+import '../../../../../examples/municipality/application/src/test/js/browser.mjs';
 import { existsSync, readFileSync } from 'node:fs';
 import { fromHex, readGenesis } from '#gateway/tallystick.js';
 import { readKnowledge } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/knowledge.js';

@@ -1,5 +1,5 @@
 /** @import { Offer, Quantity } from '../../main/resources/org/tallystick/examples/municipality/pages/common/town.js' */
-import '../../../../../ledger-core/server/application/src/test/js/browser.mjs';
+import '../../../../../examples/municipality/application/src/test/js/browser.mjs';
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { renderLetter } from '#kit/paper.js';

@@ -1,6 +1,6 @@
 // What the tests of the till share.
 /** @import { Pass, SignedPass } from '../../main/resources/org/tallystick/examples/municipality/pages/till/types.js' */
-import '../../../../../ledger-core/server/application/src/test/js/browser.mjs';
+import '../../../../../examples/municipality/application/src/test/js/browser.mjs';
 
 export const CHAIN_ID = 'c4'.repeat(32);
 

@@ -9,7 +9,7 @@ import { installForOfflineUse } from '#kit/install.js';
 const PROJECT = new URL('../../../../../', import.meta.url);
 const PAGES = new URL('../../main/resources/org/tallystick/examples/municipality/pages/', import.meta.url);
 const KIT_PAGES = new URL(
-  'ledger-core/server/application/src/main/resources/org/tallystick/application/pages/',
+  'examples/municipality/application/src/main/resources/org/tallystick/application/pages/',
   PROJECT,
 );
 const GATEWAY = new URL('ledger-core/server/gateway/src/main/resources/org/tallystick/gateway/', PROJECT);

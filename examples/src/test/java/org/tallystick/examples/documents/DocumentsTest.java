@@ -46,7 +46,7 @@ class DocumentsTest {
             "start/writing-a-contract.md",
             "start/test-with-several-nodes.md",
             "start/between-ledgers.md",
-            "start/certificates.md",
+            "../../examples/municipality/docs/contracts/issue-certificates.md",
             "start/polls.md",
             "extend/background-tasks.md",
             "extend/writing-an-engine.md",
@@ -80,8 +80,8 @@ class DocumentsTest {
         StringBuilder sources = new StringBuilder();
         for (String directory : List.of(
                 "examples/src",
-                "ledger-core/extensions/contracts/src",
-                "ledger-core/extensions/certificates/src",
+                "examples/municipality/contracts/src",
+                "examples/municipality/certificates/src",
                 "ledger-core/server/gateway/src/test",
                 "ledger-core/extensions/ballot/src/test")) {
             for (Path source : files(ROOT.resolve(directory), ".java")) {
@@ -195,6 +195,7 @@ class DocumentsTest {
         for (String document : List.of(
                 "reference/threat-model.md",
                 "reference/threat-catalogue.md",
+                "../../examples/municipality/docs/threats.md",
                 "reference/invariants.md",
                 "reference/attachments.md",
                 "reference/ballots.md",

@@ -60,6 +60,18 @@ class ModuleListsTest {
         assertThat(builtBefore).containsAll(artifactIds(libraries));
     }
 
+    @Test
+    void noPublishedModuleDependsOnAnExample() {
+        List<MavenModule> examples = modules.stream()
+                .filter(module -> module.path().startsWith("examples"))
+                .toList();
+        Set<String> dependencies = new HashSet<>();
+        libraries.forEach(library -> addDependencies(library, dependencies));
+
+        assertThat(examples).noneMatch(MavenModule::isPublished);
+        assertThat(dependencies).doesNotContainAnyElementsOf(artifactIds(examples));
+    }
+
     /** The launch scripts build without tests, and do not notice a change to one. */
     @Test
     void onlyTestsDependOnATestJar() {

@@ -45,9 +45,6 @@ final class ErrorsReference {
         tables.put(
                 "http-anchor", withRetries(sources.constants("AnchorRoutes", "AnchorProblem"), ErrorsReference::retry));
         tables.put("http-ballot", ballotVerdicts());
-        tables.put(
-                "sign-in",
-                withRemedies(sources.constants("SignInFailure", "SignInFailure"), ErrorsReference::firstArgument));
         tables.put("proofs", meanings(sources.constants("VerificationResult", "Reason")));
         tables.put("exceptions", withRetries(publicExceptions(), ErrorsReference::retry));
         tables.put("storage", meanings(sources.constants("StorageException", "Kind")));
@@ -59,6 +56,12 @@ final class ErrorsReference {
         Map<String, String> blocks = new HashMap<>();
         tables.forEach((name, table) -> blocks.put(name, table.toString()));
         return blocks;
+    }
+
+    /** Returns the table of the application kit's sign-in errors. */
+    String signInErrors() throws IOException {
+        return withRemedies(sources.constants("SignInFailure", "SignInFailure"), ErrorsReference::firstArgument)
+                .toString();
     }
 
     private static MarkdownTable meanings(List<Element> errors) {

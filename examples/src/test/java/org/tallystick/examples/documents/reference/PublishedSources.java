@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -65,10 +66,14 @@ final class PublishedSources {
     }
 
     static PublishedSources read() throws IOException {
+        return read(MavenModule::isPublished);
+    }
+
+    static PublishedSources read(Predicate<MavenModule> selection) throws IOException {
         List<SourceFile> files = new ArrayList<>();
         for (MavenModule module : MavenModule.all()) {
             Path folder = module.resolve("src/main/java");
-            if (module.isPublished() && Files.isDirectory(folder)) {
+            if (selection.test(module) && Files.isDirectory(folder)) {
                 try (Stream<Path> paths = Files.walk(folder)) {
                     for (Path path : paths.filter(file -> file.toString().endsWith(".java"))
                             .toList()) {

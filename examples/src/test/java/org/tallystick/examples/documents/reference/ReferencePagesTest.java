@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.tallystick.examples.modules.MavenModule;
 
 /**
- * Generates the blocks between {@code <!-- generated: NAME -->} and {@code <!-- end -->} in four reference pages, and compares them
+ * Generates the blocks between {@code <!-- generated: NAME -->} and {@code <!-- end -->} in the reference pages, and compares them
  * with the committed pages. A declaration without a description fails here too.
  */
 @Tag("architecture")
@@ -53,11 +53,23 @@ class ReferencePagesTest {
         compare("errors.md", new ErrorsReference(sources).blocks());
     }
 
+    @Test
+    void theApplicationKitsPageMatchesTheCode() throws IOException {
+        PublishedSources kit = PublishedSources.read(module -> module.artifactId().equals("tallystick-application"));
+        Map<String, String> blocks = new SettingsReference(kit).kitBlocks();
+        blocks.put("sign-in", new ErrorsReference(kit).signInErrors());
+
+        compare(MavenModule.ROOT.resolve("examples/municipality/docs/kit/settings.md"), blocks);
+    }
+
     private static void compare(String name, Map<String, String> blocks) throws IOException {
-        Path page = DOCUMENTS.resolve("reference").resolve(name);
+        compare(DOCUMENTS.resolve("reference").resolve(name), blocks);
+    }
+
+    private static void compare(Path page, Map<String, String> blocks) throws IOException {
         String committed = Files.readString(page).replace("\r\n", "\n");
         assertThat(BLOCK.matcher(committed).results().map(block -> block.group(1)))
-                .as("the generated blocks that %s has a place for", name)
+                .as("the generated blocks that %s has a place for", page)
                 .containsExactlyInAnyOrderElementsOf(blocks.keySet());
 
         String expected = BLOCK.matcher(committed)
@@ -67,7 +79,7 @@ class ReferencePagesTest {
             Files.writeString(page, expected);
         }
         assertThat(page)
-                .as("%s differs from the code; run: %s", name, UPDATE)
+                .as("%s differs from the code; run: %s", page, UPDATE)
                 .usingCharset("UTF-8")
                 .hasContent(expected);
     }

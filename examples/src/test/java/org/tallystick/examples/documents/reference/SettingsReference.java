@@ -66,7 +66,6 @@ final class SettingsReference {
 
     Map<String, String> blocks() throws ReflectiveOperationException {
         addSettings();
-        new CompleteApplication().options().forEach(this::add);
         for (Record defaults : List.of(
                 Parameters.DEFAULT,
                 Economy.FeeTerms.DEFAULT,
@@ -75,6 +74,16 @@ final class SettingsReference {
                 TransportTimings.DEFAULT)) {
             add(defaults);
         }
+        return render();
+    }
+
+    /** Returns the tables of the application kit, which has a page of its own. */
+    Map<String, String> kitBlocks() {
+        new CompleteApplication().options().forEach(this::add);
+        return render();
+    }
+
+    private Map<String, String> render() {
         Map<String, String> blocks = new HashMap<>();
         tables.forEach((name, table) -> blocks.put(name, table.toString()));
         return blocks;

@@ -22,7 +22,7 @@ import org.tallystick.node.NodeApplication;
 
 /**
  * Base class of an application: smart contracts, operations and a web UI. Register the subclass in
- * {@code META-INF/services/org.tallystick.node.NodeApplication}. See {@code ledger-core/docs/reference/application-kit.md}.
+ * {@code META-INF/services/org.tallystick.node.NodeApplication}. See {@code examples/municipality/docs/kit/application-kit.md}.
  *
  * <p>Its node needs a gateway and a projection. The kit opens the gateway's scope {@code client} to every key.
  */

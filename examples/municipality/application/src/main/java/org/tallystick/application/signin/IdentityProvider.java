@@ -68,14 +68,14 @@ public interface IdentityProvider {
      * Returns the URL of the provider's sign-in page.
      *
      * @param forceLogin whether the provider must re-authenticate the user, even if it still has a session for this browser
-     * @throws OperationRejectedException with a reason that {@code ledger-core/docs/reference/errors.md} lists
+     * @throws OperationRejectedException with a reason that {@code examples/municipality/docs/kit/settings.md} lists
      */
     URI begin(Attempt attempt, boolean forceLogin);
 
     /**
      * Returns the user who authenticated for this specific attempt.
      *
-     * @throws OperationRejectedException with a reason that {@code ledger-core/docs/reference/errors.md} lists
+     * @throws OperationRejectedException with a reason that {@code examples/municipality/docs/kit/settings.md} lists
      */
     Authenticated finish(Attempt attempt, ProviderAnswer callback);
 }

@@ -1,4 +1,4 @@
-// The compact certificate format for QR codes: "Paper" in ledger-core/docs/reference/certificates.md.
+// The compact certificate format for QR codes: "Paper" in examples/municipality/docs/contracts/certificates.md.
 import {
   ByteReader,
   SIGNATURE_SIZE,
