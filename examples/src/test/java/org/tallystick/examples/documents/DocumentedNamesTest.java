@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +34,9 @@ class DocumentedNamesTest {
     private static final Pattern GENERATED = Pattern.compile("(?s)<!-- generated: .*?<!-- end -->");
     private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
     private static final Pattern IDENTIFIER =
-            Pattern.compile("(?<![\\w/'\"-])(?:[A-Z]\\w*[a-z]\\w*|[a-z]+[A-Z]\\w*|[a-z]\\w*(?=\\()|[A-Z]+(?:_[A-Z0-9]+)+)(?![\\w/])");
+            Pattern.compile("(?<![\\w/#'\"-])(?:[A-Z]\\w*[a-z]\\w*|[a-z]+[A-Z]\\w*|[a-z]\\w*(?=\\()|[A-Z]+(?:_[A-Z0-9]+)+)(?![\\w/])");
+    private static final Pattern CAPITALIZED = Pattern.compile("\\b([A-Z]\\w+)");
+    private static final Pattern ARGUMENT = Pattern.compile("(?<=\\(|, )[a-z]\\w*(?=[,)])");
     private static final Pattern MEMBER = Pattern.compile("\\b([A-Z]\\w+)(?=(?:\\.|#|::)(\\w+))");
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])(--[a-z][a-z0-9-]*)");
     private static final Pattern SETTING = Pattern.compile("^([a-z][a-z0-9]*(?:[.-][a-z0-9]+)+)(?:=.*)?$");
@@ -40,6 +44,7 @@ class DocumentedNamesTest {
     private static final Pattern BENCHMARK = Pattern.compile("bench\\.sh ((?:lab |soak )?[a-z][a-z-]*)");
     private static final Pattern CALL = Pattern.compile("\\.([a-z]\\w*)\\(");
     private static final Pattern SETTING_ROW = Pattern.compile("(?m)^\\| `([\\w.-]+)`<br>`(\\w+)`");
+    private static final Pattern METRIC_ROW = Pattern.compile("(?m)^\\| `(tallystick_\\w+)`");
     private static final Pattern SETTING_GROUP = Pattern.compile("(gateway|host|sql|anchor|tallystick)\\.[a-z.-]+");
 
     /** Names that belong to other software, or that a page makes up as an example. */
@@ -62,8 +67,10 @@ class DocumentedNamesTest {
             if (file.endsWith("settings.md")) { // ReferencePagesTest generates these rows from the declarations
                 matches(SETTING_ROW, Files.readString(file))
                         .forEach(row -> settings.addAll(List.of(row.group(1), row.group(2))));
+            } else if (file.endsWith("metrics.md")) { // also generated; Micrometer's names have dots
+                groups(METRIC_ROW, Files.readString(file)).forEach(metric -> settings.add(metric.replace('_', '.')));
             } else if (file.startsWith(ROOT.resolve("benchmarks")) && file.toString().endsWith(".java")) {
-                groups(Pattern.compile("@Command\\(\\s*name = \"([a-z-]+)\""), Files.readString(file))
+                groups(Pattern.compile("\\bname = \"([a-z-]+)\""), Files.readString(file))
                         .forEach(benchmarks::add);
             }
         }
@@ -124,37 +131,49 @@ class DocumentedNamesTest {
             }
         }
         String prose = GENERATED.matcher(BLOCK.matcher(markdown).replaceAll("")).replaceAll("");
-        groups(SPAN, prose).forEach(span -> addMissingInSpan(span, missing));
-        missing.removeIf(name -> isDeclaredIn(ownCode, name));
+        Set<String> namedTypes = groups(CAPITALIZED, markdown).collect(Collectors.toSet());
+        groups(SPAN, prose).forEach(span -> addMissingInSpan(span, namedTypes, missing));
+        missing.removeIf(name -> isDeclaredIn(ownCode, name.replaceFirst("\\..*", "")));
         groups(BENCHMARK, markdown)
                 .filter(command -> !benchmarks.containsAll(List.of(command.split(" "))))
                 .forEach(command -> missing.add("bench.sh " + command));
         return missing;
     }
 
-    private void addMissingInSpan(String span, Set<String> missing) {
-        Stream.concat(matches(IDENTIFIER, span).map(MatchResult::group), groups(OPTION, span))
-                .filter(name -> !sources.contains(name) && !settings.contains(name))
+    private void addMissingInSpan(String span, Set<String> namedTypes, Set<String> missing) {
+        matches(IDENTIFIER, ARGUMENT.matcher(span).replaceAll(""))
+                .map(MatchResult::group)
+                .filter(name -> !settings.contains(name) && !isIdentifier(name, namedTypes))
                 .forEach(missing::add);
+        groups(OPTION, span).filter(option -> !sources.contains(option)).forEach(missing::add);
         groups(SETTING, span).filter(key -> !isSetting(key)).forEach(missing::add);
         addMissingMembers(span, missing);
     }
 
     private void addMissingMembers(String code, Set<String> missing) {
         matches(MEMBER, code)
-                .filter(use -> sources.declaresType(use.group(1)))
+                .filter(use -> sources.declaresType(use.group(1)) && !use.group(1).equals("List"))
                 .filter(use -> !use.group(2).matches("class|java|new|values|valueOf|toString"))
                 .filter(use -> !sources.hasMember(use.group(1), use.group(2)))
                 .forEach(use -> missing.add(use.group(1) + "." + use.group(2)));
     }
 
-    /** A key in one of the node's groups must be declared. Any other may be a file, a tool's option or an application's own. */
+    /** A method that only test code has counts on a page that names its class. */
+    private boolean isIdentifier(String name, Set<String> namedTypes) {
+        if (Character.isUpperCase(name.charAt(0))) {
+            return sources.contains(name) || sources.contains("FAULT_" + name); // as the formal model spells them
+        }
+        return sources.isInProduct(name) || namedTypes.stream().anyMatch(type -> sources.hasMember(type, name));
+    }
+
+    /** A key in one of the node's groups must exist as a whole. Any other may be a file, a thread or the name of a constant. */
     private boolean isSetting(String key) {
-        if (settings.contains(key) || settings.contains(key.replaceFirst("^tallystick\\.", ""))) {
+        if (sources.contains(key) || settings.contains(key) || settings.contains(key.replace("tallystick.", ""))) {
             return true;
         }
         return !SETTING_GROUP.matcher(key).matches()
-                && Stream.of(key.split("\\.")).allMatch(sources::contains);
+                && (Stream.of(key.split("\\.")).allMatch(sources::contains)
+                        || sources.contains(key.replace('-', '_').toUpperCase(Locale.ROOT)));
     }
 
     private static boolean isDeclaredIn(CharSequence javaCode, String name) {
@@ -171,3 +190,4 @@ class DocumentedNamesTest {
         return pattern.matcher(text).results();
     }
 }
+

@@ -278,3 +278,4 @@ class DocumentsTest {
         return text.replaceAll("\\s", "");
     }
 }
+

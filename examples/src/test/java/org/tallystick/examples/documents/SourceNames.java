@@ -18,17 +18,31 @@ final class SourceNames {
             Pattern.compile(".*(\\.(md|png|svg|zip|jar|xlsx)|api\\.txt|package-lock\\.json|DocumentedNamesTest\\.java)");
     private static final Pattern STRING_OR_COMMENT =
             Pattern.compile("(?s)(\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'\\\\?.')|//[^\\n]*|/\\*.*?\\*/");
+    private static final Pattern TEST_CODE = Pattern.compile("src.test|testkit|fixtures");
     private static final Pattern WORD = Pattern.compile("\\w+");
-    private static final Pattern HYPHENATED = Pattern.compile("-{0,2}[a-z][a-z0-9]*+(?:-[a-z0-9]++)*+");
+    private static final Pattern HYPHENATED = Pattern.compile("-{0,2}[a-z][a-z0-9]*+(?:-[a-z0-9]++)++|--[a-z]\\w*");
+    private static final Pattern DOTTED = Pattern.compile("\\b[a-z][\\w-]*+(?:\\.[a-z][\\w-]*+)++");
     private static final Pattern TYPE = Pattern.compile("\\b(?:class|interface|enum|record) ([A-Z]\\w*)");
     private static final Pattern SUPERTYPES = Pattern.compile("\\b(?:extends|implements) ([\\w.<>, ]+)");
 
     private final Set<String> words = new HashSet<>();
-    private final Map<String, Set<JavaFile>> declarations = new HashMap<>();
+    private final Set<String> productWords = new HashSet<>();
+    private final Map<String, Set<SourceFile>> declarations = new HashMap<>();
 
-    private static final class JavaFile {
+    private static final class SourceFile {
+        final boolean isTest;
         final Set<String> words = new HashSet<>();
         final Set<String> supertypes = new HashSet<>();
+
+        SourceFile(boolean isTest) {
+            this.isTest = isTest;
+        }
+
+        /** Documents shorten the long names of test methods. */
+        boolean has(String member) {
+            return words.contains(member)
+                    || (isTest && words.stream().anyMatch(word -> word.startsWith(member)));
+        }
     }
 
     SourceNames(List<Path> files) throws IOException {
@@ -43,8 +57,11 @@ final class SourceNames {
         String code = text;
         if (path.endsWith(".java")) {
             code = STRING_OR_COMMENT.matcher(text).replaceAll("$1");
-            JavaFile file = new JavaFile();
-            file.words.addAll(find(WORD, code));
+        }
+        List<String> identifiers = find(WORD, path + " " + code);
+        if (path.endsWith(".java") || path.endsWith("js")) {
+            SourceFile file = new SourceFile(TEST_CODE.matcher(path).find());
+            file.words.addAll(identifiers);
             SUPERTYPES.matcher(code).results().forEach(list -> file.supertypes.addAll(find(WORD, list.group(1))));
             TYPE.matcher(code)
                     .results()
@@ -52,13 +69,22 @@ final class SourceNames {
                             .computeIfAbsent(type.group(1), unused -> new HashSet<>())
                             .add(file));
         }
-        words.addAll(find(WORD, path + " " + code));
+        words.addAll(identifiers);
+        if (!TEST_CODE.matcher(path).find()) {
+            productWords.addAll(identifiers);
+        }
+        words.addAll(find(DOTTED, code));
         words.addAll(find(HYPHENATED, path + " " + code));
     }
 
-    /** Returns whether an identifier, a hyphenated name or an option occurs anywhere. */
+    /** Returns whether an identifier, an option, or a name with hyphens or dots occurs anywhere. */
     boolean contains(String name) {
         return words.contains(name);
+    }
+
+    /** Returns whether an identifier occurs outside the tests and the test kit. */
+    boolean isInProduct(String identifier) {
+        return productWords.contains(identifier);
     }
 
     boolean declaresType(String simpleName) {
@@ -73,7 +99,7 @@ final class SourceNames {
     private boolean hasMember(String type, String member, Set<String> visited) {
         return visited.add(type)
                 && declarations.getOrDefault(type, Set.of()).stream()
-                        .anyMatch(file -> file.words.contains(member)
+                        .anyMatch(file -> file.has(member)
                                 || file.supertypes.stream().anyMatch(parent -> hasMember(parent, member, visited)));
     }
 
@@ -81,3 +107,4 @@ final class SourceNames {
         return pattern.matcher(text).results().map(MatchResult::group).toList();
     }
 }
+

@@ -108,3 +108,4 @@ class ModuleListsTest {
         return poms;
     }
 }
+

@@ -182,3 +182,4 @@ final class ErrorsReference {
         return table;
     }
 }
+

@@ -84,3 +84,4 @@ class ReferencePagesTest {
                 .hasContent(expected);
     }
 }
+

@@ -200,3 +200,4 @@ final class SettingsReference {
         return tables.computeIfAbsent(block, unused -> new MarkdownTable(headings));
     }
 }
+
