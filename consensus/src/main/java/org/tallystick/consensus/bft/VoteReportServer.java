@@ -7,13 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.tallystick.model.NodeId;
 
 /**
  * Responds to vote queries (rule: Startup). A response always goes to the requester's own node.
  *
  * <p>Only a relayed query gets a signed report, since signing may block on an HSM. Anyone who has seen a query can replay it. So
- * each nonce is signed for once, and has its own rate limit: replays use up nothing that the requester's next start needs.
+ * a requester gets one signature per window, and its highest waiting nonce, which is that of its latest start, gets the next. Recent
+ * reports are kept, so that replays do not displace a start whose clock was set back either.
  */
 final class VoteReportServer {
     private final Core core;
@@ -23,6 +25,8 @@ final class VoteReportServer {
     private final Map<Integer, Map<Long, Item.SignedVoteReport>> reports = new HashMap<>(); // by requester and nonce
     private final Set<Integer> signedFor = new HashSet<>(); // the requesters in this rate limit window
     private final Set<Item.SignedVoteReport> sent = new HashSet<>(); // in this window
+    private final Map<Integer, Item.VoteQuery> deferred =
+            new TreeMap<>(); // by requester; verified, for the next window
 
     VoteReportServer(
             Core core,
@@ -52,7 +56,7 @@ final class VoteReportServer {
             }
         } else if (reportsTo(query.validator()).containsKey(query.nonce())) {
             sendSigned(query);
-        } else if (committee.isMember() && !signedFor.contains(query.validator())) {
+        } else if (committee.isMember() && isAheadOfDeferred(query)) {
             signatureChecks.check(committee.signatureCheck(query), peer, valid -> {
                 if (valid) {
                     sendSigned(query);
@@ -61,10 +65,18 @@ final class VoteReportServer {
         }
     }
 
+    private boolean isAheadOfDeferred(Item.VoteQuery query) {
+        Item.VoteQuery waiting = deferred.get(query.validator());
+        return waiting == null || query.nonce() > waiting.nonce();
+    }
+
     /** Starts a new rate limit window. */
     void onTimer() {
         signedFor.clear();
         sent.clear();
+        List<Item.VoteQuery> due = List.copyOf(deferred.values());
+        deferred.clear();
+        due.forEach(this::sendSigned);
     }
 
     private void sendSigned(Item.VoteQuery query) {
@@ -76,7 +88,9 @@ final class VoteReportServer {
             byNonce.put(query.nonce(), core.committee().sign(journalGuard.reportFor(query)));
         }
         Item.SignedVoteReport report = byNonce.get(query.nonce());
-        if (report != null && sent.add(report)) {
+        if (report == null && isAheadOfDeferred(query)) {
+            deferred.put(query.validator(), query);
+        } else if (report != null && sent.add(report)) {
             if (sent.size() == 1) {
                 core.out().timer(Timers.REPORT, Timers.REPORT_WINDOW);
             }

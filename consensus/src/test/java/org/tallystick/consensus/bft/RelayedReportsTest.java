@@ -142,6 +142,27 @@ class RelayedReportsTest {
     }
 
     @Test
+    void anyNumberOfReplayedQueriesDelaysTheLatestStartByOneWindow() {
+        long latest = 2L * Limits.MAX_SIGNED_REPORTS;
+        for (long nonce = 0; nonce < latest; nonce++) {
+            probe.relay(0, probe.query(1, nonce));
+        }
+        probe.relay(0, probe.query(1, latest));
+        probe.relay(0, probe.query(1, 1));
+        probe.fire(Timers.REPORT);
+        probe.relay(0, probe.query(1, 2));
+        assertThat(reportedNonces()).containsExactly(0L, latest);
+    }
+
+    @Test
+    void aStartWithAnEarlierClockIsServedDespiteAReplay() {
+        probe.relay(0, probe.query(1, 9), probe.query(1, 1), probe.query(1, 9));
+        probe.fire(Timers.REPORT);
+        probe.relay(0, probe.query(1, 9), probe.query(1, 1));
+        assertThat(reportedNonces()).contains(1L);
+    }
+
+    @Test
     void onlyTheReportsForTheLatestNoncesAreKept() {
         for (int nonce = 0; nonce <= Limits.MAX_SIGNED_REPORTS; nonce++) {
             probe.relay(0, probe.query(1, nonce));

@@ -691,6 +691,9 @@ public final class NodeFactory {
     }
 
     private EngineEvent.Start startEvent(BlockState head) {
+        int randomBits = 35; // leaves 28 bits for the minute, which last for 500 years
+        long minute = Duration.ofMillis(runtime.wallClockMillis()).toMinutes();
+        long nonce = (minute << randomBits) | (runtime.random().nextLong() >>> (Long.SIZE - randomBits));
         return new EngineEvent.Start(
                 head.header(),
                 head.hash(),
@@ -699,7 +702,7 @@ public final class NodeFactory {
                 0,
                 head.epochInfo(),
                 watermarkTracker.watermark(),
-                runtime.random().nextLong() >>> 1);
+                nonce & Long.MAX_VALUE);
     }
 
     private ChainSynchronizer.Sender syncSender() {

@@ -22,7 +22,8 @@ public sealed interface EngineEvent {
      * @param epochInfo the epoch information after the head; its configuration is that of the {@link EngineContext}
      * @param watermark how far this node has signed; see {@link Effect.RaiseWatermark}. If the journal ends below it, the engine
      *     must not sign anything that could conflict with the missing records
-     * @param nonce a random, non-negative number for this start, by which the engine recognises fresh responses
+     * @param nonce a non-negative number for this start, by which the engine recognises fresh responses. Its low 35 bits are
+     *     random, and the others are the system clock's minute, so a later start usually has a higher one
      */
     record Start(
             BlockHeader head,
