@@ -68,7 +68,11 @@ final class CommitWriter implements AutoCloseable {
                 // write.
                 WriteAheadLogs.sync(directory.resolve("db"));
             }
-            CommitLog.replay(directory.resolve("db"), database.logSalt(), /* durableEnd= */ 0, buffer::add);
+            byte[] salt = database.logSalt();
+            if (salt == null) {
+                DurabilityMark.reset(directory.resolve("db"));
+            }
+            CommitLog.replay(directory.resolve("db"), salt, /* durableEnd= */ 0, buffer::add);
             flushAndRelease();
         });
     }

@@ -54,7 +54,7 @@ record DamagedLogs(Path directory) {
     }
 
     String warning() {
-        return "A corrupt log lost this node's latest blocks. It recovers them from its peers or its vote journal. Check"
+        return "A corrupt log may have lost this node's latest blocks. It recovers them from its peers or its vote journal. Check"
                 + " the disk, and compare the height with the last one that you know. The log is kept in " + directory
                 + "; delete that directory to end this warning.";
     }

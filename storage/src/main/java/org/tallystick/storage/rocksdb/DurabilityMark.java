@@ -6,14 +6,16 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.ThrottledLogger;
 
 /**
  * A file that records how far both write-ahead logs are durable. Recovery ends at an invalid or missing record without an error, so
- * only a mark outside a log distinguishes its lost tail from a torn write. The file is written after each sync and is not synced
- * itself, which makes it a lower bound. Not thread-safe. The format is big-endian:
+ * only a mark outside a log distinguishes its lost tail from a torn write. The file is created durably before the first commit,
+ * so no crash leaves it missing or invalid. It is then overwritten after each sync without a sync of its own, which makes it a lower
+ * bound. Not thread-safe. The format is big-endian:
  *
  * <pre>
  *  0   8  sequence number of RocksDB's last synced write
@@ -41,22 +43,23 @@ final class DurabilityMark implements AutoCloseable {
         this.file = database.resolve(FILE);
     }
 
-    /** Reads the mark, and leaves no file open. It is at the start of both logs if the file is absent or invalid. */
-    static DurabilityMark read(Path database) throws IOException {
+    /** Reads the mark, and leaves no file open. Returns empty if the file is absent or invalid. */
+    static Optional<DurabilityMark> read(Path database) throws IOException {
         DurabilityMark mark = new DurabilityMark(database);
         if (Files.notExists(mark.file) || Files.size(mark.file) < SIZE) {
-            return mark;
+            return Optional.empty();
         }
         try (RandomAccessFile in = new RandomAccessFile(mark.file.toFile(), "r")) {
             in.readFully(mark.content);
         }
-        return mark.fields.getInt(CHECKSUM_AT) == mark.checksum() ? mark : new DurabilityMark(database);
+        return mark.fields.getInt(CHECKSUM_AT) == mark.checksum() ? Optional.of(mark) : Optional.empty();
     }
 
-    /** Durably forgets the mark, once a loss has been recorded. */
+    /** Durably sets the mark to the start of both logs: in a new database, and once a loss has been recorded. */
     static void reset(Path database) throws IOException {
-        Files.deleteIfExists(database.resolve(FILE));
-        AtomicFiles.syncDirectory(database);
+        DurabilityMark start = new DurabilityMark(database);
+        start.fields.putInt(CHECKSUM_AT, start.checksum());
+        AtomicFiles.replace(start.file, database.resolve(FILE + ".tmp"), out -> out.write(start.content));
     }
 
     long sequence() {

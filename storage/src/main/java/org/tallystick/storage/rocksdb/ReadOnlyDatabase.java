@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.rocksdb.ColumnFamilyHandle;
@@ -46,13 +47,18 @@ final class ReadOnlyDatabase implements LedgerStore.Snapshot {
 
     private void replayInto(CommitBuffer buffer) throws RocksDBException, IOException {
         long recovered = database.rocks().getLatestSequenceNumber();
-        DurabilityMark mark = DurabilityMark.read(directory);
+        byte[] salt = database.logSalt();
+        Optional<DurabilityMark> stored = DurabilityMark.read(directory);
+        if (stored.isEmpty() && salt != null) {
+            losses.add("the file " + directory.resolve(DurabilityMark.FILE)
+                    + " is missing or corrupt: the latest commits may be lost too");
+        }
+        DurabilityMark mark = stored.orElseGet(() -> new DurabilityMark(directory));
         long durable = mark.sequence();
         if (recovered < durable) {
             losses.add("the write-ahead log in " + directory + " is corrupt or incomplete: the changes after number "
                     + recovered + " are lost, up to at least number " + durable);
         }
-        byte[] salt = database.logSalt();
         CommitLog.replay(directory, salt, mark.logEnd(salt), buffer::add)
                 .ifPresent(offset -> losses.add("the commit log " + directory.resolve(CommitLog.FILE)
                         + " is corrupt or incomplete at offset " + offset + ": the commits from there on are lost"));

@@ -220,20 +220,35 @@ class LostCommitsTest {
         assertIntact(torn);
     }
 
-    /** A power cut can leave any earlier mark, or none. */
-    @ParameterizedTest
-    @CsvSource({"closed,stale", "killed,absent", "killed,empty", "killed,corrupt"})
-    void aLostUpdateOfTheMarkIsNoFinding(String name, String state) throws IOException {
-        Path store = directory.resolve(name);
-        Path mark = lastFile(store, DurabilityMark.FILE);
-        switch (state) {
-            case "stale" -> Files.write(mark, Files.readAllBytes(directory.resolve("killed/db/sequence")));
-            case "absent" -> Files.delete(mark);
-            case "empty" -> Files.write(mark, new byte[0]);
-            default -> flip(mark, 16);
-        }
+    /** A power cut can leave any earlier mark. */
+    @Test
+    void aLostUpdateOfTheMarkIsNoFinding() throws IOException {
+        Path store = directory.resolve("closed");
+        Files.write(lastFile(store, DurabilityMark.FILE), Files.readAllBytes(directory.resolve("killed/db/sequence")));
 
         assertIntact(store);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"killed,commits,delete", "killed,commits,empty", "killed,commits,zero", "closed,.log,truncate"})
+    void aLogThatIsLostTogetherWithTheMarkIsReported(String name, String log, String damage) throws IOException {
+        Path store = directory.resolve(name);
+        for (Path file : List.of(lastFile(store.resolve("db"), log), lastFile(store, DurabilityMark.FILE))) {
+            byte[] content = Files.readAllBytes(file);
+            switch (damage) {
+                case "delete" -> Files.delete(file);
+                case "empty" -> Files.write(file, new byte[0]);
+                case "zero" -> Files.write(file, new byte[content.length]);
+                default -> Files.write(file, Arrays.copyOf(content, content.length - 10));
+            }
+        }
+
+        assertThat(verifyUnchanged(store).findings()).singleElement().isInstanceOf(StoreReport.BadLog.class);
+
+        try (LedgerStore opened = open(store)) {
+            assertThat(opened.warnings()).anyMatch(warning -> warning.contains("logs.damaged"));
+        }
+        assertThat(verifyUnchanged(store).findings()).isEmpty();
     }
 
     private static void assertIntact(Path store) throws IOException {
