@@ -195,9 +195,23 @@ final class StoreCommands {
     /** Builds the reply that lists corrupt records; {@code unlisted} counts further findings. */
     private static Reply findings(String done, List<StoreReport.Finding> listed, long unlisted) {
         long count = listed.size() + unlisted;
-        String lines = listed.stream().map(finding -> "\n  " + finding).collect(Collectors.joining());
+        String lines =
+                listed.stream().map(finding -> "\n  " + describe(finding)).collect(Collectors.joining());
         return Reply.of(count == 0 ? Exit.OK : Exit.DAMAGED, done + " Corrupt records: " + count + "." + lines)
                 .with("damaged", count)
                 .with("findings", listed);
+    }
+
+    private static String describe(StoreReport.Finding finding) {
+        if (finding instanceof StoreReport.BadBlock block) {
+            return "block " + block.height() + ": " + block.what();
+        } else if (finding instanceof StoreReport.BadState state) {
+            return "state from key " + state.from() + ": " + state.what();
+        } else if (finding instanceof StoreReport.BadHead) {
+            return "chain head: " + finding.what();
+        } else if (finding instanceof StoreReport.BadOldState) {
+            return "historical state: " + finding.what();
+        }
+        return finding.what();
     }
 }

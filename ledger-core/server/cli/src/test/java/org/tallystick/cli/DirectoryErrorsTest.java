@@ -100,6 +100,18 @@ class DirectoryErrorsTest extends Terminal {
         assertThat(type("a", "restore backup").exit()).isEqualTo(Exit.IN_USE);
     }
 
+    @Test
+    void verifyDescribesALostFileInWords() throws Exception {
+        Path home = directory.resolve("a");
+        aloneIn(home).builder(List.of()).open().close();
+        Files.delete(home.resolve("store/db/sequence"));
+
+        assertThat(type("a", "verify")).satisfies(result -> {
+            assertThat(result.exit()).isEqualTo(Exit.DAMAGED);
+            assertThat(result.out() + result.err()).contains("\n  the file ").doesNotContain("BadLog");
+        });
+    }
+
     /** It would take itself for the only validator, and sign other blocks at the heights of the real ones. */
     @Test
     void aFounderThatIsNoLongerAloneDoesNotVoteOnABackupOfThatTime() throws IOException {
