@@ -19,7 +19,8 @@ public interface LedgerChain {
 
     /**
      * Returns the first height at or above the given one that a consumer need not skip. The node has that block, is fetching it
-     * to fill a {@linkplain Health.HistoryGap gap}, or has yet to reach it. A subscription can start there.
+     * to fill a {@linkplain Health.HistoryGap gap}, or has yet to reach it. A subscription can start there. A gap that
+     * no peer serves is skipped only if no {@linkplain LedgerOperations#registerConsumer durable consumer} waits for it.
      */
     long nextAvailable(long height);
 

@@ -66,7 +66,8 @@ public interface LedgerOperations {
 
     /**
      * Ends a consumer's {@link Health.ConsumerGap} warning, and stops retaining blocks for it until it advances again. A running
-     * projection keeps its blocks. Blocks until that is on disk.
+     * projection keeps its blocks. So does a consumer that waits at a {@linkplain Health.HistoryGap gap} which no peer serves: it
+     * may then skip that gap. Blocks until that is on disk.
      *
      * @return false if there is no such consumer
      * @throws org.tallystick.spi.storage.StorageException if the disk cannot be written

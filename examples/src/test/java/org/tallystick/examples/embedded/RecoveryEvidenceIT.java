@@ -161,7 +161,7 @@ class RecoveryEvidenceIT {
     }
 
     @Test
-    void aConsumerThatSkipsAGapAboveItsStoredPositionIsReported() throws Exception {
+    void aConsumerWaitsAtAGapUntilItIsReleasedAndOneThatPassesItIsReported() throws Exception {
         Retention shortest = Retention.ofBlocks(Retention.MIN_BLOCKS);
         try (LocalCluster cluster =
                 TokenLedger.in(directory).validators(1).observers(1).found()) {
@@ -173,15 +173,22 @@ class RecoveryEvidenceIT {
             cluster.awaitSameHead(0, 1);
             long next = first.head().height() + 1;
             first.operations().advanceConsumer("export", next); // too close to the head to be stored
+            first.operations().advanceConsumer("audit", next);
             cluster.stop(1);
             grow(validator, 450);
 
             Ledger observer = cluster.start(1, builder -> builder.retention(shortest));
-            long resumed = await().atMost(TIMEOUT).until(() -> observer.chain().nextAvailable(next), at -> at > next);
+            await().atMost(TIMEOUT)
+                    .until(() -> warnings(observer, Health.ConsumerGap.class).size() == 2);
+            long resumed = observer.chain().firstRetained();
             Health.ConsumerGap gap = new Health.ConsumerGap("export", resumed - next);
-            assertThat(warnings(observer, Health.ConsumerGap.class)).containsExactly(gap);
+            assertThat(warnings(observer, Health.ConsumerGap.class)).contains(gap);
 
             observer.operations().advanceConsumer("export", observer.head().height() + 1);
+            assertThat(observer.chain().nextAvailable(next)).isEqualTo(next);
+            assertThat(observer.operations().releaseConsumer("audit")).isTrue();
+            assertThat(observer.chain().nextAvailable(next)).isEqualTo(resumed);
+            observer.operations().advanceConsumer("audit", observer.head().height() + 1);
             grow(validator, 530);
             cluster.awaitSameHead(0, 1);
             assertThat(warnings(observer, Health.HistoryGap.class)).isEmpty();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import org.tallystick.api.BlockRange;
 import org.tallystick.api.Health;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.CanonicalReader;
@@ -42,7 +43,7 @@ public final class ConsumerCursors {
      *
      * @param next the first block that it needs
      * @param missed the number of blocks that it has passed while the node lacked them
-     * @param acknowledged how many of those the operator has accepted
+     * @param acknowledged how many of those, and of the lacking blocks ahead of it, the operator has accepted
      */
     private record Cursor(long next, long missed, long acknowledged) {}
 
@@ -81,12 +82,14 @@ public final class ConsumerCursors {
     /**
      * Moves a consumer, and counts the blocks that it passes although the node lacks them.
      *
-     * @param unavailable the blocks that consumers must skip
+     * @param lacking the pruned blocks and all gaps
      */
-    public synchronized void advance(String name, long next, long head, BlockRanges unavailable) {
+    synchronized void advance(String name, long next, long head, BlockRanges lacking) {
         Cursor old = cursors.getOrDefault(name, new Cursor(next, 0, 0));
-        long passed = lacked(old, next, unavailable);
-        move(name, new Cursor(next, old.missed() + passed, old.acknowledged()), head);
+        Cursor moved = new Cursor(next, old.missed() + lacked(old, next, lacking), 0);
+        // Accepted blocks that backfill has fetched since must not excuse a later gap.
+        long acknowledged = Math.min(old.acknowledged(), unacknowledged(moved, lacking));
+        move(name, new Cursor(next, moved.missed(), acknowledged), head);
     }
 
     /** Moves the projection, which counts its missed blocks itself, and can get them later. */
@@ -105,8 +108,11 @@ public final class ConsumerCursors {
 
     private void move(String name, Cursor moved, long head) {
         Cursor old = cursors.get(name);
-        boolean isDue =
-                old == null || moved.next() < old.next() || moved.missed() != old.missed() || isLagging(name, head);
+        boolean isDue = old == null
+                || moved.next() < old.next()
+                || moved.missed() != old.missed()
+                || moved.acknowledged() != old.acknowledged()
+                || isLagging(name, head);
         if (isDue && !moved.equals(old)) {
             put(name, moved);
         }
@@ -118,11 +124,34 @@ public final class ConsumerCursors {
         return cursor != null && cursor.next() <= head - MAX_LAG;
     }
 
-    /** Forgets a consumer and its gap; durable on return. Returns false if there is none. */
-    public synchronized boolean release(String name) {
+    /**
+     * Returns whether any consumer needs a gap, and the operator has not accepted its loss.
+     *
+     * @param unavailable the pruned blocks, and the gaps that no peer serves
+     */
+    public boolean isAwaited(BlockRange gap, BlockRanges unavailable) {
+        return cursors.entrySet().stream()
+                .anyMatch(consumer -> awaits(consumer.getKey(), consumer.getValue(), gap, unavailable));
+    }
+
+    /** The projection never waits, since it writes a gap's events when they arrive. Pruned blocks start at 0, and never arrive. */
+    private static boolean awaits(String name, Cursor cursor, BlockRange range, BlockRanges unavailable) {
+        return !name.equals(PROJECTION)
+                && range.from() > 0
+                && cursor.next() <= range.to()
+                && unacknowledged(cursor, unavailable) > 0;
+    }
+
+    /** Lets a waiting consumer skip its gaps, and forgets any other consumer; durable on return. Returns false if there is none. */
+    public synchronized boolean release(String name, BlockRanges unavailable) {
         Map<String, Cursor> changed = new TreeMap<>(cursors);
-        if (changed.remove(name) == null) {
+        Cursor old = changed.remove(name);
+        if (old == null) {
             return false;
+        }
+        if (unavailable.list().stream().anyMatch(range -> awaits(name, old, range, unavailable))) {
+            long acknowledged = old.acknowledged() + unacknowledged(old, unavailable);
+            changed.put(name, new Cursor(old.next(), old.missed(), acknowledged));
         }
         write(changed);
         return true;
@@ -146,16 +175,22 @@ public final class ConsumerCursors {
     public List<Health.ConsumerGap> gaps(OptionalLong skippedByProjection, BlockRanges unavailable) {
         List<Health.ConsumerGap> gaps = new ArrayList<>();
         cursors.forEach((name, cursor) -> {
-            long lacked = lacked(cursor, Long.MAX_VALUE, unavailable);
             // The projection's position is polled, so its count may include the blocks that it seems to need.
             long blocks = name.equals(PROJECTION)
-                    ? Math.max(lacked, skippedByProjection.orElse(cursor.missed()) - cursor.acknowledged())
-                    : lacked + cursor.missed();
+                    ? Math.max(
+                            lacked(cursor, Long.MAX_VALUE, unavailable),
+                            skippedByProjection.orElse(cursor.missed()) - cursor.acknowledged())
+                    : unacknowledged(cursor, unavailable);
             if (blocks > 0) {
                 gaps.add(new Health.ConsumerGap(name, blocks));
             }
         });
         return gaps;
+    }
+
+    /** Counts the blocks that a consumer has missed or would miss, less those that the operator has accepted. */
+    private static long unacknowledged(Cursor cursor, BlockRanges unavailable) {
+        return cursor.missed() + lacked(cursor, Long.MAX_VALUE, unavailable) - cursor.acknowledged();
     }
 
     /** Counts the unavailable blocks from a cursor up to a height, exclusive. The genesis block has no events to miss. */

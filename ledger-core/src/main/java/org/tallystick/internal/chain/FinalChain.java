@@ -411,6 +411,11 @@ public final class FinalChain {
         return consumers;
     }
 
+    /** Moves a consumer. It misses the blocks of a gap that it passes, even if backfill fetches them later. */
+    public void advanceConsumer(String name, long next) {
+        consumers.advance(name, next, head.height(), prunedAndGaps(gap -> true));
+    }
+
     Pruner pruner() {
         return pruner;
     }

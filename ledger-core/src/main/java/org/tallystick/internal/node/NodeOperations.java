@@ -103,14 +103,7 @@ final class NodeOperations implements LedgerOperations {
 
     @Override
     public void advanceConsumer(String name, long nextHeight) {
-        NodeParts node = supervisor.node();
-        node.chain()
-                .consumers()
-                .advance(
-                        name,
-                        nextHeight,
-                        node.chain().head().height(),
-                        node.repairer().unavailable());
+        supervisor.node().chain().advanceConsumer(name, nextHeight);
     }
 
     @Override

@@ -361,7 +361,7 @@ public final class NodeSupervisor {
         NodeParts parts = node;
         Optional<Projection> projection = service(Projection.class);
         if (projection.isEmpty() || !name.equals(ConsumerCursors.PROJECTION)) {
-            return parts.chain().consumers().release(name);
+            return parts.chain().consumers().release(name, parts.repairer().unavailable());
         }
         pollProjection(parts.chain());
         parts.chain().consumers().acknowledgeProjection(parts.repairer().unavailable());

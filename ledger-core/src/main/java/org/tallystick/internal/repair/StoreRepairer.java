@@ -65,7 +65,7 @@ public final class StoreRepairer {
     private static final Duration FULL_CHECK_INTERVAL = Duration.ofHours(1);
     private static final Backoff BACKFILL_BACKOFF = new Backoff(Duration.ofSeconds(2), RETRY_DELAY);
 
-    /** How long consumers still wait for a gap that the responding peers lack, since further peers may connect. */
+    /** How long the responding peers must lack a gap before it counts as unavailable, since further peers may connect. */
     private static final Duration BACKFILL_GRACE = Duration.ofSeconds(10);
 
     /** Backfill yields to other jobs after this many blocks. */
@@ -141,12 +141,18 @@ public final class StoreRepairer {
 
     /** See {@link org.tallystick.api.LedgerChain#nextAvailable}. */
     public long nextAvailable(long height) {
-        return unavailable().nextOutside(Math.max(0, height));
+        // Peers can lie, so their word may end a plain subscription, but never moves a durable consumer.
+        return chain.prunedAndGaps(gap -> isStuck(gap) && !chain.consumers().isAwaited(gap, unavailable()))
+                .nextOutside(Math.max(0, height));
     }
 
-    /** Returns the blocks that consumers must skip: pruned ones, and the gaps that cannot be backfilled. */
+    /** Returns the pruned blocks, and the gaps that the responding peers claim to lack. */
     public BlockRanges unavailable() {
-        return chain.prunedAndGaps(gap -> isGraceOver(stuckSinceNanos.get(gap.to())));
+        return chain.prunedAndGaps(this::isStuck);
+    }
+
+    private boolean isStuck(BlockRange gap) {
+        return isGraceOver(stuckSinceNanos.get(gap.to()));
     }
 
     private boolean isGraceOver(Long stuckSince) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.Health;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
@@ -37,7 +38,7 @@ class PrunerTest {
     }
 
     private void deleteBacklog(FinalChain chain, Retention policy, long neededFrom) {
-        chain.consumers().release("test");
+        chain.consumers().release("test", BlockRanges.NONE);
         chain.consumers().register("test", neededFrom);
         PruningBacklog backlog = chain.backlog(policy, /* isExhaustive= */ true);
         while (backlog.deleteNext()) {
@@ -76,7 +77,7 @@ class PrunerTest {
     }
 
     private static void advance(FinalChain chain, long next) {
-        chain.consumers().advance("test", next, chain.head().height(), chain.prunedAndGaps(gap -> true));
+        chain.advanceConsumer("test", next);
     }
 
     @ParameterizedTest
@@ -99,7 +100,8 @@ class PrunerTest {
         advance(chain, 300);
         chain = FinalChain.open(store, GENESIS, policy);
         assertThat(gaps(chain)).containsExactly(new Health.ConsumerGap("test", first - 5));
-        assertThat(chain.consumers().release("test")).isTrue();
+        assertThat(chain.consumers().release("test", chain.prunedAndGaps(gap -> true)))
+                .isTrue();
         assertThat(gaps(FinalChain.open(store, GENESIS, policy))).isEmpty();
     }
 

@@ -63,6 +63,13 @@ class SnapshotGapTest {
     private final LedgerStore sourceStore = newStore();
     private final FinalChain source = FinalChain.open(sourceStore, GENESIS);
     private final LedgerStore store = newStore();
+    private final SimScheduler scheduler = new SimScheduler();
+    private final SimRuntime runtime =
+            new SimRuntime(0, scheduler, new SimClock(), 1, new SimTrace(), (node, thrown) -> {
+                throw new AssertionError(thrown);
+            });
+    private final Executor thread = runtime.serial("repair");
+    private final BlockFetcher fetcher = new PeersWithoutBlocks(runtime, thread).fetcher();
     private FinalChain chain = FinalChain.open(store, GENESIS, Retention.ofAge(Duration.ofDays(7 * 365)));
 
     private static LedgerStore newStore() {
@@ -277,7 +284,7 @@ class SnapshotGapTest {
         assertThat(chain.consumers().gaps(OptionalLong.empty(), unavailable)).containsExactly(both);
 
         for (long next : new long[] {8, 15, 15, 23, 31}) {
-            chain.consumers().advance("export", next, 30, unavailable);
+            chain.advanceConsumer("export", next);
             assertThat(chain.consumers().gaps(OptionalLong.empty(), unavailable))
                     .containsExactly(both);
         }
@@ -286,7 +293,7 @@ class SnapshotGapTest {
                 .containsExactly(both);
     }
 
-    private StoreRepairer repairer(SimRuntime runtime, Executor thread, BlockFetcher fetcher) {
+    private StoreRepairer repairer() {
         BlockRecordChecker checker = chain.records((header, hash, certificate) -> Optional.of(true));
         StoreRepairer repairer = new StoreRepairer(
                 runtime,
@@ -302,16 +309,10 @@ class SnapshotGapTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"absent", "silent", "leaving"})
-    void consumersSkipAGapOnlyWhilePeersRespondThatTheyLackIt(String peer) throws MalformedException {
+    void subscriptionsEndAtAGapOnlyWhilePeersRespondThatTheyLackIt(String peer) throws MalformedException {
         executeUpTo(10);
         skipTo(20);
-        SimScheduler scheduler = new SimScheduler();
-        SimRuntime runtime = new SimRuntime(0, scheduler, new SimClock(), 1, new SimTrace(), (node, thrown) -> {
-            throw new AssertionError(thrown);
-        });
-        Executor thread = runtime.serial("repair");
-        BlockFetcher fetcher = new PeersWithoutBlocks(runtime, thread).fetcher();
-        StoreRepairer repairer = repairer(runtime, thread, fetcher);
+        StoreRepairer repairer = repairer();
         if (!peer.equals("absent")) {
             fetcher.connected(peer.equals("silent") ? PeersWithoutBlocks.SILENT : PeersWithoutBlocks.PRUNED);
         }
@@ -326,6 +327,85 @@ class SnapshotGapTest {
         assertThat(repairer.nextAvailable(11)).isEqualTo(11);
         scheduler.run(Duration.ofSeconds(30).toNanos());
         assertThat(repairer.nextAvailable(11)).isEqualTo(21);
+    }
+
+    private StoreRepairer repairerAmongPeersWithoutBlocks() {
+        StoreRepairer repairer = repairer();
+        fetcher.connected(PeersWithoutBlocks.PRUNED);
+        scheduler.run(Duration.ofDays(1).toNanos());
+        return repairer;
+    }
+
+    private List<Health.ConsumerGap> consumerGaps(StoreRepairer repairer) {
+        return chain.consumers().gaps(OptionalLong.empty(), repairer.unavailable());
+    }
+
+    @Test
+    void durableConsumersWaitAtAGapWhateverPeersClaimUntilEachIsReleased() throws MalformedException {
+        executeUpTo(10);
+        chain.consumers().register("export", 11);
+        chain.consumers().register("relay", 3);
+        skipTo(20);
+        StoreRepairer repairer = repairerAmongPeersWithoutBlocks();
+        assertThat(repairer.nextAvailable(11)).isEqualTo(11);
+
+        chain.consumers().release("export", repairer.unavailable());
+        assertThat(repairer.nextAvailable(11)).isEqualTo(11);
+        assertThat(consumerGaps(repairer)).containsExactly(new Health.ConsumerGap("relay", 10));
+
+        chain.consumers().release("relay", repairer.unavailable());
+        chain = FinalChain.open(store, GENESIS);
+        chain.advanceConsumer("relay", 3); // a running consumer repeats its position
+        repairer = repairerAmongPeersWithoutBlocks();
+        assertThat(repairer.nextAvailable(11)).isEqualTo(21);
+        chain.advanceConsumer("relay", 21);
+        assertThat(consumerGaps(repairer)).isEmpty();
+    }
+
+    @Test
+    void aReleaseDoesNotCoverALaterGap() throws MalformedException {
+        executeUpTo(10);
+        chain.consumers().register("export", 11);
+        skipTo(20);
+        chain.consumers().release("export", chain.prunedAndGaps(gap -> true));
+        backfill(11, 20);
+        chain.advanceConsumer("export", 21);
+        executeUpTo(25);
+        skipTo(30);
+
+        StoreRepairer repairer = repairerAmongPeersWithoutBlocks();
+
+        assertThat(repairer.nextAvailable(26)).isEqualTo(26);
+        assertThat(consumerGaps(repairer)).containsExactly(new Health.ConsumerGap("export", 5));
+    }
+
+    @Test
+    void aGapHoldsAConsumerOnlyUntilItExpiresBeyondTheGrace() throws MalformedException {
+        executeUpTo(10);
+        chain.consumers().register("export", 11);
+        skipTo(20);
+        chain = FinalChain.open(store, GENESIS, Retention.ofBlocks(256).withConsumerGrace(10));
+        executeUpTo(276);
+        StoreRepairer repairer = repairerAmongPeersWithoutBlocks();
+        assertThat(repairer.nextAvailable(11)).isEqualTo(11);
+
+        executeUpTo(286);
+
+        assertThat(repairer.nextAvailable(11)).isEqualTo(21);
+        assertThat(consumerGaps(repairer)).containsExactly(new Health.ConsumerGap("export", 10));
+    }
+
+    @Test
+    void passingAGapThatIsStillBeingFetchedIsReported() throws MalformedException {
+        executeUpTo(10);
+        chain.consumers().register("export", 11);
+        skipTo(20);
+        StoreRepairer repairer = repairer();
+
+        chain.advanceConsumer("export", 21);
+        backfill(11, 20);
+
+        assertThat(consumerGaps(repairer)).containsExactly(new Health.ConsumerGap("export", 10));
     }
 
     @Test
