@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
@@ -64,7 +65,7 @@ final class IoThread {
         this.runtime = runtime;
         this.epoll = nativeAllowed && isEpollHarmless() && Epoll.isAvailable();
         this.thread = new AtomicReference<>();
-        this.loop = newLoop(body -> newOwnThread(name, body), body -> newThread(name + "-substitute", body));
+        this.loop = newLoop(body -> newThread(name, body));
         this.owner = runtime;
         this.logScope = SystemRuntime.logScopeOf(runtime);
         this.ownWarnings = warnings;
@@ -104,23 +105,16 @@ final class IoThread {
         return new IoThread(this, ledger);
     }
 
-    /** Offers the thread to the port's runtime, for short tasks. Netty 4.1 has no event loop that another thread could run. */
-    void lendThread() {
-        if (loop.parent() == null && loop instanceof LendableEventLoop lendable) {
-            execute(() -> runtime.lendThread(lendable::executeLent, lendable::replaceLentThread));
-        }
-    }
-
     /** Drops the tasks submitted through this object, including queued ones. I/O thread only. */
     void mute() {
         muted = true;
     }
 
     @SuppressWarnings("deprecation") // Netty 4.1 has no alternative
-    private EventLoop newLoop(ThreadFactory threads, ThreadFactory substitutes) {
+    private EventLoop newLoop(ThreadFactory threads) {
         try {
             IoHandlerFactory handler = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-            return new LendableEventLoop(threads, substitutes, handler);
+            return new SingleThreadIoEventLoop(null, threads, handler);
         } catch (NoClassDefFoundError e) {
             LOG.debug("this is Netty 4.1", e);
         }
@@ -299,16 +293,11 @@ final class IoThread {
         }
     }
 
-    private Thread newOwnThread(String name, Runnable body) {
-        Thread made = newThread(name, body);
-        thread.set(made);
-        return made;
-    }
-
     private Thread newThread(String name, Runnable body) {
         Thread made = new FastThreadLocalThread(() -> logScope.run(body), name);
         made.setDaemon(true);
         made.setUncaughtExceptionHandler((t, e) -> LOG.error("uncaught exception on thread {}", t.getName(), e));
+        thread.set(made);
         return made;
     }
 }

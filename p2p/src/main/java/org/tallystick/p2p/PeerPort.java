@@ -64,7 +64,6 @@ public final class PeerPort implements AutoCloseable {
         this.afterClose = afterClose;
         key = portKey.publicKey();
         io = new IoThread("tallystick-p2p-" + name, runtime, settings.nativeAllowed(), warnings);
-        io.lendThread();
         KnownHosts knownHosts = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::knownHosts));
         rejections = new RecentRejections("peer port", knownHosts, runtime::wallClockMillis, io.logScope());
         sockets = new PortSockets(io, settings, tls);

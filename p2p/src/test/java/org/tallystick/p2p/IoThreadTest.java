@@ -33,47 +33,6 @@ class IoThreadTest {
 
     @Test
     @Timeout(60)
-    void aSubstituteRunsTheLoopWhileItsThreadIsBlockedInATaskOfTheNode() {
-        port.lendThread();
-        Thread own = CompletableFuture.supplyAsync(Thread::currentThread, port.loop())
-                .join();
-        for (int i = 0; i < 3; i++) {
-            CompletableFuture<Void> release = new CompletableFuture<>();
-            blockInline(own, release);
-            CompletableFuture<Thread> timerThread = new CompletableFuture<>();
-            port.schedule(
-                    Duration.ofMillis(1),
-                    () -> timerThread.complete(port.loop().inEventLoop() ? Thread.currentThread() : own));
-            assertThat(timerThread.join().getName()).isEqualTo("timers-io-substitute");
-
-            release.complete(null);
-            TransportTestBase.await(
-                    "the loop's own thread",
-                    () -> CompletableFuture.supplyAsync(Thread::currentThread, port.loop())
-                            .join()
-                            .equals(own));
-            TransportTestBase.await(
-                    "the substitute's end", () -> !timerThread.join().isAlive());
-        }
-    }
-
-    /** On a busy machine, a short task may run on its queue's thread instead. */
-    private void blockInline(Thread own, CompletableFuture<Void> release) {
-        TransportTestBase.await("an inline task", () -> {
-            CompletableFuture<Boolean> isInline = new CompletableFuture<>();
-            port.execute(() -> runtime.inlining(runtime.serial("blocking")).execute(() -> {
-                isInline.complete(
-                        Thread.currentThread().equals(own) && !port.loop().inEventLoop());
-                if (isInline.join()) {
-                    release.join();
-                }
-            }));
-            return isInline.join();
-        });
-    }
-
-    @Test
-    @Timeout(60)
     void batchedTasksWaitForTheIntervalOrForAnUrgentOne() {
         Inbox inbox = new Inbox(port, new ByteBudget(1_000).share(), Duration.ofHours(1));
         CompletableFuture<Void> first = new CompletableFuture<>();

@@ -23,7 +23,7 @@ import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.testkit.TokenCalls;
 
-/** A validator syncs small votes on its I/O thread. If the disk hangs there, it must still tell its peers so. */
+/** A validator whose disk hangs while it syncs a vote must still tell its peers so. */
 @Timeout(180)
 class HungDiskIT {
     @TempDir
@@ -34,12 +34,12 @@ class HungDiskIT {
     private int issued;
 
     @Test
-    void aValidatorWhoseDiskHangsOnTheIoThreadReportsThatAndResumes() throws Exception {
+    void aValidatorWhoseDiskHangsReportsThatAndResumes() throws Exception {
         try (LocalCluster cluster = TokenLedger.in(directory).found()) {
             for (int i = 0; i < 3; i++) {
                 cluster.start(i);
             }
-            cluster.start(3, builder -> builder.watermarks(hangingOnTheIoThread()));
+            cluster.start(3, builder -> builder.watermarks(hangingStore()));
             AccountClient account = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
             try {
                 await().atMost(Duration.ofSeconds(90)).until(() -> issue(account) && hung.isDone());
@@ -65,7 +65,7 @@ class HungDiskIT {
                 .succeeded();
     }
 
-    private WatermarkStore hangingOnTheIoThread() {
+    private WatermarkStore hangingStore() {
         WatermarkStore files = new FileWatermarkStore(directory.resolve("watermarks"));
         return new WatermarkStore() {
             @Override
@@ -75,9 +75,7 @@ class HungDiskIT {
 
             @Override
             public void write(Hash chainId, SigningWatermark watermark) {
-                long view = watermark.signed().view();
-                boolean isOnIoThread = Thread.currentThread().getName().contains("-p2p-");
-                if (view > (isOnIoThread ? 3 : 60)) { // on a busy machine, no task may be short enough for that thread
+                if (watermark.signed().view() > 3) {
                     hung.complete(null);
                     repaired.join();
                 }

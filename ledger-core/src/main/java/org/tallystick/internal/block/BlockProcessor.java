@@ -2,7 +2,6 @@ package org.tallystick.internal.block;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -46,15 +45,8 @@ public final class BlockProcessor {
     /** Maximum encoded size of blocks that are decoded ahead; excludes the decoded objects. */
     private static final long MAX_PREPARED_BYTES = 6 << 20;
 
-    /** Blocks up to both limits are small: their steps run to completion on one thread, instead of in a pipeline. */
-    private static final int MAX_SMALL_BLOCK_TRANSACTIONS = 64;
-
-    private static final int MAX_SMALL_BLOCK_BYTES = 64 << 10;
-
     private final LedgerClock clock;
     private final LedgerThread ledgerThread;
-    private final Executor executor;
-    private final Executor shortTaskExecutor;
     private final NodeLifecycle lifecycle;
     private final BlockTree tree;
     private final Mempool mempool;
@@ -84,8 +76,6 @@ public final class BlockProcessor {
             DurationMeter executions) {
         this.clock = clock;
         this.ledgerThread = ledgerThread;
-        this.executor = ledgerThread::execute;
-        this.shortTaskExecutor = ledgerThread::executeShort;
         this.lifecycle = lifecycle;
         this.tree = tree;
         this.mempool = mempool;
@@ -103,20 +93,11 @@ public final class BlockProcessor {
         ledgerThread.execute(task);
     }
 
-    /** Runs a task that commits executed blocks on the ledger thread. An exception fails the node. */
-    public void commit(Runnable task) {
-        executorFor(tree.transactionsInBlocks()).execute(task);
-    }
-
-    private Executor executorFor(int transactions) {
-        return transactions <= MAX_SMALL_BLOCK_TRANSACTIONS ? shortTaskExecutor : executor;
-    }
-
     // Building
 
     /** Builds a block. The result has none if the parent is unknown, or if there is nothing to propose. */
     public void build(Effect.Build request, Consumer<EngineEvent.Built> callback) {
-        executorFor(mempool.ready()).execute(() -> {
+        onLedgerThread(() -> {
             Optional<BlockState> parent = tree.find(request.parent());
             parent.filter(state -> state.height() == 0).ifPresent(this::requireVersions);
             Optional<BlockState> built = parent.filter(this::hasVersionsAfter)
@@ -161,9 +142,7 @@ public final class BlockProcessor {
     public void check(ProposedBlock block, boolean isCertified, Consumer<CheckResult> callback) {
         Attestation attestation =
                 (isCertified && certificatesAttestExecution) ? Attestation.CERTIFIED : Attestation.NONE;
-        boolean isLarge = block.body().size() > MAX_SMALL_BLOCK_BYTES;
-        Executor steps = isLarge ? executor : executorFor(block.header().transactionCount());
-        start(new BlockCheck(block, attestation, steps, callback));
+        start(new BlockCheck(block, attestation, ledgerThread::execute, callback));
     }
 
     /**

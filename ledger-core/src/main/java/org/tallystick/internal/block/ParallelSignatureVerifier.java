@@ -7,12 +7,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/**
- * Verifies signatures in parallel and reports the combined result once, on the last thread to finish.
- *
- * @param shortTaskExecutor runs a check of a few items
- */
-public record ParallelSignatureVerifier(Executor workers, Executor shortTaskExecutor, int parallelism) {
+/** Verifies signatures in parallel and reports the combined result once, on the last thread to finish. */
+public record ParallelSignatureVerifier(Executor workers, int parallelism) {
     /** Smaller batches are not worth a separate task. */
     private static final int MIN_SIZE = 8;
 
@@ -32,7 +28,7 @@ public record ParallelSignatureVerifier(Executor workers, Executor shortTaskExec
         AtomicInteger left = new AtomicInteger(parts);
         for (int from = 0; from < items.size(); from += size) {
             List<T> part = items.subList(from, Math.min(items.size(), from + size));
-            (parts == 1 && size == MIN_SIZE ? shortTaskExecutor : workers).execute(() -> {
+            workers.execute(() -> {
                 boolean partGood = false;
                 try {
                     partGood = !soFar.get() || allGood.test(part);

@@ -77,7 +77,7 @@ public final class ConsensusDriver {
     public ConsensusDriver(ConsensusProtocol protocol, NodeRuntime runtime, NodeLifecycle lifecycle) {
         this.protocol = protocol;
         this.runtime = runtime;
-        this.executor = runtime.inlining(runtime.serial("consensus"));
+        this.executor = runtime.serial("consensus");
         this.lifecycle = lifecycle;
         this.status = protocol.status();
     }

@@ -17,15 +17,12 @@ import org.tallystick.spi.storage.VoteJournal;
  *
  * <p>This is what prevents double signing after a crash: a vote that any peer has seen is in the journal. Records that accumulate
  * while the disk is busy share one sync (group commit). The consensus thread submits, and a task of the {@code journal}
- * executor drains. Small records are a short task, which usually follows the engine's events on the same thread.
+ * executor drains.
  */
 public final class DurableEffectQueue {
-    private static final int MAX_SHORT_TASK_BYTES = 64 << 10;
-
     private final VoteJournal journal;
     private final Consumer<SigningPosition> watermark;
     private final Executor executor;
-    private final Executor shortTaskExecutor;
     private final Consumer<Effect> effectHandler;
     private final NodeLifecycle lifecycle;
     private final LongSupplier nanoTime;
@@ -36,21 +33,18 @@ public final class DurableEffectQueue {
     /**
      * @param watermark raises the signing watermark; called after the sync, so that it never exceeds the journal
      * @param executor runs one task at a time, without blocking the consensus thread
-     * @param shortTaskExecutor its {@linkplain org.tallystick.spi.runtime.NodeRuntime#inlining view for short tasks}
      * @param effectHandler executes all effects other than persisting
      */
     public DurableEffectQueue(
             VoteJournal journal,
             Consumer<SigningPosition> watermark,
             Executor executor,
-            Executor shortTaskExecutor,
             Consumer<Effect> effectHandler,
             NodeLifecycle lifecycle,
             LongSupplier nanoTime) {
         this.journal = journal;
         this.watermark = watermark;
         this.executor = executor;
-        this.shortTaskExecutor = shortTaskExecutor;
         this.effectHandler = effectHandler;
         this.lifecycle = lifecycle;
         this.nanoTime = nanoTime;
@@ -68,10 +62,8 @@ public final class DurableEffectQueue {
     void submit(List<Effect> effects) {
         boolean wasDraining;
         boolean persists = false;
-        long bytes = 0;
         for (Effect effect : effects) {
             persists |= isForJournal(effect);
-            bytes += effect instanceof Effect.Persist persist ? persist.data().size() : 0;
         }
         synchronized (this) {
             wasDraining = isDraining;
@@ -86,7 +78,7 @@ public final class DurableEffectQueue {
         if (!persists) {
             effects.forEach(effectHandler); // nothing to wait for
         } else {
-            (bytes <= MAX_SHORT_TASK_BYTES ? shortTaskExecutor : executor).execute(this::drain);
+            executor.execute(this::drain);
         }
     }
 

@@ -42,7 +42,7 @@ public record EffectHandler(
         } else if (effect instanceof Effect.Broadcast broadcast) {
             compactSender.broadcast(broadcast, broadcaster.otherValidators());
         } else if (effect instanceof Effect.Finalize finalize) {
-            processor.commit(() -> committer.finalizeBlock(finalize.block(), finalize.certificate()));
+            processor.onLedgerThread(() -> committer.finalizeBlock(finalize.block(), finalize.certificate()));
         } else {
             throw new IllegalStateException("not an ordered effect: " + effect);
         }

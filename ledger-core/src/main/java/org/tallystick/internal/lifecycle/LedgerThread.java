@@ -12,7 +12,6 @@ import java.util.concurrent.Executor;
  */
 public final class LedgerThread {
     private final Executor thread;
-    private final Executor shortTaskExecutor;
     private final Executor writer;
     private final NodeLifecycle lifecycle;
     private final Queue<Runnable> waiting = new ArrayDeque<>(); // on the thread
@@ -20,32 +19,23 @@ public final class LedgerThread {
 
     /**
      * @param thread a serial executor
-     * @param shortTaskExecutor its {@linkplain org.tallystick.spi.runtime.NodeRuntime#inlining view for short tasks}
      * @param writer a second serial executor
      */
-    public LedgerThread(Executor thread, Executor shortTaskExecutor, Executor writer, NodeLifecycle lifecycle) {
+    public LedgerThread(Executor thread, Executor writer, NodeLifecycle lifecycle) {
         this.thread = thread;
-        this.shortTaskExecutor = shortTaskExecutor;
         this.writer = writer;
         this.lifecycle = lifecycle;
     }
 
     /** Runs a task when no write is in progress. */
     public void execute(Runnable task) {
-        thread.execute(() -> runOrWait(task));
-    }
-
-    /** Like {@link #execute}, for a task that usually takes at most a few milliseconds. */
-    public void executeShort(Runnable task) {
-        shortTaskExecutor.execute(() -> runOrWait(task));
-    }
-
-    private void runOrWait(Runnable task) {
-        if (writing) {
-            waiting.add(task);
-        } else {
-            guarded(task);
-        }
+        thread.execute(() -> {
+            if (writing) {
+                waiting.add(task);
+            } else {
+                guarded(task);
+            }
+        });
     }
 
     /** Runs a task that tolerates a concurrent write of its block's ancestors. */

@@ -31,7 +31,6 @@ final class SignatureBatcher {
     private static final int MIN_BATCH_PER_WORKER = 16;
 
     private final Executor workers;
-    private final Executor shortTaskExecutor;
     private final int parallelism;
     private final TransactionValidator validator;
     // Each queue is guarded by itself.
@@ -57,9 +56,7 @@ final class SignatureBatcher {
         default void close() {}
     }
 
-    /** @param shortTaskExecutor the view of the workers for {@linkplain org.tallystick.spi.runtime.NodeRuntime#inlining short tasks} */
-    SignatureBatcher(Executor workers, Executor shortTaskExecutor, int parallelism, TransactionValidator validator) {
-        this.shortTaskExecutor = shortTaskExecutor;
+    SignatureBatcher(Executor workers, int parallelism, TransactionValidator validator) {
         this.workers = workers;
         this.parallelism = parallelism;
         this.validator = validator;
@@ -91,7 +88,7 @@ final class SignatureBatcher {
         int busy = activeWorkers.get();
         while (busy < usefulThreads(waiting.get())) {
             if (activeWorkers.compareAndSet(busy, busy + 1)) {
-                (waiting.get() <= MIN_BATCH_PER_WORKER ? shortTaskExecutor : workers).execute(this::processBatch);
+                workers.execute(this::processBatch);
                 return;
             }
             busy = activeWorkers.get();

@@ -30,8 +30,7 @@ public final class VerificationQueue {
 
     /** @param isPermissionless see {@link AdmissionFilter#isPermissionless} */
     public VerificationQueue(NodeRuntime runtime, TransactionValidator validator, boolean isPermissionless) {
-        this.batcher = new SignatureBatcher(
-                runtime.parallel(), runtime.inlining(runtime.parallel()), runtime.parallelism(), validator);
+        this.batcher = new SignatureBatcher(runtime.parallel(), runtime.parallelism(), validator);
         this.backlogs = new VerificationBacklogs(isPermissionless);
         this.isPermissionless = isPermissionless;
     }

@@ -303,8 +303,7 @@ public final class NodeFactory {
     }
 
     private void processBlocks() {
-        Executor ledger = runtime.serial("ledger");
-        ledgerThread = new LedgerThread(ledger, runtime.inlining(ledger), runtime.serial("writer"), lifecycle);
+        ledgerThread = new LedgerThread(runtime.serial("ledger"), runtime.serial("writer"), lifecycle);
         DisputeResolver disputes = newDisputeResolver();
         processor = new BlockProcessor(
                 clock,
@@ -313,8 +312,7 @@ public final class NodeFactory {
                 tree,
                 mempool,
                 new BlockValidator(chainId, contracts, validator, watchdog),
-                new ParallelSignatureVerifier(
-                        runtime.parallel(), runtime.inlining(runtime.parallel()), runtime.parallelism()),
+                new ParallelSignatureVerifier(runtime.parallel(), runtime.parallelism()),
                 new BlockBuilder(
                         chainId,
                         contracts,
@@ -565,7 +563,6 @@ public final class NodeFactory {
     }
 
     private void runEngine() {
-        Executor votes = runtime.serial("votes");
         EffectHandler effects = new EffectHandler(
                 config.verifier(),
                 compactor,
@@ -576,16 +573,14 @@ public final class NodeFactory {
                 coordinator,
                 reannouncer,
                 broadcaster,
-                new ParallelSignatureVerifier(votes, votes, 1), // never behind transactions
+                new ParallelSignatureVerifier(runtime.serial("votes"), 1), // never behind transactions
                 evidence,
                 runtime.parallel());
-        Executor journalThread = runtime.serial("journal");
         driver.connect(
                 new DurableEffectQueue(
                         store.journal(),
                         watermarkTracker::raise,
-                        journalThread,
-                        runtime.inlining(journalThread),
+                        runtime.serial("journal"),
                         effects::ordered,
                         lifecycle,
                         runtime::nanoTime),

@@ -66,7 +66,6 @@ public final class SystemRuntime implements NodeRuntime {
     private final TaskQueue parallel;
     private final TaskQueue timer;
     private final TaskSupervisor supervisor;
-    private final InlineScheduler inlineScheduler = new InlineScheduler(this);
     private volatile boolean closed; // written under lock
 
     /**
@@ -184,18 +183,6 @@ public final class SystemRuntime implements NodeRuntime {
     @Override
     public Executor parallel() {
         return parallel;
-    }
-
-    @Override
-    public Executor inlining(Executor executor) {
-        return executor instanceof TaskQueue queue ? inlineScheduler.shortTasksOf(queue) : executor;
-    }
-
-    @Override
-    public void lendThread(Executor eventLoop, Runnable onBlocked) {
-        if (!tenant.isShared()) { // otherwise the tasks' CPU time would not be charged
-            inlineScheduler.lend(eventLoop, onBlocked);
-        }
     }
 
     @Override

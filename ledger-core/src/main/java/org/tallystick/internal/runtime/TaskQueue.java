@@ -10,7 +10,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.tallystick.internal.runtime.InlineScheduler.ShortTask;
 import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.internal.runtime.ThreadQuota.Lease;
 import org.tallystick.support.LogScope;
@@ -29,9 +28,6 @@ final class TaskQueue implements Executor {
     private static final int SHORT_GAPS = 3;
 
     private static final long THROTTLE_NANOS = 20_000_000;
-    /** After a short task that was slow, the queue uses its own thread for this multiple of the task's duration. */
-    private static final int SLOW_TASK_BACKOFF = 4;
-
     private static final long EXIT_CHECK_NANOS = 100_000_000;
 
     /** The concurrency and blocking behaviour of a queue's tasks. */
@@ -69,7 +65,6 @@ final class TaskQueue implements Executor {
     private long emptiedAt;
     private long calledAt;
     private boolean stopped;
-    private volatile long mayInlineFrom = SystemRuntime.now();
 
     TaskQueue(Owner owner, String name, Kind kind, Allocation allocation) {
         this.owner = owner;
@@ -118,61 +113,6 @@ final class TaskQueue implements Executor {
         wakeOrLease(called);
     }
 
-    /** Adds a task. Returns whether it needs a thread, in which case the caller must run it or call {@link #wake}. */
-    synchronized boolean addWithoutWaking(ShortTask task) {
-        return !stopped && tasks.add(task) && activeWorkers < maxConcurrency;
-    }
-
-    /** Starts a worker if tasks are waiting for one. */
-    void wake() {
-        Worker called;
-        synchronized (this) {
-            if (tasks.isEmpty() || activeWorkers >= maxConcurrency) {
-                return;
-            }
-            called = addActiveWorker();
-        }
-        wakeOrLease(called);
-    }
-
-    /**
-     * Runs the next task on the calling thread if it is short, no worker is about to run it, and no recent one was slow. The
-     * caller must call {@link #wake} after its last call.
-     *
-     * @return whether it has run a task
-     */
-    boolean runShortTask() {
-        Worker worker;
-        synchronized (this) {
-            if (!(tasks.peek() instanceof ShortTask)
-                    || activeWorkers >= maxConcurrency
-                    || stopped
-                    || account.isThrottled()
-                    || SystemRuntime.now() - mayInlineFrom < 0) {
-                return false;
-            }
-            worker = new Worker(null, ThreadMeter.NONE);
-            worker.task = tasks.remove();
-            activeWorkers++;
-            workers.add(worker);
-        }
-        try {
-            runTimed(worker);
-        } finally {
-            remove(worker);
-        }
-        return true;
-    }
-
-    private void runTimed(Worker worker) {
-        long startedAt = SystemRuntime.now();
-        owner.runner().accept(worker.task);
-        long nanos = SystemRuntime.now() - startedAt;
-        if (nanos > InlineScheduler.MAX_INLINE_NANOS) {
-            mayInlineFrom = startedAt + nanos + SLOW_TASK_BACKOFF * nanos;
-        }
-    }
-
     /** Counts one more active worker. Returns the lingering worker to wake, or null if a thread must be leased from the host. */
     private Worker addActiveWorker() {
         activeWorkers++;
@@ -218,11 +158,7 @@ final class TaskQueue implements Executor {
             thread.setName(owner.name() + "/" + name + (kind == Kind.SERIAL ? "" : "-" + number));
             thread.setContextClassLoader(owner.loader());
             while (awaitTask(worker)) {
-                if (worker.task instanceof ShortTask task && mayServeOtherQueues()) {
-                    runToCompletion(worker, task.scheduler());
-                } else {
-                    owner.runner().accept(worker.task);
-                }
+                owner.runner().accept(worker.task);
                 worker.task = null;
                 worker.meter.afterTask();
             }
@@ -234,44 +170,6 @@ final class TaskQueue implements Executor {
             } finally {
                 unregister(worker);
             }
-        }
-    }
-
-    /** On a shared host, the {@link ThreadMeter} of a parallel worker would count a wait for the disk as scheduling delay. */
-    private boolean mayServeOtherQueues() {
-        return kind == Kind.SERIAL || !owner.tenant().isShared();
-    }
-
-    /** Runs a short task. If no other task is waiting, the worker then runs the short tasks that it has submitted. */
-    private void runToCompletion(Worker worker, InlineScheduler scheduler) {
-        try (InlineScheduler.Trampoline trampoline = scheduler.open()) {
-            runTimed(worker);
-            if (!trampoline.isEmpty() && tryToLeave(worker)) {
-                try {
-                    trampoline.runAll();
-                } finally {
-                    comeBack(worker);
-                }
-            }
-        }
-    }
-
-    /** Lets another thread serve this queue, in case a task of another queue blocks this one. */
-    private synchronized boolean tryToLeave(Worker worker) {
-        if (!tasks.isEmpty() || stopped) {
-            return false;
-        }
-        worker.isActive = false;
-        activeWorkers--;
-        return true;
-    }
-
-    private synchronized void comeBack(Worker worker) {
-        if (activeWorkers + lingering.size() < maxConcurrency) {
-            worker.isActive = true;
-            activeWorkers++;
-        } else {
-            worker.replaced = true;
         }
     }
 
@@ -333,24 +231,20 @@ final class TaskQueue implements Executor {
     private void unregister(Worker worker) {
         Worker called;
         synchronized (this) {
-            remove(worker);
+            workers.remove(worker);
+            Thread.interrupted(); // from here on this queue cannot interrupt the thread
+            if (worker.isActive) {
+                activeWorkers--;
+            }
+            if (stopped) {
+                notifyAll();
+            }
             if (tasks.isEmpty() || activeWorkers >= maxConcurrency) {
                 return;
             }
             called = addActiveWorker();
         }
         wakeOrLease(called);
-    }
-
-    private synchronized void remove(Worker worker) {
-        workers.remove(worker);
-        Thread.interrupted(); // from here on this queue cannot interrupt the thread
-        if (worker.isActive) {
-            activeWorkers--;
-        }
-        if (stopped) {
-            notifyAll();
-        }
     }
 
     /** Runs a task on the timer of an unshared host, which {@link #awaitTermination} then waits for as for any other thread. */
@@ -412,12 +306,7 @@ final class TaskQueue implements Executor {
 
     /** Whether any task is running or queued. */
     synchronized boolean isInUse() {
-        for (Worker worker : workers) {
-            if (worker.task != null) {
-                return true;
-            }
-        }
-        return !tasks.isEmpty();
+        return !tasks.isEmpty() || workers.stream().anyMatch(worker -> worker.task != null);
     }
 
     /** Whether tasks are waiting because the host has no thread for this tenant, or failed to start one. */
@@ -426,12 +315,9 @@ final class TaskQueue implements Executor {
     }
 
     /** Stops accepting tasks, and drains the queue without throttling. */
-    void stop() {
-        synchronized (this) {
-            stopped = true;
-            workers.stream().filter(worker -> worker.task == null).forEach(worker -> LockSupport.unpark(worker.thread));
-        }
-        wake(); // for short tasks that their submitter has not started yet
+    synchronized void stop() {
+        stopped = true;
+        workers.stream().filter(worker -> worker.task == null).forEach(worker -> LockSupport.unpark(worker.thread));
     }
 
     /** Interrupts all running tasks except the caller's. */
@@ -451,11 +337,6 @@ final class TaskQueue implements Executor {
                 .toList();
     }
 
-    /** Whether a worker is starting, or a thread that has run a short task is about to start one. */
-    private boolean awaitsWorker() {
-        return startingWorkers > 0 || (activeWorkers == 0 && tasks.peek() != null && kind != Kind.CALLBACKS);
-    }
-
     /**
      * Waits until a stopped queue has no threads other than the caller and those in {@code System.exit}. Preserves the
      * interrupt flag.
@@ -465,7 +346,7 @@ final class TaskQueue implements Executor {
      */
     synchronized boolean awaitTermination(long deadline) {
         boolean interrupted = false;
-        boolean ended = !awaitsWorker() && others().isEmpty();
+        boolean ended = startingWorkers == 0 && others().isEmpty();
         long left = deadline - SystemRuntime.now();
         while (!ended && left > 0) {
             long startedAt = SystemRuntime.now();
@@ -476,7 +357,8 @@ final class TaskQueue implements Executor {
             }
             long now = SystemRuntime.now();
             boolean isLong = now - startedAt >= EXIT_CHECK_NANOS;
-            ended = !awaitsWorker() && others().stream().allMatch(other -> isLong && SystemRuntime.isExiting(other));
+            ended = startingWorkers == 0
+                    && others().stream().allMatch(other -> isLong && SystemRuntime.isExiting(other));
             left = deadline - now;
         }
         if (interrupted) {

@@ -50,29 +50,6 @@ public interface NodeRuntime extends Scheduler, AutoCloseable {
     /** Returns the executor for CPU-bound work, with one thread per CPU. Tasks must not block. */
     Executor parallel();
 
-    /**
-     * Returns a view of an executor for short tasks, which run to completion without a change of thread where possible. If the
-     * executor is idle, and the submitting thread is running a short task or is {@linkplain #lendThread lent}, that thread runs the
-     * task itself. It does so after its current task has returned, never inside {@code execute}, so it must not wait for the task.
-     *
-     * <p>The executor's order and exclusion apply to the tasks of both. A task that takes long after all delays other tasks by at
-     * most about 200 ms. The default returns the executor itself.
-     *
-     * @param executor a result of {@link #serial} or {@link #parallel}
-     */
-    default Executor inlining(Executor executor) {
-        return executor;
-    }
-
-    /**
-     * Lets the calling thread, an event loop that serves only this node, run the {@linkplain #inlining short tasks} that it submits.
-     * Call it at most once. The default ignores the offer.
-     *
-     * @param eventLoop runs a task on the calling thread, between two of its own; gets one task at a time
-     * @param onBlocked called on another thread, about every 100 ms, while such a task does not return; must not block
-     */
-    default void lendThread(Executor eventLoop, Runnable onBlocked) {}
-
     /** Returns the number of tasks that {@link #parallel()} runs concurrently. */
     int parallelism();
 

@@ -21,7 +21,6 @@ class DurableEffectQueueTest {
     private final NodeLifecycle lifecycle = new NodeLifecycle("test");
     private boolean broken;
     private boolean watermarkBroken;
-    private int shortTasks;
     private long busyDuringSync;
     private long nanos;
     private long syncTakes;
@@ -29,10 +28,6 @@ class DurableEffectQueueTest {
             new RecordingJournal(),
             this::raise,
             thread::add,
-            task -> {
-                shortTasks++;
-                thread.add(task);
-            },
             effect -> log.add("send " + ((Effect.Broadcast) effect).message().toUtf8()),
             lifecycle,
             () -> nanos);
@@ -109,15 +104,6 @@ class DurableEffectQueueTest {
         assertThat(log).isEmpty();
         runThread();
         assertThat(log).containsExactly("sync [vote]", "send vote");
-    }
-
-    @Test
-    void onlySmallRecordsAreAShortTask() {
-        outbox.submit(List.of(persist("x".repeat(100_000)), send("block")));
-        runThread();
-        assertThat(shortTasks).isZero();
-        outbox.submit(List.of(persist("vote"), send("vote")));
-        assertThat(shortTasks).isOne();
     }
 
     @Test

@@ -13,7 +13,7 @@ class LedgerThreadTest {
     private final Queue<Runnable> here = new ArrayDeque<>();
     private final Queue<Runnable> beside = new ArrayDeque<>();
     private final NodeLifecycle lifecycle = new NodeLifecycle("test");
-    private final LedgerThread thread = new LedgerThread(here::add, here::add, beside::add, lifecycle);
+    private final LedgerThread thread = new LedgerThread(here::add, beside::add, lifecycle);
     private final List<String> done = new ArrayList<>();
 
     private static void runAll(Queue<Runnable> tasks) {

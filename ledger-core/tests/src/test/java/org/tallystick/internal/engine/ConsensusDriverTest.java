@@ -69,13 +69,7 @@ class ConsensusDriverTest {
     void responsesAreHandledImmediatelyWithoutStarvingOtherWork() {
         driver.connect(
                 new DurableEffectQueue(
-                        null,
-                        position -> {},
-                        Runnable::run,
-                        Runnable::run,
-                        effect -> {},
-                        new NodeLifecycle("test"),
-                        () -> 0),
+                        null, position -> {}, Runnable::run, effect -> {}, new NodeLifecycle("test"), () -> 0),
                 effect -> driver.postResult(new EngineEvent.Verified(((Effect.Verify) effect).request(), true)));
         driver.post(new EngineEvent.Verified(0, true));
         driver.post(new EngineEvent.PendingTransactions(1));

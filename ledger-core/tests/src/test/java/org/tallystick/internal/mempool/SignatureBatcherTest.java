@@ -43,7 +43,7 @@ class SignatureBatcherTest {
     private final List<String> log = new ArrayList<>();
     private final TransactionValidator checks =
             new TransactionValidator(CHAIN, () -> Parameters.DEFAULT, () -> ContractSet.NONE, new Counting(), 1);
-    private final SignatureBatcher queue = new SignatureBatcher(workers::add, workers::add, 2, checks);
+    private final SignatureBatcher queue = new SignatureBatcher(workers::add, 2, checks);
 
     @Test
     void aLoneTransactionIsCheckedAtOnce() {
@@ -90,7 +90,7 @@ class SignatureBatcherTest {
                 ContractSet.of(List.of(new RawContract(TokenContract.ID, (call, context) -> call)), new Counting());
         TransactionValidator validator =
                 new TransactionValidator(CHAIN, () -> Parameters.DEFAULT, () -> contracts, new Counting(), 1, watchdog);
-        SignatureBatcher batcher = new SignatureBatcher(workers::add, workers::add, 1, validator);
+        SignatureBatcher batcher = new SignatureBatcher(workers::add, 1, validator);
         for (int i = 0; i < 64; i++) {
             EncodedTransaction transaction = transaction(i, true);
             assertThat(validator.checkEnvelope(transaction)).isEmpty();
@@ -190,7 +190,7 @@ class SignatureBatcherTest {
     void nothingIsLeftWaitingByAThreadThatLeaves() throws Exception {
         ExecutorService thread = Executors.newSingleThreadExecutor();
         try {
-            SignatureBatcher withOneWorker = new SignatureBatcher(thread, thread, 1, checks);
+            SignatureBatcher withOneWorker = new SignatureBatcher(thread, 1, checks);
             Lingering entry = new Lingering();
             int rounds = RunLength.of(20_000, 1_000_000);
             for (int i = 1; i <= rounds; i++) {
