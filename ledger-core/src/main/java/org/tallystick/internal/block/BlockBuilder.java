@@ -27,7 +27,6 @@ import org.tallystick.internal.mempool.ExecutionScheduler;
 import org.tallystick.internal.mempool.ExecutionScheduler.Round;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.policy.LedgerPolicies;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -121,14 +120,13 @@ public record BlockBuilder(
                 PayerLeadLimit.after(timestamp - parent.header().timestamp(), intervalMillis.applyAsInt(parameters));
         List<BlockFilter> filters = disputes.filtersFor(
                 parent, request.evenIfEmpty(), id -> mempool.find(id).isPresent());
-        Set<AccountId> demoted = disputes.quarantine().demotedSenders();
         int max = LOOK_AHEAD * parameters.maxBlockTransactions();
         return draftWithRetries(parent, timestamp, filters, filter -> {
             Round round = scheduler.newRound(parent.epochInfo().config());
             List<List<EncodedTransaction>> byPayer =
                     request.omitsTransactions() ? List.of() : mempool.candidates(max, scheduler);
             return new Plan(
-                    filter.apply(byPayer, demoted, timestamp),
+                    filter.apply(byPayer, timestamp),
                     round,
                     ExecutionScheduler.blockNanos(parameters),
                     byPayer.size() > 1 || mempool.isContended() ? maxLead : PayerLeadLimit.NONE);

@@ -2,7 +2,6 @@ package org.tallystick.internal.block;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -81,11 +80,10 @@ record BlockFilter(Predicate<EncodedTransaction> transactions, Predicate<Contrac
     /**
      * Filters each payer's candidates, and preserves the order of each sender's transactions.
      *
-     * @param demoted the senders whose transactions are ordered last
      * @param salt selects the senders that remain after halving
      */
-    List<List<EncodedTransaction>> apply(List<List<EncodedTransaction>> byPayer, Set<AccountId> demoted, long salt) {
-        if (equals(NONE) && demoted.isEmpty()) {
+    List<List<EncodedTransaction>> apply(List<List<EncodedTransaction>> byPayer, long salt) {
+        if (equals(NONE)) {
             return byPayer;
         }
         List<AccountId> senders = byPayer.stream()
@@ -100,7 +98,6 @@ record BlockFilter(Predicate<EncodedTransaction> transactions, Predicate<Contrac
         return byPayer.stream()
                 .map(ofPayer -> ofPayer.stream()
                         .filter(transactions.and(transaction -> kept.contains(senderOf(transaction))))
-                        .sorted(Comparator.comparing(transaction -> demoted.contains(senderOf(transaction))))
                         .toList())
                 .filter(ofPayer -> !ofPayer.isEmpty())
                 .toList();

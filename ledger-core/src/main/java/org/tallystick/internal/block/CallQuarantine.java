@@ -1,6 +1,5 @@
 package org.tallystick.internal.block;
 
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.DisputeMessage.QuarantineNotice;
 import org.tallystick.internal.execution.Violation;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
@@ -31,9 +29,6 @@ import org.tallystick.model.ValidatorSet;
 public final class CallQuarantine {
     /** How long health reports a transaction. */
     static final long WARNING_NANOS = 600_000_000_000L;
-
-    /** How long the sender's other transactions are ordered last. */
-    private static final long DEMOTION_NANOS = 60_000_000_000L;
 
     private static final int MAX_WARNINGS = 8;
 
@@ -169,21 +164,11 @@ public final class CallQuarantine {
         return validators.powerOf(i -> signers.contains(validators.get(i).node())) > validators.maxFaulty();
     }
 
-    /** Returns the senders of recently quarantined transactions. */
-    synchronized Set<AccountId> demotedSenders() {
-        return recent(findings.values(), DEMOTION_NANOS)
-                .map(QuarantinedCall::sender)
-                .collect(Collectors.toSet());
-    }
-
     /** Returns the latest quarantined transactions, newest first. Never blocks. */
     List<QuarantinedCall> warnings() {
-        return recent(latest, WARNING_NANOS).toList();
-    }
-
-    private Stream<QuarantinedCall> recent(Collection<Finding> all, long nanos) {
-        return all.stream()
-                .filter(finding -> nanoTime.getAsLong() - finding.since() < nanos)
-                .map(Finding::call);
+        return latest.stream()
+                .filter(finding -> nanoTime.getAsLong() - finding.since() < WARNING_NANOS)
+                .map(Finding::call)
+                .toList();
     }
 }

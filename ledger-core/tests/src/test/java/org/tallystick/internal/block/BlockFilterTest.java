@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
@@ -35,7 +34,7 @@ class BlockFilterTest {
     private List<EncodedTransaction> readmitted(int failures, long salt) {
         return BlockFilter.after(List.of(), failures, false).stream()
                 .filter(filter -> filter.contracts().test(UncheckedContract.ID))
-                .flatMap(filter -> filter.apply(List.of(pending), Set.of(), salt).stream())
+                .flatMap(filter -> filter.apply(List.of(pending), salt).stream())
                 .findFirst()
                 .orElseThrow();
     }
@@ -44,7 +43,7 @@ class BlockFilterTest {
     void builtInContractsAreTriedFirst() {
         BlockFilter first = BlockFilter.after(List.of(), 2, false).get(0);
         assertThat(first.contracts()).rejects(UncheckedContract.ID);
-        assertThat(first.apply(List.of(pending), Set.of(), 0)).containsExactly(pending);
+        assertThat(first.apply(List.of(pending), 0)).containsExactly(pending);
     }
 
     @Test
