@@ -60,10 +60,8 @@ record BlockFilter(Predicate<EncodedTransaction> transactions, Predicate<Contrac
         }
         filters.add(new BlockFilter(
                 unsuspected.and(transaction -> agreed.contains(transaction.id())), NONE.contracts, unexplained));
-        if (mayBeEmpty) {
-            filters.add(otherContracts);
-        } else {
-            filters.add(new BlockFilter(unsuspected, NONE.contracts, unexplained));
+        filters.add(otherContracts);
+        if (!mayBeEmpty) {
             filters.add(NONE);
         }
         return filters;
