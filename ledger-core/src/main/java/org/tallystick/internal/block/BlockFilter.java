@@ -50,7 +50,7 @@ record BlockFilter(Predicate<EncodedTransaction> transactions, Predicate<Contrac
         Predicate<EncodedTransaction> unrelated = unsuspected.and(transaction ->
                 !suspectContracts.contains(transaction.transaction().body().contract()));
         List<BlockFilter> filters = new ArrayList<>();
-        if (failures >= 3 || unexplained > 0) {
+        if (failures >= 3) {
             filters.add(new BlockFilter(unrelated, contract -> false, 0));
         }
         BlockFilter otherContracts =

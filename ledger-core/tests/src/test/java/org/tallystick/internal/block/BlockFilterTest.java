@@ -41,7 +41,7 @@ class BlockFilterTest {
 
     @Test
     void builtInContractsAreTriedFirst() {
-        BlockFilter first = BlockFilter.after(List.of(), 2, false).get(0);
+        BlockFilter first = BlockFilter.after(List.of(), 3, false).get(0);
         assertThat(first.contracts()).rejects(UncheckedContract.ID);
         assertThat(first.apply(List.of(pending), 0)).containsExactly(pending);
     }
