@@ -13,7 +13,15 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
 /**
- * Restricts the content of a block after proposals on the same parent have failed.
+ * Restricts the content of a block after proposals on the same parent have failed. Each restriction has a scenario in
+ * {@code QuarantineTest} that fails without it:
+ *
+ * <ul>
+ *   <li>only built-in contracts: {@code governanceWorksWhileBlocksFailWithoutASuspect};
+ *   <li>other contracts before the agreed transactions: {@code callsThatRarelyDisagreeDoNotDelayOtherContractsForLong};
+ *   <li>the agreed transactions, then other contracts: {@code aStreamOfSplitsWithOneValidatorDownDelaysNoCallForLong};
+ *   <li>halving: {@code callsThatAreOnlyTooSlowTogetherBecomeFinalByBisection}.
+ * </ul>
  *
  * @param transactions the transactions that may be included
  * @param contracts the application contracts that they may reach

@@ -6,6 +6,8 @@ import org.tallystick.model.Hash;
 /**
  * A leader's soft limit on the bytes of its blocks: halved after a block of its own that the chain did not adopt, and doubled
  * after one that it did. Other leaders' failures do not count. Not thread-safe.
+ *
+ * <p>{@code SlowLinksTest.aPeerThatSendsEachValidatorOtherLargeCallsDoesNotHaltTheLedger} fails without it.
  */
 public final class BlockSizeLimit {
     /** A block of this size does not time out because of its size. */

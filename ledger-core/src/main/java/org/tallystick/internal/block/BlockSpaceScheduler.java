@@ -38,6 +38,7 @@ final class BlockSpaceScheduler {
     /**
      * An account that has paid for this fraction of a block's steps waits for the next block. A payer's accounts take turns, so
      * one with expensive calls would otherwise fill the block after a few calls of each other account.
+     * {@code ExecutionFloodTest.aBurstPassesAColleagueWhoseCallsExhaustTheirSteps} fails without it.
      */
     private static final double MAX_STEPS_OF_ACCOUNT = 0.25;
 

@@ -4,6 +4,8 @@ package org.tallystick.internal.block;
  * Limits a payer's <em>lead</em>: how much more of a block it uses than the other payers, as a fraction of a full block. Without
  * a limit, a payer that floods the ledger would fill all remaining space, and each call of the others would wait for several full
  * blocks. The limit grows with the time since the parent block, and {@link BlockSpaceScheduler} enforces it.
+ *
+ * <p>{@code HostileMemberTest.honestCallsKeepTheirSpeedOnSlowProcessors} fails without it.
  */
 final class PayerLeadLimit {
     /** The limit when no payers compete. */

@@ -26,7 +26,10 @@ public final class CallWatchdog {
     /** A contract is suspended while this many of its abandoned calls are still running. */
     static final int MAX_ABANDONED = 4;
 
-    /** How long a contract is not decoded at admission after a timeout. */
+    /**
+     * How long a contract is not decoded at admission after a timeout.
+     * {@code QuarantineTest.aFloodOfCallsThatStallInDecodingDoesNotBlockAdmission} fails without it.
+     */
     static final long PROBATION_NANOS = 60_000_000_000L;
 
     /** Leaves room for a call at the step limit on a slow machine, however short the view timeout is. */

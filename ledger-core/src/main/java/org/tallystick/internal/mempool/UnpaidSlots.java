@@ -15,6 +15,8 @@ import org.tallystick.support.RateLimiter;
  * verification, so their slots stay occupied and are released at a fixed rate, which limits the unpaid work per payer. A sender
  * whose calls expired in an outage loses little, since each released slot can be reused for successive calls. Guarded by the
  * mempool.
+ *
+ * <p>{@code HostileMemberTest.fewCallsThatNeverBecomeFinalAreVerified} fails without it.
  */
 final class UnpaidSlots {
     private static final RateLimit PAYER_RELEASE_RATE = RateLimit.perSecond(100);

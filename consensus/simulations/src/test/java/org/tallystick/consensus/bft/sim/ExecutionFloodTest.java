@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -52,6 +54,7 @@ class ExecutionFloodTest {
     private static final int ADMISSIONS_PER_PROPOSAL = 16;
     private static final Bytes CHEAP = Bytes.utf8("Work\0");
     private static final Bytes EXHAUSTING = Bytes.utf8("Work\0exhaust");
+    private static final Bytes LOOPING = Bytes.utf8("Work\0loop");
     private static final Bytes ENDLESS = Bytes.utf8("Work\0endless");
 
     private SimCluster cluster;
@@ -99,6 +102,9 @@ class ExecutionFloodTest {
     private Bytes work(int machine, Bytes call, CallContext context) {
         if (call.equals(ENDLESS)) {
             cluster.machine(machine).runtime().compute(100 * SECOND);
+        } else if (call.equals(LOOPING)) {
+            cluster.machine(machine).runtime().compute(floodCallNanos);
+            ExecutionLimiter.current().step(Integer.MAX_VALUE);
         } else if (call.equals(EXHAUSTING)) {
             cluster.machine(machine).runtime().compute(floodCallNanos);
             Bytes value = Bytes.wrap(new byte[10_000]);
@@ -227,6 +233,25 @@ class ExecutionFloodTest {
         floodCallNanos = millis * 1_000_000;
 
         assertThat(shareBeside(1, 1_000_000, EXHAUSTING, RunLength.of(10, 60))).isGreaterThan(0.1);
+    }
+
+    /** Steps can be quick, since a method is charged for all of its instructions on entry. Then they cause little debt. */
+    @Test
+    void aBurstPassesAColleagueWhoseCallsExhaustTheirSteps() {
+        clientOrganisation = "v0";
+        floodCallNanos = 1_000_000;
+        units = 1_000_000;
+        open(1);
+        startFlood(1, LOOPING);
+        cluster.run(SECOND / 10);
+
+        List<SubmitResult> results = new ArrayList<>();
+        IntStream.range(0, 100).forEach(sequence -> submit(1, CLIENT, 0, sequence, CHEAP, results::add));
+        cluster.run(SECOND / 10);
+
+        assertThat(results)
+                .hasSize(100)
+                .allMatch(result -> result.receiptOrThrow().succeeded());
     }
 
     @ParameterizedTest

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,9 +30,11 @@ import org.tallystick.contract.members.QuotaRecords.Quota;
 import org.tallystick.contract.members.QuotaRecords.SetQuota;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
@@ -39,6 +44,7 @@ import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.sim.SimCaller;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimContracts;
+import org.tallystick.testkit.sim.SimCosts;
 import org.tallystick.testkit.sim.SimFlood;
 import org.tallystick.testkit.sim.SimGovernors;
 import org.tallystick.testkit.sim.scenario.Scenario;
@@ -54,9 +60,14 @@ class HostileMemberTest {
     private static final int HONEST = 200;
     private static final int STOPPER = 300;
 
+    private final Map<PublicKey, Integer> verifications = new HashMap<>();
+    private final SimCrypto crypto = new SimCrypto(SimCrypto.MOCK.signers(), (key, message, signature) -> {
+        verifications.merge(key, 1, Integer::sum);
+        return SimCrypto.MOCK.verifier().verify(key, message, signature);
+    });
     private final SimCluster cluster = new SimCluster(
             new SimCluster.Shape(4, 0, 0, List.of(), Scenario.parameters(1_000, 4_000, 40), "bft"),
-            SimCrypto.MOCK,
+            crypto,
             SimRuns.nodes(),
             5,
             1);
@@ -124,11 +135,26 @@ class HostileMemberTest {
 
     @Test
     void honestCallsKeepTheirRateAndTheirSpeedDuringAFlood() {
+        assertUndisturbedByFlood(2_000); // twice what the blocks can hold
+    }
+
+    /** Here the size of a block decides how long it takes. */
+    @Test
+    void honestCallsKeepTheirSpeedOnSlowProcessors() {
+        cluster.setCosts(new SimCosts(2, 0, 0, 0, 0, /* execute= */ 500_000, 0));
+        IntStream.range(0, 4).forEach(cluster::crash);
+        cluster.startAll(); // with the costs
+        cluster.run(3 * SECOND);
+
+        assertUndisturbedByFlood(1_200);
+    }
+
+    private void assertUndisturbedByFlood(int perSecond) {
         honest.forEach(member -> member.start(30, SECOND));
         cluster.run(2 * SECOND);
         long undisturbed = honest.get(0).quantile(0.5);
 
-        hostile.start(2_000, 3 * SECOND); // twice what the blocks can hold
+        hostile.start(perSecond, 3 * SECOND);
         cluster.run(SECOND);
         honest.forEach(member -> member.start(30, SECOND));
         cluster.run(2 * SECOND);
@@ -240,6 +266,26 @@ class HostileMemberTest {
         assertThat(genuine).hasSize(2).allMatch(result -> result.getNow(null) instanceof SubmitResult.Final);
         assertThat(metrics().rejected()).containsOnlyKeys(Reason.BUSY, Reason.BAD_SIGNATURE);
         assertThat(cluster.machine(1).ledger().health().describe()).doesNotContain("rejects");
+    }
+
+    /** They wait behind a sequence gap until they expire, so no quota pays for them. */
+    @Test
+    void fewCallsThatNeverBecomeFinalAreVerified() {
+        int pushed = 6_000;
+        honest.get(0).start(30, 3 * SECOND); // blocks make the calls expire
+        for (int i = 0; i < pushed; i++) {
+            long sequence = 1 + i % 1_000;
+            cluster.scheduler()
+                    .after(
+                            3 * SECOND * i / pushed,
+                            () -> cluster.network()
+                                    .pushTransaction(
+                                            0, cluster.nodeOf(1), issue(HOSTILE, 0, sequence, Duration.ofMillis(200))));
+        }
+        cluster.run(3 * SECOND);
+
+        int slots = MempoolLimits.DEFAULT.maxPerSender();
+        assertThat(verifications.get(account(HOSTILE).publicKey())).isBetween(slots, slots + 200);
     }
 
     @Test

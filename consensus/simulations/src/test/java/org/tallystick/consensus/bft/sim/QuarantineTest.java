@@ -10,8 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,6 +34,7 @@ import org.tallystick.consensus.poa.PoaSimEngine;
 import org.tallystick.consensus.pow.PowSimEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
+import org.tallystick.contract.Contract;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -38,6 +42,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.crypto.SigningDomain;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -46,6 +51,7 @@ import org.tallystick.model.Transaction;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.testkit.RawContract;
 import org.tallystick.testkit.SimCrypto;
+import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.UncheckedContract;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimClock;
@@ -63,6 +69,7 @@ class QuarantineTest {
     private static final int OBSERVER = 4;
 
     private SimCluster cluster;
+    private int validators = 4;
     private int accounts = 10_000;
 
     private record Submission(Hash id, CompletableFuture<SubmitResult> result) {}
@@ -83,7 +90,7 @@ class QuarantineTest {
         Parameters parameters = Parameters.DEFAULT.toBuilder()
                 .engineSettings(engine.settingsUnderFaults())
                 .build();
-        SimCluster.Shape shape = new SimCluster.Shape(4, observers, 0, byzantine, parameters, engine.name());
+        SimCluster.Shape shape = new SimCluster.Shape(validators, observers, 0, byzantine, parameters, engine.name());
         cluster = SimCluster.withUncheckedContract(shape, SimCrypto.MOCK, nodes, 5, 0);
         cluster.startAll();
         cluster.run(3 * SECOND);
@@ -217,6 +224,16 @@ class QuarantineTest {
                 .isInstanceOf(SubmitResult.Rejected.class)
                 .asString()
                 .contains("took too long");
+    }
+
+    @Test
+    void aFloodOfCallsThatStallInDecodingDoesNotBlockAdmission() {
+        open(new BftSimEngine());
+        IntStream.range(0, 100).forEach(i -> submit("D"));
+        cluster.run(SECOND);
+        Bytes issue = TokenCalls.issue("COIN", new AccountId(Hash.ZERO), 1);
+        EncodedCall honest = new EncodedCall(TokenContract.ID.name(), issue);
+        assertFinal(List.of(submit(OBSERVER, newAccount(), 0, honest)), TEN_TIMEOUTS);
     }
 
     @ParameterizedTest
@@ -499,8 +516,52 @@ class QuarantineTest {
         Map<Instant, Integer> leaders = new HashMap<>();
         openWithCost(
                 (machine, time) -> machine.equals(leaders.computeIfAbsent(time, first -> machine)) ? 0 : SECOND / 2);
-        assertFinal(Stream.generate(this::submitCostly).limit(24).toList(), 30 * TEN_TIMEOUTS);
+        assertFinal(Stream.generate(this::submitCostly).limit(60).toList(), 30 * TEN_TIMEOUTS);
         assertThat(quarantined(0)).isZero();
+    }
+
+    /** Opens a ledger whose token contract writes another value on the machines that the predicate selects. */
+    private void openWithDisagreement(BiPredicate<Integer, CallContext> differs) {
+        SimEngine engine = new BftSimEngine();
+        IntFunction<Contract<?>> tokens = machine -> new RawContract(TokenContract.ID, (call, context) -> {
+            context.put(context.transactionId().toBytes(), Bytes.utf8(differs.test(machine, context) ? "b" : "a"));
+            return Bytes.EMPTY;
+        });
+        open(engine, 1, List.of(), new LedgerNodes(engine, tokens));
+        cluster.setFaultyContract(TokenContract.ID);
+    }
+
+    /** Only a proposer sees a suspect, and among so many validators it has forgotten its block by its next turn. */
+    @Test
+    void governanceWorksWhileBlocksFailWithoutASuspect() {
+        validators = 16;
+        Map<Instant, Integer> leaders = new HashMap<>();
+        openWithDisagreement(
+                (machine, context) -> machine.equals(leaders.computeIfAbsent(context.timestamp(), first -> machine)));
+        for (int from = 0; from < validators; from++) {
+            for (int to = 0; to < validators; to++) {
+                cluster.network().link(from, to).setLatency(SECOND / 10, SECOND / 100);
+            }
+        }
+        for (int i = 0; i < 400; i++) {
+            cluster.scheduler().after(i * SECOND / 20, this::submitCostly);
+        }
+        cluster.run(SECOND);
+        Proposal proposal = Proposal.of(0, later(), List.of(unchecked("a")));
+        assertFinal(List.of(asGovernor(0, new GovernanceContract.Propose(proposal))), TEN_TIMEOUTS);
+    }
+
+    /** A call differs in one of twenty executions, so calls that agreed in one block disagree in the next. */
+    @Test
+    void callsThatRarelyDisagreeDoNotDelayOtherContractsForLong() {
+        openWithDisagreement((machine, context) -> {
+            long seed = context.transactionId().hashCode() + context.timestamp().toEpochMilli();
+            return machine == 0 && new SplittableRandom(seed).nextInt(20) == 0;
+        });
+        cluster.crash(3); // each disagreement now costs a view timeout
+        IntStream.range(0, 200).forEach(i -> submitCostly());
+        cluster.run(SECOND);
+        assertFinal(List.of(submit("a")), TEN_TIMEOUTS);
     }
 
     @Test

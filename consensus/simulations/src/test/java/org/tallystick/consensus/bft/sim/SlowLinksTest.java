@@ -2,6 +2,7 @@ package org.tallystick.consensus.bft.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -10,14 +11,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.api.Rejection;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.consensus.poa.PoaSimEngine;
 import org.tallystick.consensus.pow.PowSimEngine;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
 import org.tallystick.testkit.SimCrypto;
+import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimBurst;
+import org.tallystick.testkit.sim.SimCaller;
 import org.tallystick.testkit.sim.SimCluster;
+import org.tallystick.testkit.sim.SimContracts;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimFlood;
 
@@ -93,6 +108,45 @@ class SlowLinksTest {
         assertThat(cluster.checks().violations()).isEmpty();
         assertThat((double) flood.finals() / seconds).isGreaterThan(capacity / 2);
         assertThat(flood.rejected()).containsOnlyKeys(Rejection.Reason.BUSY);
+    }
+
+    /** Each leader's mempool grows faster than its uplink can deliver a block of it. */
+    @Test
+    void aPeerThatSendsEachValidatorOtherLargeCallsDoesNotHaltTheLedger() {
+        SimCluster cluster = cluster(new BftSimEngine(), 1);
+        cluster.network().throttle(4, 0);
+        for (int i = 0; i < 800; i++) {
+            int number = i;
+            cluster.scheduler()
+                    .after(
+                            i * SECOND / 20,
+                            () -> cluster.network()
+                                    .pushTransaction(4, cluster.nodeOf(number % 4), largeCall(cluster, number)));
+        }
+        SimFlood small = new SimFlood(cluster, 1, 1).at(0);
+        small.start(1, 40 * SECOND);
+
+        for (int period = 0; period < 4; period++) {
+            int before = small.finals();
+            cluster.run(10 * SECOND);
+            assertThat(small.finals()).isGreaterThan(before);
+        }
+        assertThat(cluster.checks().violations()).isEmpty();
+    }
+
+    private static SignedTransaction largeCall(SimCluster cluster, int lane) {
+        Signer signer = cluster.crypto().account(0);
+        AccountId sender = AccountCodec.idOf(signer.publicKey());
+        BatchContract.Part part = new BatchContract.Part(
+                TokenContract.ID.name(), TokenCalls.transfer(Hash.ZERO, sender, 1, Bytes.wrap(new byte[910])));
+        Bytes call =
+                SimContracts.codec(BatchContract.ID).encode(new BatchContract.Batch(Collections.nCopies(17, part)));
+        Transaction body = Transaction.builder(GenesisCodec.chainId(cluster.genesis()), sender)
+                .laneAndSequence(lane, 0)
+                .validUntil(new SimCaller(cluster).now().plusSeconds(600))
+                .call(BatchContract.ID, call)
+                .build();
+        return TransactionCodec.sign(body, List.of(signer));
     }
 
     @Test
