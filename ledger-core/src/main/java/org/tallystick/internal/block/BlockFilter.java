@@ -2,7 +2,6 @@ package org.tallystick.internal.block;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +13,15 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
 /**
- * Restricts the content of a block after proposals on the same parent have failed.
+ * Restricts the content of a block after proposals on the same parent have failed. Each restriction has a scenario in
+ * {@code QuarantineTest} that fails without it:
+ *
+ * <ul>
+ *   <li>only built-in contracts: {@code governanceWorksWhileBlocksFailWithoutASuspect};
+ *   <li>other contracts before the agreed transactions: {@code callsThatRarelyDisagreeDoNotDelayOtherContractsForLong};
+ *   <li>the agreed transactions, then other contracts: {@code aStreamOfSplitsWithOneValidatorDownDelaysNoCallForLong};
+ *   <li>halving: {@code callsThatAreOnlyTooSlowTogetherBecomeFinalByBisection}.
+ * </ul>
  *
  * @param transactions the transactions that may be included
  * @param contracts the application contracts that they may reach
@@ -51,7 +58,7 @@ record BlockFilter(Predicate<EncodedTransaction> transactions, Predicate<Contrac
         Predicate<EncodedTransaction> unrelated = unsuspected.and(transaction ->
                 !suspectContracts.contains(transaction.transaction().body().contract()));
         List<BlockFilter> filters = new ArrayList<>();
-        if (failures >= 3 || unexplained > 0) {
+        if (failures >= 3) {
             filters.add(new BlockFilter(unrelated, contract -> false, 0));
         }
         BlockFilter otherContracts =
@@ -61,10 +68,8 @@ record BlockFilter(Predicate<EncodedTransaction> transactions, Predicate<Contrac
         }
         filters.add(new BlockFilter(
                 unsuspected.and(transaction -> agreed.contains(transaction.id())), NONE.contracts, unexplained));
-        if (mayBeEmpty) {
-            filters.add(otherContracts);
-        } else {
-            filters.add(new BlockFilter(unsuspected, NONE.contracts, unexplained));
+        filters.add(otherContracts);
+        if (!mayBeEmpty) {
             filters.add(NONE);
         }
         return filters;
@@ -81,11 +86,10 @@ record BlockFilter(Predicate<EncodedTransaction> transactions, Predicate<Contrac
     /**
      * Filters each payer's candidates, and preserves the order of each sender's transactions.
      *
-     * @param demoted the senders whose transactions are ordered last
      * @param salt selects the senders that remain after halving
      */
-    List<List<EncodedTransaction>> apply(List<List<EncodedTransaction>> byPayer, Set<AccountId> demoted, long salt) {
-        if (equals(NONE) && demoted.isEmpty()) {
+    List<List<EncodedTransaction>> apply(List<List<EncodedTransaction>> byPayer, long salt) {
+        if (equals(NONE)) {
             return byPayer;
         }
         List<AccountId> senders = byPayer.stream()
@@ -100,7 +104,6 @@ record BlockFilter(Predicate<EncodedTransaction> transactions, Predicate<Contrac
         return byPayer.stream()
                 .map(ofPayer -> ofPayer.stream()
                         .filter(transactions.and(transaction -> kept.contains(senderOf(transaction))))
-                        .sorted(Comparator.comparing(transaction -> demoted.contains(senderOf(transaction))))
                         .toList())
                 .filter(ofPayer -> !ofPayer.isEmpty())
                 .toList();
