@@ -36,8 +36,8 @@ timeout 300 unshare --mount --net --pid --kill-child sh -euc '
     $t run &
     $t status --wait
     $t propose call members AdmitOrganisation name=second
-    $t backup /tmp/backup
+    $t store backup /tmp/backup
     kill $! && wait $!
-    $t verify'
+    $t store verify'
 [ "$megabytes" -le 180 ] || { echo "FAILED: the image has $megabytes MB, above 180"; exit 1; }
 echo "PASSED: the image has $megabytes MB, and its node runs as $ACCOUNT"

@@ -36,7 +36,7 @@ gateway:
 settings: {}
 # Options for the JVM. By default the heap is 40 % of the memory limit.
 javaOptions: ""
-# Keeps the pods and their volumes but runs no node, for "tallystick restore" and "tallystick verify".
+# Keeps the pods and their volumes but runs no node, for "tallystick store restore" and "tallystick store verify".
 maintenance: false
 
 # The SQL projection uses H2 on the data volume unless url or deploy is set.

@@ -18,7 +18,7 @@ import {
   verifyNotarized,
 } from '../../main/resources/org/tallystick/examples/municipality/pages/notary/verdict.js';
 
-/** Files that `tallystick notarize` wrote on a ledger that then replaced its validator. `RecordedNotaryProofsTest` reads them too. */
+/** Files that `tallystick anchor notarize` wrote on a ledger that then replaced its validator. `RecordedNotaryProofsTest` reads them too. */
 const KEPT = new URL('../../../../../ledger-core/extensions/anchor/src/test/resources/notary/', import.meta.url);
 
 /** @param {string} name */

@@ -275,7 +275,7 @@ public sealed interface Health {
         public String remedy() {
             if (awaitsConsent()) {
                 return "Its operator has not consented to the code " + code.orElseThrow()
-                        + ". Review it, then approve its proposal through this node, or run `tallystick accept "
+                        + ". Review it, then approve its proposal through this node, or run `tallystick contract accept "
                         + code.orElseThrow() + "` (LedgerGovernance.acceptCode); no restart is needed.";
             }
             return problem.map(
@@ -344,7 +344,7 @@ public sealed interface Health {
         public String suggestion() {
             return "The consumer " + consumer + " has missed the events of up to " + blocks
                     + " blocks, which this node lacks. Rebuild it on a node that has them, or accept the gap"
-                    + " with `tallystick prune --release '" + consumer + "'` (LedgerOperations.releaseConsumer).";
+                    + " with `tallystick store prune --release '" + consumer + "'` (LedgerOperations.releaseConsumer).";
         }
     }
 
@@ -553,7 +553,7 @@ public sealed interface Health {
             /** Describes what this node's operator must do. */
             public String remedy() {
                 return "Ask the current governors for its id, since former governors can also sign a recovery. If they"
-                        + " confirm it, run `tallystick accept --recovery ID` (LedgerGovernance.acceptRecovery).";
+                        + " confirm it, run `tallystick recover accept ID` (LedgerGovernance.acceptRecovery).";
             }
         }
 
@@ -597,7 +597,7 @@ public sealed interface Health {
             public String remedy() {
                 return "Free disk space by enlarging the volume or removing other files, or restore write access. The node"
                         + " resumes within about 10 seconds. Until then it gets no blocks, and so no erasure orders."
-                        + " As a last resort, `tallystick prune --keep-blocks 256` (LedgerOperations.prune) deletes older"
+                        + " As a last resort, `tallystick store prune --keep-blocks 256` (LedgerOperations.prune) deletes older"
                         + " blocks permanently: first write a backup to another disk, unless another node retains them.";
             }
         }

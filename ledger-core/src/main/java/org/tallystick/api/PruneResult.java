@@ -32,7 +32,7 @@ public record PruneResult(long bytesBefore, long bytesAfter, long firstRetained,
                 case CONSUMER ->
                     "Blocks that the projection, a listener or a relay has not processed are retained. Let the node run"
                             + " until it has caught up, and prune again. Release one that you have removed, for example with"
-                            + " tallystick prune --release projection.";
+                            + " tallystick store prune --release projection.";
                 case SNAPSHOT ->
                     "A backup or a peer's snapshot sync still reads the deleted blocks. Their space is freed when it"
                             + " ends.";

@@ -6,7 +6,7 @@ import java.util.List;
  * Known, unrepaired corruption in a running node's store, such as a block that no connected peer retains. Covers only data
  * read since the node was opened; {@link LedgerOperations#repair} scans everything.
  *
- * <p>Remedy: Check the disk, connect a peer that has the data, and run {@code tallystick repair}.
+ * <p>Remedy: Check the disk, connect a peer that has the data, and run {@code tallystick store repair}.
  *
  * @param left the corrupt items, at most {@link StoreReport#MAX_FINDINGS}
  * @param more a lower bound on the number of further corrupt items

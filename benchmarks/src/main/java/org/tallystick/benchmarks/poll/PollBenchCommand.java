@@ -25,14 +25,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Verifies a poll record alternately with {@code tallystick verify-poll} and {@code belenios-tool}, as separate processes. */
+/** Verifies a poll record alternately with {@code tallystick poll verify} and {@code belenios-tool}, as separate processes. */
 @Command(
         name = "poll",
         sortOptions = false,
         description = {
             "Compares the verifier of polls with belenios-tool.",
             "Both verify one record, alternately. Each is timed as a whole process, including JVM"
-                    + " startup and JIT compilation. Passes if both accept the record and verify-poll uses at"
+                    + " startup and JIT compilation. Passes if both accept the record and poll verify uses at"
                     + " most half the CPU time."
         })
 public final class PollBenchCommand implements Callable<Integer> {
@@ -117,11 +117,11 @@ public final class PollBenchCommand implements Callable<Integer> {
         double[] ours = new double[runs];
         double[] theirs = new double[runs];
         for (int turn = 0; turn < runs; turn++) {
-            TimedRun our = launcher.run(directory, List.of(program, "verify-poll", copy.toString()));
+            TimedRun our = launcher.run(directory, List.of(program, "poll", "verify", copy.toString()));
             TimedRun their = launcher.run(directory, REFERENCE);
             if (our.status() != 0 || their.status() != 0) {
                 printLine(
-                        "A verifier rejected the record.%nverify-poll:%n%s%nbelenios-tool:%n%s",
+                        "A verifier rejected the record.%npoll verify:%n%s%nbelenios-tool:%n%s",
                         our.output(), their.output());
                 return ExitStatus.FAILED;
             }
@@ -145,7 +145,7 @@ public final class PollBenchCommand implements Callable<Integer> {
             Json.write(json, results);
         }
         printLine(
-                "verify-poll uses %.2f of the CPU time of belenios-tool %s; the limit is %.2f.",
+                "poll verify uses %.2f of the CPU time of belenios-tool %s; the limit is %.2f.",
                 ratio, version, MAX_RATIO);
         return ExitStatus.of(ratio <= MAX_RATIO);
     }

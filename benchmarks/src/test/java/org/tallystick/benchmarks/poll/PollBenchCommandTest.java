@@ -66,7 +66,7 @@ class PollBenchCommandTest {
         return new TimedRun(0, "", seconds);
     }
 
-    /** The runs alternate between verify-poll and belenios-tool. */
+    /** The runs alternate between poll verify and belenios-tool. */
     private int bench(TimedRun... runs) {
         Iterator<TimedRun> next = List.of(runs).iterator();
         PollBenchCommand command = new PollBenchCommand((where, words) -> {

@@ -52,7 +52,8 @@ class PackagingIT {
                 .isEqualToIgnoringNewLines(first.replace("Start 1", "Start 2"));
 
         StringWriter output = new StringWriter();
-        TallystickCli.run(output, output, "check-jar", project.resolve(jar).toString());
+        TallystickCli.run(
+                output, output, "contract", "check", project.resolve(jar).toString());
         assertThat(output.toString()).contains(first.substring(first.lastIndexOf(' ') + 1));
     }
 

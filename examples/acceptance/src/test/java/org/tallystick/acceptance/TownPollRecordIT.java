@@ -172,7 +172,7 @@ class TownPollRecordIT extends TownBrowser {
         StringWriter said = new StringWriter();
         String genesis = town.directory().resolve("genesis.json").toString();
         int code = TallystickCli.run(
-                said, said, "verify-poll", file.toString(), "--proof", proof.toString(), "--genesis", genesis);
+                said, said, "poll", "verify", file.toString(), "--proof", proof.toString(), "--genesis", genesis);
         return new Ended(code, said.toString());
     }
 }

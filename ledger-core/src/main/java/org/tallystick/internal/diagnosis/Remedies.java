@@ -83,12 +83,12 @@ final class Remedies {
 
     static String consent(String name) {
         return operatorOf(name) + " reviews the code that `tallystick status` names there, and consents with"
-                + " `tallystick accept HASH`; no restart is needed.";
+                + " `tallystick contract accept HASH`; no restart is needed.";
     }
 
     static String acceptRecovery(String name) {
         return operatorOf(name) + " asks the current governors for the id of their recovery, and runs"
-                + " `tallystick accept --recovery ID`; no restart is needed.";
+                + " `tallystick recover accept ID`; no restart is needed.";
     }
 
     static String followStatus(String name) {

@@ -81,9 +81,9 @@ record SuspensionAdvisor(
     private String forLostQuorum(Governance governance) {
         String recovery = requireHighestBlock() + " Then " + governance.recoveryThreshold()
                 + " of the governors each run"
-                + " `tallystick recover FILE " + validatorArguments()
+                + " `tallystick recover sign FILE " + validatorArguments()
                 + " --key KEY` with the path of their recovery.p12, passing FILE on, and the"
-                + " operator of every other node runs `tallystick accept --recovery ID` with the id that it prints"
+                + " operator of every other node runs `tallystick recover accept ID` with the id that it prints"
                 + " (in Java: LedgerGovernance.recover). Only if the recovery keys are lost, " + declareLoss() + ".";
         boolean canRegainQuorum = isQuorum.test(i -> i != self && !isSuspended.test(i));
         return canRegainQuorum

@@ -24,14 +24,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Commands that anchor a saved proof file or check it against the ledger's history. Notary proofs are supported too. */
+@Command(
+        name = "anchor",
+        description = "Notarize files, and use the time-stamps of external witnesses.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {
+            AnchoringCommand.class,
+            AnchorCommands.AddAnchor.class,
+            AnchorCommands.CheckHistory.class,
+            NotaryCommands.Notarize.class,
+            NotaryCommands.Derive.class,
+            NotaryStepCommand.class
+        })
 final class AnchorCommands {
     private static final int MAX_FILE_BYTES = 72 << 20;
 
-    private AnchorCommands() {}
-
-    @Command(
-            name = "add-anchor",
-            description = "Add an anchor to a proof file, or add the renewals of its existing anchor.")
+    @Command(name = "add", description = "Add an anchor to a proof file, or add the renewals of its existing anchor.")
     static final class AddAnchor implements Remote {
         @Parameters(paramLabel = "FILE", description = "The proof file, of any age.")
         private Path file;
@@ -105,8 +113,9 @@ final class AnchorCommands {
     /** Returns the evidence, or fails the command if there is none. */
     static AnchorEvidence requireEvidence(Lookup lookup) {
         if (lookup instanceof Lookup.NotYet early) {
-            throw Exit.NOT_READY.because(early.message()
-                    + "; try again after the next anchor. At a node that anchors, tallystick anchors --now makes one");
+            throw Exit.NOT_READY.because(
+                    early.message()
+                            + "; try again after the next anchor. At a node that anchors, tallystick anchor status --now makes one");
         } else if (lookup instanceof Lookup.Unavailable unavailable) {
             throw Exit.REJECTED.because(unavailable.message());
         }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Shows a node's anchoring status, and builds the governance calls that enable anchoring. */
-@Command(name = "anchors", description = "Show this node's keys for checkpoints, and its last anchor.")
+@Command(name = "status", description = "Show this node's keys for checkpoints, and its last anchor.")
 final class AnchoringCommand implements Remote {
     @Option(names = "--now", description = "Request an anchor immediately, even on an idle ledger.")
     private boolean now;
@@ -44,7 +44,7 @@ final class AnchoringCommand implements Remote {
         AnchorService service = serviceOf(node);
         if (now) {
             service.anchorNow();
-            return Reply.ok("Anchor requested. tallystick anchors shows its receipts once they arrive.");
+            return Reply.ok("Anchor requested. tallystick anchor status shows its receipts once they arrive.");
         }
         Optional<Anchor> last = isContractActive(node)
                 ? ledger.query(new Anchors.LastAnchorOf(service.account())).join()

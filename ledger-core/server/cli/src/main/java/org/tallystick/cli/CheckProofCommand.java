@@ -216,7 +216,7 @@ final class CheckProofCommand {
         NotaryVerdict verdict = NotaryProof.verify(content, client);
         if (verdict instanceof NotaryVerdict.Unproven unproven) {
             boolean isTooOld = unproven.reason() == VerificationResult.Reason.NOT_FROM_HERE;
-            String advice = isTooOld ? "; its owner gets a newer one with notary-proof --prove-again" : "";
+            String advice = isTooOld ? "; its owner gets a newer one with anchor derive-proof --prove-again" : "";
             throw new ProofRejectedException(unproven.reason().name(), unproven.message() + advice);
         }
         NotaryVerdict.Proven proven = (NotaryVerdict.Proven) verdict;

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.tallystick.api.Health;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.cli.TallystickCli.Local;
 import org.tallystick.cli.TallystickCli.Remote;
@@ -26,14 +25,16 @@ import org.tallystick.model.SafeText;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Commands to check, review and accept smart contract code. */
+@Command(
+        name = "contract",
+        description = "Check, export or accept the code of a smart contract.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {CodeCommands.CheckJar.class, CodeCommands.ExportJar.class, CodeCommands.Accept.class})
 final class CodeCommands {
     private static final String HASH = "[0-9a-f]{64}";
-
-    private CodeCommands() {}
 
     /** Formats a version's name, number and hash as text. */
     static String line(ContractCode code) {
@@ -45,7 +46,7 @@ final class CodeCommands {
         return object("name", code.id().name(), "version", code.version(), "code", code.hash());
     }
 
-    @Command(name = "check-jar", description = "Check the contracts in a jar, and show their hashes.")
+    @Command(name = "check", description = "Check the contracts in a jar, and show their hashes.")
     static final class CheckJar implements Local {
         @CommandLine.Mixin
         private JarOptions jarOptions;
@@ -61,7 +62,7 @@ final class CodeCommands {
         }
     }
 
-    @Command(name = "export-jar", description = "Write a contract's classes from the ledger into a new jar.")
+    @Command(name = "export", description = "Write a contract's classes from the ledger into a new jar.")
     static final class ExportJar implements Remote {
         /** Fixed timestamp, for reproducible jars. */
         private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
@@ -120,43 +121,26 @@ final class CodeCommands {
         }
     }
 
-    @Command(name = "accept", description = "Let this node run a contract's code, or follow a recovery.")
+    @Command(name = "accept", description = "Let this node run a contract's code.")
     static final class Accept implements Remote {
-        @Parameters(paramLabel = "HASH", description = "The code hash or recovery id.")
+        @Parameters(paramLabel = "HASH", description = "The code hash.")
         private String id;
-
-        /** Never inferred from the hash: an attacker could present a recovery id as a code hash, or vice versa. */
-        @Option(names = "--recovery", description = "Treat HASH as a recovery id.")
-        private boolean isRecovery;
 
         @Override
         public Reply run(RunningNode node) {
             if (!id.matches(HASH)) {
-                throw Exit.USAGE.because("the hash of code and the id of a recovery have 64 hexadecimal digits");
+                throw Exit.USAGE.because("the hash of code has 64 hexadecimal digits");
             }
             Hash accepted = Hash.fromHex(id);
             LedgerGovernance governance = node.ledger().governance();
-            if (isRecovery) {
-                governance.acceptRecovery(accepted);
-                return Reply.ok(afterRecoveryWasAccepted(node)).with("id", accepted);
-            }
             ContractCode code = governance
                     .code(accepted)
                     .join()
                     .orElseThrow(() -> Exit.USAGE.because("nothing was accepted, as this node's ledger has no code "
-                            + accepted + "; the id of a recovery needs --recovery"));
+                            + accepted + "; for the id of a recovery, use tallystick recover accept"));
             governance.acceptCode(accepted).join();
             String text = "Accepted. This node may run " + line(code) + ", also after a restart.";
             return new Reply(Exit.OK, text, json(code)).with("id", accepted);
-        }
-
-        private static String afterRecoveryWasAccepted(RunningNode node) {
-            if (node.ledger().health() instanceof Health.Stalled stalled
-                    && stalled.report() instanceof Health.StallReport.RecoveryPending pending) {
-                return "Accepted. But a peer offers another one, which this node does not follow: "
-                        + pending.recovery().describe() + ".";
-            }
-            return "Accepted. The node follows the recovery as soon as a peer offers it.";
         }
     }
 }

@@ -124,13 +124,8 @@ enum Exit {
             return reverted(OptionalInt.empty(), QueryFailedException.CODE, error.getMessage());
         } else if (error instanceof FileSystemException file) {
             return codeFor(file).because(file.getFile() + " " + problemOf(file));
-        } else if (error instanceof NoClassDefFoundError missing) {
-            return OptionalCommands.remedyFor(missing)
-                    .map(USAGE::because)
-                    .orElseGet(
-                            () -> FAILED.because(HostEnvironment.explain(error).orElseThrow()));
         } else if (codeFor(error) == FAILED) {
-            return FAILED.because(SafeText.line(error.toString()));
+            return FAILED.because(HostEnvironment.explain(error).orElseGet(error::toString));
         }
         return codeFor(error).because(SafeText.line(Objects.requireNonNullElse(error.getMessage(), error.toString())));
     }

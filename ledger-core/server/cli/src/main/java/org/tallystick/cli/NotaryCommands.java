@@ -133,15 +133,16 @@ final class NotaryCommands {
                 Files.delete(target);
                 return failure;
             }
-            return failure.exit.because(failure.getMessage() + ". " + target
-                    + " is unfinished; tallystick notary-proof --prove-again finishes it if the root has arrived");
+            return failure.exit.because(
+                    failure.getMessage() + ". " + target
+                            + " is unfinished; tallystick anchor derive-proof --prove-again finishes it if the root has arrived");
         }
     }
 
     @Command(
-            name = "notary-proof",
+            name = "derive-proof",
             description = {
-                "Derive a new proof from one that notarize wrote.",
+                "Derive a new proof from one that anchor notarize wrote.",
                 "It can disclose fewer files, or be attested by the current validators."
             })
     static final class Derive implements Local {

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The steps of {@link NotaryCommands} that run on the node. Each returns a hexadecimal result. */
-@Command(name = NotaryStepCommand.NAME, hidden = true, description = "A step of notarize or notary-proof.")
+@Command(name = NotaryStepCommand.NAME, hidden = true, description = "A step of notarize or derive-proof.")
 final class NotaryStepCommand implements Remote {
     static final String NAME = "notary-step";
 
@@ -94,7 +94,7 @@ final class NotaryStepCommand implements Remote {
 
         private String request(Step step, List<String> options)
                 throws IOException, InterruptedException, MalformedException {
-            List<String> words = new ArrayList<>(List.of("--json", NAME, step.name()));
+            List<String> words = new ArrayList<>(List.of("--json", "anchor", NAME, step.name()));
             words.addAll(signing);
             words.addAll(options);
             return JsonText.parse(program.executeOnNode(words))

@@ -34,12 +34,22 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Commands for a poll's organiser. Voting codes are generated in the CLI process, and no node ever reads them. */
+/** Commands for polls. Voting codes are generated in the CLI process, and no node ever reads them. */
+@Command(
+        name = "poll",
+        description = "Organise a secret ballot, vote in it, or verify its result.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {
+            PollCommands.GenerateCodes.class,
+            PollCommands.UploadList.class,
+            TrusteeCommand.class,
+            PollVoteCommand.class,
+            PollCommands.Export.class,
+            VerifyPollCommand.class
+        })
 final class PollCommands {
     /** The maximum size of a call in a proposal; see {@link org.tallystick.contract.EncodedCall}. */
     private static final int MAX_CALL_BYTES = 3_072;
-
-    private PollCommands() {}
 
     /** Returns the calls for a poll organised by the governors themselves. */
     static List<Call<?>> proposal(RunningNode node, Path termsFile, Path listFile) throws IOException {
@@ -121,7 +131,7 @@ final class PollCommands {
     }
 
     @Command(
-            name = "poll-codes",
+            name = "codes",
             description = {"Generate the id and voting codes of a new poll.", "It needs no node."})
     static final class GenerateCodes implements Local {
         @Parameters(index = "0", paramLabel = "COUNT", description = "The number of voters, at most 100000.")
@@ -158,13 +168,13 @@ final class PollCommands {
     }
 
     @Command(
-            name = "poll-list",
+            name = "upload",
             description = {"Put the credentials of a proposed poll on the ledger.", "Idempotent."})
     static final class UploadList implements Remote {
         @CommandLine.Mixin
         private RunningNode.SigningOptions signing;
 
-        @Parameters(paramLabel = "LIST", description = "The public file of poll-codes.")
+        @Parameters(paramLabel = "LIST", description = "The public file of poll codes.")
         private Path listFile;
 
         @Override
@@ -178,7 +188,7 @@ final class PollCommands {
     }
 
     @Command(
-            name = "poll-export",
+            name = "export",
             description = "Write a poll's record as POLL.bel, and the ledger's proof of it as POLL.proof.")
     static final class Export implements Remote {
         @Parameters(index = "0", paramLabel = "POLL", description = "The poll's id.")
@@ -200,7 +210,7 @@ final class PollCommands {
             AtomicFileWriter.write(proof, export.proof().toBytes().toArray());
             Head head = export.head();
             String text = record + " has the record with " + head.turnout() + " ballots; the poll is " + head.phase()
-                    + ".\ntallystick verify-poll checks it, and with " + proof + " also that it is the ledger's.";
+                    + ".\ntallystick poll verify checks it, and with " + proof + " also that it is the ledger's.";
             return Reply.ok(text)
                     .with("file", record)
                     .with("proof", proof)

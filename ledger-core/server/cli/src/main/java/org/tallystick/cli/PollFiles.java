@@ -47,7 +47,7 @@ final class PollFiles {
                 new String(read(file), StandardCharsets.UTF_8).lines().toList();
         // Do not quote the file in the message: it may contain the secret codes.
         if (lines.size() < 2 || !lines.stream().skip(1).allMatch(line -> line.matches("[0-9a-f]{64}"))) {
-            throw Exit.USAGE.because(file + " is not the public list that poll-codes writes");
+            throw Exit.USAGE.because(file + " is not the public list that poll codes writes");
         }
         return Registrar.ofCredentials(
                 lines.get(0), lines.stream().skip(1).map(Bytes::fromHex).toList());

@@ -19,7 +19,7 @@ import org.tallystick.model.SafeText;
 import org.tallystick.proof.VerificationResult;
 
 /**
- * The {@code verify-poll} report for a valid record. Text from the record is quoted, so that it cannot spoof a verdict.
+ * The {@code poll verify} report for a valid record. Text from the record is quoted, so that it cannot spoof a verdict.
  *
  * @param proof present if it ties the record to a ledger
  * @param rows what that proof shows of the poll, already compared with the record

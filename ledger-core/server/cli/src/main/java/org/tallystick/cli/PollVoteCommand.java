@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
  * other users.
  */
 @Command(
-        name = "poll-vote",
+        name = "vote",
         description = {
             "Cast a secret ballot; the first one is final.",
             "Without answers, shows the questions and whether the code has voted. Needs no node and trusts no relay."

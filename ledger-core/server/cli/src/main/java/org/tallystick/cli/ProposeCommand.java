@@ -60,7 +60,7 @@ import picocli.CommandLine.Parameters;
             "  anchoring                          what this node needs to make anchors",
             "  notary                             the contract that notarize needs",
             "  polls                              the contract for secret ballots",
-            "  poll TERMS LIST                    a poll, with the list of poll-codes",
+            "  poll TERMS LIST                    a poll, with the list of poll codes",
             "  epoch                              a new epoch, so a restored node votes",
             "",
             "For add and replace, each governor can run the same command instead of vote."
@@ -142,6 +142,7 @@ final class ProposeCommand implements Remote {
         List<EncodedCall> others = new ArrayList<>();
         List<ContractCode> code = new ArrayList<>(program.packagedCode());
         for (List<String> args : ContractCommands.splitAtPlus(changes)) {
+            requireExtension(args);
             if (!isRelease(args)) {
                 others.addAll(calls(node, args));
             }
@@ -216,6 +217,14 @@ final class ProposeCommand implements Remote {
         return args.equals(List.of("notary")) ? NotaryStepCommand.missingCode(node) : Optional.empty();
     }
 
+    private static void requireExtension(List<String> args) {
+        switch (args.get(0)) {
+            case "anchoring", "notary" -> OptionalExtension.ANCHOR.require();
+            case "polls", "poll" -> OptionalExtension.BALLOT.require();
+            default -> {}
+        }
+    }
+
     /** Nothing is uploaded, so the releases are reviewed separately from the other calls. */
     private Reply show(RunningNode node, List<EncodedCall> others, ReleasePlan plan) {
         if (others.isEmpty()) {
@@ -251,7 +260,7 @@ final class ProposeCommand implements Remote {
         if (preview.obstacle().isPresent()) {
             throw Exit.REJECTED.because("it would revert: " + preview.obstacle().get());
         }
-        if (OptionalCommands.hasBallot()) {
+        if (OptionalExtension.BALLOT.isInstalled()) {
             PollCommands.requireCapacityForPolls(ledger, preview, "nothing was proposed");
         }
         return preview;

@@ -33,7 +33,7 @@ final class ProveCommand implements Remote {
     @Option(names = "--link", paramLabel = "HEIGHT", description = "The height of the verifier's checkpoint.")
     private long[] links = {};
 
-    @Option(names = "--anchor", description = "Include the earliest covering anchor; add-anchor can add it later.")
+    @Option(names = "--anchor", description = "Include the earliest covering anchor; anchor add can add it later.")
     private boolean withAnchor;
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The proof.")
@@ -71,10 +71,11 @@ final class ProveCommand implements Remote {
         if (!withAnchor) {
             return proof.toBytes();
         }
+        OptionalExtension.ANCHOR.require();
         AnchorEvidence.Lookup lookup =
                 AnchorEvidence.find(ledger, proof.subject().height());
         if (lookup instanceof AnchorEvidence.Lookup.NotYet early) {
-            throw Exit.NOT_READY.because(early.message() + "; prove without --anchor, and use add-anchor later");
+            throw Exit.NOT_READY.because(early.message() + "; prove without --anchor, and use anchor add later");
         }
         return new AnchoredProof(proof.toBytes(), Optional.of(AnchorCommands.requireEvidence(lookup))).toBytes();
     }

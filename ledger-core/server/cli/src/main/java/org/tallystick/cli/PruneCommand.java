@@ -90,7 +90,7 @@ final class PruneCommand implements Remote {
                     "this permanently deletes the transactions, receipts, events and historical state of"
                             + " all but the last " + keepBlocks
                             + " blocks, also if a subscriber has not read them."
-                            + " Unless another node retains them, first run tallystick backup FILE with a file on another disk."
+                            + " Unless another node retains them, first run tallystick store backup FILE with a file on another disk."
                             + " Then repeat this command with --confirm");
         }
     }
@@ -110,7 +110,7 @@ final class PruneCommand implements Remote {
             text += "\n" + result.obstacle().get().suggestion();
         } else if (settings.retention().keepsAllBlocks()) {
             text += keepBlocks == null
-                    ? "\nPruning is disabled, so no block was deleted. Use: tallystick prune --keep-blocks N"
+                    ? "\nPruning is disabled, so no block was deleted. Use: tallystick store prune --keep-blocks N"
                     : "\nTo keep pruning, set keep-blocks=" + keepBlocks + " and restart the node.";
         }
         return Reply.of(result.obstacle().isPresent() ? Exit.ATTENTION : Exit.OK, text)

@@ -28,11 +28,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Commands to back up, restore, check and repair the store. */
+@Command(
+        name = "store",
+        description = "Back up, restore, verify, repair or prune the node's store.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {
+            StoreCommands.BackUp.class,
+            StoreCommands.Restore.class,
+            StoreCommands.Verify.class,
+            StoreCommands.Repair.class,
+            PruneCommand.class
+        })
 final class StoreCommands {
     /** The store's directories. The database is last, because its presence marks the store as complete. */
     private static final List<String> PARTS = List.of("votes", "db");
-
-    private StoreCommands() {}
 
     @Command(name = "backup", description = "Write the running node's store into a new file, without keys.")
     static final class BackUp implements Remote {

@@ -39,59 +39,10 @@ import picocli.CommandLine.ScopeType;
 /** Entry point of the CLI. Commands that need the ledger are forwarded verbatim to the running node and executed there. */
 @Command(
         name = "tallystick",
-        description = "Runs and administers a blockchain node.",
+        description = "Runs and administers a blockchain node. Each command has its own --help.",
         synopsisSubcommandLabel = "COMMAND",
-        exitCodeListHeading = "%nExit codes:%n")
+        commandListHeading = "")
 public final class TallystickCli {
-    private static final List<Class<?>> COMMANDS = List.of(
-            DevnetCommand.class,
-            NewProjectCommand.class,
-            TestnetCommand.class,
-            NetworkSetupCommands.Init.class,
-            NetworkSetupCommands.CreateNetwork.class,
-            NetworkSetupCommands.Join.class,
-            RunCommand.class,
-            StatusCommand.class,
-            TemplateCommand.class,
-            TenantCommands.class,
-            ContractCommands.CallCommand.class,
-            ContractCommands.QueryCommand.class,
-            LogCommands.class,
-            KeyValueCommands.class,
-            HistoryCommand.class,
-            ReadCommand.class,
-            ProveCommand.class,
-            CheckProofCommand.class,
-            AnchorCommands.AddAnchor.class,
-            AnchorCommands.CheckHistory.class,
-            NotaryCommands.Notarize.class,
-            NotaryCommands.Derive.class,
-            NotaryStepCommand.class,
-            AnchoringCommand.class,
-            PollCommands.GenerateCodes.class,
-            PollCommands.UploadList.class,
-            PollVoteCommand.class,
-            PollCommands.Export.class,
-            TrusteeCommand.class,
-            VerifyPollCommand.class,
-            ProposeCommand.class,
-            VoteCommand.class,
-            StakeCommand.class,
-            CodeCommands.CheckJar.class,
-            CodeCommands.ExportJar.class,
-            CodeCommands.Accept.class,
-            RecoverCommand.class,
-            RecoverCommand.Cosign.class,
-            StoreCommands.BackUp.class,
-            StoreCommands.Restore.class,
-            StoreCommands.WriteCheckpoint.class,
-            StoreCommands.Verify.class,
-            StoreCommands.Repair.class,
-            PruneCommand.class,
-            ForkCommand.class,
-            NetworkSetupCommands.ShowKeys.class,
-            TallystickCli.Completion.class);
-
     static final String FILE = SettingsFile.NAME;
     private static final String LEDGER_SETTINGS_OPTION = "--ledger-settings";
     private static final List<String> OPTIONS_WITH_VALUE = List.of("-d", "--directory", "-t", "--tenant");
@@ -148,7 +99,7 @@ public final class TallystickCli {
     /** Set only by {@link #main}: a host application keeps its own output, log and signal handling. */
     private Optional<ProcessConsole> console = Optional.empty();
 
-    private List<Class<?>> commands = COMMANDS; // those that the parser knows
+    private List<Class<?>> commands = CommandCatalog.ALL; // those that the parser knows
 
     /** A command that runs in the CLI process. */
     interface Local {
@@ -300,7 +251,7 @@ public final class TallystickCli {
 
     private CommandLine withCommands() {
         CommandLine parser = new CommandLine(this);
-        commands.forEach(command -> OptionalCommands.add(parser, command));
+        commands.forEach(command -> CommandCatalog.add(parser, command));
         return parser;
     }
 
@@ -311,12 +262,12 @@ public final class TallystickCli {
             index += OPTIONS_WITH_VALUE.contains(args[index]) ? 2 : 1;
         }
         String name = index < args.length ? args[index] : "";
-        return COMMANDS.stream()
-                .filter(command -> command.getAnnotation(Command.class).name().equals(name))
+        return CommandCatalog.ALL.stream()
+                .filter(command -> CommandCatalog.nameOf(command).equals(name))
                 .findFirst()
                 .filter(command -> command != Completion.class)
                 .<List<Class<?>>>map(List::of)
-                .orElse(COMMANDS);
+                .orElse(CommandCatalog.ALL);
     }
 
     CommandLine parser() {
@@ -332,6 +283,7 @@ public final class TallystickCli {
             codes.put(String.format(Locale.ROOT, "%2d", exit.ordinal()), exit.meaning);
         }
         parser.getCommandSpec().usageMessage().exitCodeList(codes);
+        CommandCatalog.formatHelp(parser);
         return parser;
     }
 
@@ -345,7 +297,7 @@ public final class TallystickCli {
             if (e.getCause() instanceof Exit.CommandFailure ofFile) {
                 return fail(ofFile);
             }
-            return fail(Exit.USAGE.because(e.getMessage() + "; see "
+            return fail(Exit.USAGE.because(e.getMessage() + suggestion(e) + " see "
                     + e.getCommandLine().getCommandSpec().qualifiedName() + " --help"));
         } catch (Exception | LinkageError | VirtualMachineError e) {
             return fail(Exit.of(e), e instanceof Exit.CommandFailure ? null : e);
@@ -356,15 +308,31 @@ public final class TallystickCli {
         }
     }
 
+    private static String suggestion(CommandLine.ParameterException error) {
+        List<String> names = error instanceof CommandLine.UnmatchedArgumentException unknown
+                ? CommandCatalog.suggestionsFor(unknown)
+                : List.of();
+        return names.isEmpty() ? ";" : ". Did you mean " + String.join(" or ", names) + "? If not,";
+    }
+
     private int parseAndRun(CommandLine parser, String[] args) throws Exception {
         CommandLine.ParseResult parsed = parser.parseArgs(args.length == 0 ? new String[] {"--help"} : args);
         List<CommandLine> path = parsed.asCommandLineList();
-        Object command = path.get(path.size() - 1).getCommand();
-        if (acceptsUntrustedFileNames(command) && isHelpRequested(parsed)) {
-            CheckProofCommand.requireHelpAlone(parsed.subcommand().commandSpec().name(), List.of(args));
+        CommandLine last = path.get(path.size() - 1);
+        Object command = last.getCommand();
+        if (command instanceof OptionalExtension missing) {
+            missing.require();
         }
-        if ((command instanceof DevnetCommand || command instanceof OnDevnet)
-                && path.stream().anyMatch(CommandLine::isUsageHelpRequested)) {
+        boolean isHelpRequested = path.stream().anyMatch(CommandLine::isUsageHelpRequested);
+        if (isHelpRequested
+                && !last.getUnmatchedArguments().isEmpty()
+                && !last.getSubcommands().isEmpty()) {
+            throw new CommandLine.UnmatchedArgumentException(last, last.getUnmatchedArguments());
+        }
+        if (isHelpRequested && acceptsUntrustedFileNames(command)) {
+            CheckProofCommand.requireHelpAlone(last.getCommandName(), List.of(args));
+        }
+        if (isHelpRequested && (command instanceof DevnetCommand || command instanceof OnDevnet)) {
             path.stream().skip(1).forEach(line -> DevnetCommand.describeGlobalOptions(line.getCommandSpec()));
         }
         if (CommandLine.printHelpIfRequested(parsed)) {
@@ -393,6 +361,9 @@ public final class TallystickCli {
             return check.run(this);
         } else if (command instanceof VerifyPollCommand verify && !isInNode) {
             return verify.run(this);
+        } else if (!last.getSubcommands().isEmpty()) {
+            last.usage(err);
+            throw Exit.USAGE.because(last.getCommandSpec().qualifiedName() + " needs one of these commands");
         }
         return parser.getExecutionStrategy().execute(parsed); // nothing can run here; picocli reports that
     }
@@ -478,10 +449,6 @@ public final class TallystickCli {
                 || command instanceof AnchorCommands.CheckHistory
                 || command instanceof CodeCommands.CheckJar
                 || command instanceof NotaryCommands.Notarize;
-    }
-
-    private static boolean isHelpRequested(CommandLine.ParseResult parsed) {
-        return parsed.isUsageHelpRequested() || parsed.subcommand().isUsageHelpRequested();
     }
 
     private void requireIntact(String[] args) {

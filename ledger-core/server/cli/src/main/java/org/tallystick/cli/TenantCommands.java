@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
         description = "Create, add, move or destroy the ledgers of a host.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
+            TemplateCommand.class,
             TenantCommands.CreateTenant.class,
             TenantCommands.AddTenant.class,
             TenantCommands.ListTenants.class,
@@ -59,7 +60,7 @@ final class TenantCommands {
 
     @Command(name = "found", description = "Create a ledger from a template; every founding member runs this.")
     static final class CreateTenant extends NewTenant {
-        @Parameters(index = "1", paramLabel = "TEMPLATE", description = "A file written by tallystick template.")
+        @Parameters(index = "1", paramLabel = "TEMPLATE", description = "A file written by tallystick tenant template.")
         private Path file;
 
         @Parameters(index = "2..*", arity = "1..*", paramLabel = "FOUNDER", description = "Members, in any order.")

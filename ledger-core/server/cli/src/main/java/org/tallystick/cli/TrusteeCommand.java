@@ -58,7 +58,7 @@ final class TrusteeCommand implements Remote {
                 .orElseThrow(() -> Exit.USAGE.because("this node is not a trustee; set trustee=true, and restart it"));
         PollCommands.requireContract(node);
         if (poll == null && approved != null) {
-            throw Exit.USAGE.because("give the id of the poll; tallystick trustee lists them");
+            throw Exit.USAGE.because("give the id of the poll; tallystick poll trustee lists them");
         } else if (poll == null) {
             return list(ledger, trustee.warnings());
         }
@@ -87,8 +87,9 @@ final class TrusteeCommand implements Remote {
         Ledger ledger = node.ledger();
         Head head = ledger.query(new HeadOf(poll)).join().orElseThrow();
         Hash hash = new Poll().hashOf(terms);
-        String next =
-                head.phase().isPreparing() ? "\nTo approve:\ntallystick trustee " + poll + " --approve " + hash : "";
+        String next = head.phase().isPreparing()
+                ? "\nTo approve:\ntallystick poll trustee " + poll + " --approve " + hash
+                : "";
         return Reply.ok(PollTermsText.of(terms) + "\n\n" + consents(node) + "Now: "
                         + describeStatus(ledger, head, terms) + "." + next)
                 .with("poll", poll)
@@ -117,7 +118,7 @@ final class TrusteeCommand implements Remote {
     private Reply approve(RunningNode node, Terms terms) {
         if (!new Poll().hashOf(terms).equals(approved)) {
             throw Exit.REJECTED.because(
-                    "nothing was sent, as the poll has other terms; read them with tallystick trustee " + poll);
+                    "nothing was sent, as the poll has other terms; read them with tallystick poll trustee " + poll);
         }
         AccountClient signer = signing.at(node);
         String organisation = node.governance()

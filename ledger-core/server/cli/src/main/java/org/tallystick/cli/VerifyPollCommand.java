@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 
 /** Verifies a poll record offline. Needs no node or directory, and defines its own exit codes. */
 @Command(
-        name = "verify-poll",
+        name = "verify",
         description = {
             "Verify the record of a poll offline.",
             "It checks the trustees' keys, every ballot, the tally and the result of a Belenios archive. With --proof it also"

@@ -93,8 +93,8 @@ record VersionReport(List<Versions.InForce> active, List<PendingRelease> pending
             lines.add("calls, and counts as down. To review the code, and to consent:");
         }
         for (Hash code : withheld) {
-            lines.add("tallystick export-jar " + code + " review.jar");
-            lines.add("tallystick accept " + code);
+            lines.add("tallystick contract export " + code + " review.jar");
+            lines.add("tallystick contract accept " + code);
         }
         return lines;
     }

@@ -171,7 +171,7 @@ final class VoteCommand implements Remote {
 
     private void requireApprovable(RunningNode node, Preview preview) {
         ReleasePlan.requireNoProblems(preview.releases(), "no vote was sent");
-        if (OptionalCommands.hasBallot()) {
+        if (OptionalExtension.BALLOT.isInstalled()) {
             PollCommands.requireCapacityForPolls(node.ledger(), preview, "no vote was sent");
         }
         requireSameCode(node, releasesIn(preview));
@@ -330,7 +330,7 @@ final class VoteCommand implements Remote {
                 .collect(Collectors.joining(", "));
         String commands = preview.releases().stream()
                 .flatMap(review -> review.release().code().stream())
-                .map(code -> "tallystick accept " + code + "\n")
+                .map(code -> "tallystick contract accept " + code + "\n")
                 .collect(Collectors.joining());
         if (silent.isEmpty() || commands.isEmpty()) {
             return "";

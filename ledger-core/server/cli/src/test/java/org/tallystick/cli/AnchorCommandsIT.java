@@ -82,12 +82,12 @@ class AnchorCommandsIT {
         startValidators();
         promise = write(1, "we owe 900");
         inNode(0, "prove plain.proof " + promise.transactionId().toHex(), Exit.OK);
-        assertThat(inNode(0, "add-anchor plain.proof", Exit.NOT_READY)).contains("no witness has time-stamped");
+        assertThat(inNode(0, "anchor add plain.proof", Exit.NOT_READY)).contains("no witness has time-stamped");
         assertThat(inNode(
                         0,
                         "prove --anchor none.proof " + promise.transactionId().toHex(),
                         Exit.NOT_READY))
-                .contains("add-anchor later");
+                .contains("anchor add later");
         cluster.decide(anchors.mandate());
         anchorUpTo(promise.height());
         inNode(0, "prove --anchor kept.proof " + promise.transactionId().toHex(), Exit.OK);
@@ -192,8 +192,8 @@ class AnchorCommandsIT {
         Path byCommand = copy("plain.proof", "by-command.proof");
         Path byGateway = copy("plain.proof", "by-gateway.proof");
 
-        inNode(1, "add-anchor by-command.proof", Exit.OK);
-        inNode(1, "add-anchor by-command.proof", Exit.OK);
+        inNode(1, "anchor add by-command.proof", Exit.OK);
+        inNode(1, "anchor add by-command.proof", Exit.OK);
         Files.write(byGateway, get("anchors/" + promise.height()).body(), StandardOpenOption.APPEND);
 
         assertThat(byCommand).hasSameBinaryContentAs(directory.resolve("kept.proof"));
@@ -232,7 +232,8 @@ class AnchorCommandsIT {
         SignedNote note = SignedNote.sign(longer.text(), longer.origin(), cluster.accountKey("anchorer"));
         Files.write(directory.resolve("longer.note"), note.toBytes().toArray());
 
-        assertThat(inNode(0, "check-history longer.note", Exit.ATTENTION)).contains("fewer than");
+        assertThat(inNode(0, "anchor check-history longer.note", Exit.ATTENTION))
+                .contains("fewer than");
     }
 
     /** The members keep their keys and their genesis, throw all stores away, and write a second history with its own anchors. */
@@ -244,10 +245,10 @@ class AnchorCommandsIT {
         Files.write(
                 directory.resolve("honest.proof"),
                 get("history/" + older.size()).body());
-        assertThat(inNode(0, "check-history kept.proof", Exit.OK)).contains("still begins with");
+        assertThat(inNode(0, "anchor check-history kept.proof", Exit.OK)).contains("still begins with");
         check("honest.proof --extends kept.proof", 0);
         assertThat(check("plain.proof --extends kept.proof", NOT_EXTENDED)).contains("does not show");
-        assertThat(inNode(0, "check-history plain.proof", Exit.USAGE)).contains("has no anchor");
+        assertThat(inNode(0, "anchor check-history plain.proof", Exit.USAGE)).contains("has no anchor");
 
         cluster.stopAll();
         for (int index = 0; index < VALIDATORS; index++) {
@@ -268,12 +269,12 @@ class AnchorCommandsIT {
         assertThat(check("forged.proof --authority root.pem", 0))
                 .as("alone it looks sound")
                 .contains("\"we owe 9\"");
-        assertThat(inNode(0, "check-history kept.proof", Exit.ATTENTION)).contains("REWRITTEN");
-        assertThat(inNode(0, "check-history older.note", Exit.ATTENTION)).contains("REWRITTEN");
+        assertThat(inNode(0, "anchor check-history kept.proof", Exit.ATTENTION)).contains("REWRITTEN");
+        assertThat(inNode(0, "anchor check-history older.note", Exit.ATTENTION)).contains("REWRITTEN");
         assertThat(check("present.proof --extends kept.proof --save-checkpoint next", NOT_EXTENDED))
                 .contains("REWRITTEN");
         assertThat(directory.resolve("next")).doesNotExist();
-        assertThat(inNode(0, "add-anchor kept.proof", Exit.REJECTED)).contains("keep the file");
+        assertThat(inNode(0, "anchor add kept.proof", Exit.REJECTED)).contains("keep the file");
         assertThat(check("kept.proof --authority root.pem", 0)).contains("we owe 900", "witnessed by Stamps");
     }
 }

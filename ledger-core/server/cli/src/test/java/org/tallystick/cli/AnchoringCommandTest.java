@@ -52,14 +52,14 @@ class AnchoringCommandTest {
             ledger.ready().join();
             AnchorService service = ledger.service(AnchorService.class).orElseThrow();
             until(() -> assertThat(ledger.health().describe()).contains("creates no anchors", "propose anchoring"));
-            assertThat(type("anchors", Exit.ATTENTION))
+            assertThat(type("anchor status", Exit.ATTENTION))
                     .contains("There is no anchor yet.")
                     .doesNotContain("the witness");
-            assertThat(type("anchors --export out", Exit.NOT_READY)).contains("no receipt yet");
+            assertThat(type("anchor status --export out", Exit.NOT_READY)).contains("no receipt yet");
 
             type("propose anchoring", Exit.OK);
-            until(() -> assertThat(type("anchors", Exit.OK)).contains("witnessed by 127.0.0.1_"));
-            type("anchors --export out", Exit.OK);
+            until(() -> assertThat(type("anchor status", Exit.OK)).contains("witnessed by 127.0.0.1_"));
+            type("anchor status --export out", Exit.OK);
 
             SignedNote note = SignedNote.parse(exported(".checkpoint"));
             HistoryHead head = HistoryHead.parse(note.text());
@@ -75,8 +75,8 @@ class AnchoringCommandTest {
             assertThat(authority.trust().check(WitnessTrust.RFC_3161, exported(".tst"), note.digest()))
                     .isInstanceOf(WitnessTrust.Confirmed.class);
 
-            type("anchors --now", Exit.OK);
-            until(() -> assertThat(type("anchors", Exit.OK))
+            type("anchor status --now", Exit.OK);
+            until(() -> assertThat(type("anchor status", Exit.OK))
                     .contains("witnessed by")
                     .doesNotContain("the first " + head.size() + " blocks"));
         }

@@ -31,17 +31,17 @@ class CallerFilesTest {
         files.recordIdentity("trial");
         Files.createDirectory(directory.resolve("trial"));
         assertThat(outputOf(files, "-d", "trial", "status", "--help")).startsWith("Usage");
-        assertThat(outputOf(files, "backup", "trial")).contains("a different file in the node's process");
+        assertThat(outputOf(files, "store", "backup", "trial")).contains("a different file in the node's process");
     }
 
     /** On Java 21 the JDK's stream seeks before it reads many bytes. */
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
     @CsvSource({
-        "check-jar pipe, cannot be used",
+        "contract check pipe, cannot be used",
         "check-proof proof --genesis pipe, is not valid",
-        "notary-proof pipe new --only a, cannot be used",
-        "verify-poll pipe, REJECTED",
+        "anchor derive-proof pipe new --only a, cannot be used",
+        "poll verify pipe, REJECTED",
         "call token Issue @pipe, is not FIELD=VALUE"
     })
     void aPipeIsReadOnEveryJava(String command, String aboutItsContent) throws IOException {
@@ -60,7 +60,7 @@ class CallerFilesTest {
 
     @Test
     void aDashIsNotTakenForTheNameOfAFile() {
-        assertThat(outputOf(CallerFiles.in(directory), "backup", "-")).contains("is not supported here");
+        assertThat(outputOf(CallerFiles.in(directory), "store", "backup", "-")).contains("is not supported here");
     }
 
     @Test

@@ -88,16 +88,16 @@ class DirectoryErrorsTest extends Terminal {
         Files.move(home.resolve("store"), directory.resolve("unmounted"));
         Files.createDirectories(home.resolve("store/lost+found"));
 
-        assertThat(type("a", "verify").err()).contains("there is no store");
+        assertThat(type("a", "store verify").err()).contains("there is no store");
         assertThatThrownBy(() -> settings.builder(List.of()).open().close()).hasMessageContaining("Mount its volume");
 
         Files.move(home.resolve("genesis.json"), directory.resolve("genesis.json"));
-        assertThat(type("a", "restore backup").err()).contains("first copy the node's genesis file");
+        assertThat(type("a", "store restore backup").err()).contains("first copy the node's genesis file");
         Files.move(directory.resolve("genesis.json"), home.resolve("genesis.json"));
 
-        assertThat(ok("a", "restore backup")).contains("Restored up to block 0.");
-        assertThat(ok("a", "verify")).contains("Corrupt records: 0");
-        assertThat(type("a", "restore backup").exit()).isEqualTo(Exit.IN_USE);
+        assertThat(ok("a", "store restore backup")).contains("Restored up to block 0.");
+        assertThat(ok("a", "store verify")).contains("Corrupt records: 0");
+        assertThat(type("a", "store restore backup").exit()).isEqualTo(Exit.IN_USE);
     }
 
     /** It would take itself for the only validator, and sign other blocks at the heights of the real ones. */
@@ -110,7 +110,7 @@ class DirectoryErrorsTest extends Terminal {
             addValidator(ledger, settings.account());
         }
         Files.move(home.resolve("store"), directory.resolve("damaged"));
-        ok("a", "restore backup");
+        ok("a", "store restore backup");
 
         try (Ledger restored = settings.builder(List.of()).open()) {
             Health health = await().pollInterval(Duration.ofMillis(5))
@@ -131,13 +131,13 @@ class DirectoryErrorsTest extends Terminal {
         }
         Files.move(home.resolve("store"), directory.resolve("damaged"));
 
-        String error = type("a", "restore backup").err();
+        String error = type("a", "store restore backup").err();
         assertThat(error).contains("the setting recoveries");
         assertThat(home.resolve("store")).doesNotExist();
 
         String id = error.replaceFirst("(?s).*contains the recovery (\\w+).*", "$1");
         Files.writeString(home.resolve(TallystickCli.FILE), "recoveries=" + id);
-        ok("a", "restore backup");
+        ok("a", "store restore backup");
     }
 
     /** By a recovery, which needs no word of the new validator. */
@@ -169,7 +169,7 @@ class DirectoryErrorsTest extends Terminal {
 
         giveAway(Files.createDirectories(directory.resolve("b/store")));
         Files.createFile(directory.resolve("b/node.p12"));
-        assertThat(type("b", "verify").err()).contains("run this command as that user");
+        assertThat(type("b", "store verify").err()).contains("run this command as that user");
     }
 
     @Test

@@ -39,6 +39,7 @@ class DocumentedCommandsTest {
                 commands.addAll(DocumentedCommand.allIn(document, shortForms()));
             }
         }
+        commands.removeIf(command -> command.args().equals(List.of("store", "bytes"))); // a benchmark's column
 
         assertThat(commands).hasSizeGreaterThan(400);
         assertThat(commands.stream().flatMap(DocumentedCommandsTest::problemsOf))
@@ -70,7 +71,7 @@ class DocumentedCommandsTest {
                 "`tallystick tenant remove NAME`                         | remove",
                 "`vote ID --yes`                                         | --yes",
                 "`tallystick join genesis.json`                          | ID",
-                "`backup FILE OTHER`                                     | OTHER",
+                "`store backup FILE OTHER`                               | OTHER",
                 "`status --timeout soon`                                 | soon",
                 "`propose admit CARD + append CARD`                      | append",
                 "`propose replace CARD`                                  | replace",
@@ -80,7 +81,7 @@ class DocumentedCommandsTest {
                 "`propose call members AddAccount …`                     | no AddAccount",
                 "`call members RemoveAccount organisation=a acount=B`    | no field acount",
                 "`call members RemoveAccount organisation=a`             | account is missing",
-                "```~a$ X=1 tallystick -d dir backup # to a file~```     | FILE",
+                "```~a$ X=1 tallystick -d dir store backup # file~```    | FILE",
                 "```sh~cat x && sudo -u tallystick tallystick \\~ ran~``` | ran"
             })
     void aWrongCommandIsFound(String markdown, String problem, @TempDir Path directory) throws IOException {

@@ -32,7 +32,7 @@ class FourOrganisationsIT extends Terminal {
             start(node);
         }
         add("d", 10);
-        ok("d", "backup monday");
+        ok("d", "store backup monday");
 
         stop("d");
         ok("e", "init e --listen " + freeAddress());
@@ -49,8 +49,8 @@ class FourOrganisationsIT extends Terminal {
 
         stop("e");
         Files.move(directory.resolve("e/store"), directory.resolve("lost"));
-        ok("e", "restore monday");
-        assertThat(ok("e", "verify")).contains("Corrupt records: 0");
+        ok("e", "store restore monday");
+        assertThat(ok("e", "store verify")).contains("Corrupt records: 0");
         start("e");
         until("e", "query counter Total", "20");
         decide("epoch");
@@ -64,21 +64,22 @@ class FourOrganisationsIT extends Terminal {
         until("b", "status", "No quorum of validators");
         assertThat(type("a", "call counter Add times=1").exit()).isEqualTo(Exit.NOT_READY);
         ok("a", "recover signatures a b --without-governor e"); // with the key of the setting recovery-key
-        assertThat(type("d", "cosign signatures a b --key d/recovery.p12").exit())
+        assertThat(type("d", "recover cosign signatures a b --key d/recovery.p12")
+                        .exit())
                 .isEqualTo(Exit.KEYS);
         assertThat(type("b", "recover signatures b --key b/recovery.p12").exit())
                 .isEqualTo(Exit.REJECTED);
-        assertThat(ok("c", "cosign signatures a b --key c/recovery.p12"))
+        assertThat(ok("c", "recover cosign signatures a b --key c/recovery.p12"))
                 .contains("Governor \"c\": account", "Of these 3 governors")
                 .doesNotContain("Governor \"e\"");
         String applied = ok("b", "recover signatures b a --without-governor e --key b/recovery.p12")
                 .strip();
         String recovery = applied.substring(applied.lastIndexOf(' ') + 1);
         until("a", "status", "A peer offers the recovery " + recovery);
-        ok("a", "accept --recovery " + recovery);
+        ok("a", "recover accept " + recovery);
         until("a", "status", "The node is finalizing transactions");
         add("a", 40);
         assertThat(ok("a", "checkpoint trusted")).contains("and epoch 5");
-        assertThat(ok("a", "repair")).contains("Corrupt records: 0");
+        assertThat(ok("a", "store repair")).contains("Corrupt records: 0");
     }
 }

@@ -126,7 +126,7 @@ class HiddenAuthorityTest extends Terminal {
 
     @Test
     void foundersSeeTheRolesForWhichTheirHostsWouldVote() throws MalformedException {
-        ok("a", "template towns.json a/card.json=127.0.0.1:1 --role gatekeeper --role root@a=");
+        ok("a", "tenant template towns.json a/card.json=127.0.0.1:1 --role gatekeeper --role root@a=");
         String template = directory.resolve("towns.json").toString();
         var trial = CommandLine.populateCommand(new TenantCommands.CreateTenant(), "pair", template, "a", "--dry-run");
 
@@ -146,7 +146,7 @@ class HiddenAuthorityTest extends Terminal {
                 directory.resolve("signatures"),
                 RecoveryCertificate.of(statement, List.of(signature)).encode().toArray());
 
-        assertThat(ok("a", "cosign signatures a author"))
+        assertThat(ok("a", "recover cosign signatures a author"))
                 .contains("Validator \"author\": power 999 of 1000", time.toString());
     }
 }

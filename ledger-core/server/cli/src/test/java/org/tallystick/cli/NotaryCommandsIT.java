@@ -113,7 +113,7 @@ class NotaryCommandsIT {
         Files.writeString(directory.resolve("diary.txt"), "dear diary");
         Files.writeString(directory.resolve("lease-2.txt"), "rent: 950");
 
-        assertThat(type("notarize lease.txt", Exit.CONTRACTS)).contains("propose notary");
+        assertThat(type("anchor notarize lease.txt", Exit.CONTRACTS)).contains("propose notary");
         assertThat(type("propose notary --dry-run", Exit.OK)).contains("notary");
         cluster.releaseThrough(second, new Notary());
         assertThat(type("propose notary", Exit.OK)).contains("Nothing was proposed");
@@ -129,40 +129,40 @@ class NotaryCommandsIT {
 
         assertThat(type(CHECK + "lease.txt.notary --files lease.txt", 0)).contains("first");
         proveAgainForALaterCheckpoint();
-        await().atMost(TIMEOUT).untilAsserted(() -> type("add-anchor lease.txt.notary", 0));
+        await().atMost(TIMEOUT).untilAsserted(() -> type("anchor add lease.txt.notary", 0));
         assertThat(type(CHECK + "lease.txt.notary --files lease.txt --authority roots.pem", 0))
                 .contains("no later than", "Stamp Office", "EXISTED by the time of the witness");
     }
 
     private void notarizeTwoVersions() {
-        assertThat(type("notarize lease.txt diary.txt", Exit.OK)).contains("2 files", "lease.txt.notary");
+        assertThat(type("anchor notarize lease.txt diary.txt", Exit.OK)).contains("2 files", "lease.txt.notary");
         assertThat(type(CHECK + "lease.txt.notary --files diary.txt lease.txt", 0))
                 .contains("EXISTED", "signed it");
         assertThat(type(CHECK + "lease.txt.notary --files lease.txt lease-2.txt", 1))
                 .contains("NOT PROVEN");
         assertThat(type(CHECK + "lease.txt.notary", 4)).contains("diary.txt", "NO FILE WAS COMPARED");
 
-        type("notary-proof lease.txt.notary one.notary --only lease.txt", Exit.OK);
+        type("anchor derive-proof lease.txt.notary one.notary --only lease.txt", Exit.OK);
         assertThat(type(CHECK + "one.notary", 4)).doesNotContain("diary");
         type(CHECK + "one.notary --files lease.txt", 0);
 
-        type("notarize lease-2.txt --follows one.notary", Exit.OK);
+        type("anchor notarize lease-2.txt --follows one.notary", Exit.OK);
         assertThat(type(CHECK + "lease-2.txt.notary --files lease-2.txt", 0)).contains("version 2");
-        type("notarize diary.txt --unsigned", Exit.OK);
+        type("anchor notarize diary.txt --unsigned", Exit.OK);
         assertThat(type(CHECK + "diary.txt.notary --files diary.txt", 0)).contains("no signer");
     }
 
     private void rejectInvalidCommands() throws IOException {
-        assertThat(type("notarize lease.txt", Exit.USAGE)).contains("exists already");
-        assertThat(type("notarize -o x ledger", Exit.USAGE)).contains("is a directory");
-        assertThat(type("notarize -o x missing.txt", Exit.USAGE)).contains("does not exist");
-        assertThat(type("notarize -o x lease.txt --follows diary.txt.notary", Exit.USAGE))
+        assertThat(type("anchor notarize lease.txt", Exit.USAGE)).contains("exists already");
+        assertThat(type("anchor notarize -o x ledger", Exit.USAGE)).contains("is a directory");
+        assertThat(type("anchor notarize -o x missing.txt", Exit.USAGE)).contains("does not exist");
+        assertThat(type("anchor notarize -o x lease.txt --follows diary.txt.notary", Exit.USAGE))
                 .contains("no signer");
-        assertThat(type("notarize -o x lease.txt --follows one.notary --unsigned", Exit.USAGE))
+        assertThat(type("anchor notarize -o x lease.txt --follows one.notary --unsigned", Exit.USAGE))
                 .contains("its signer");
-        assertThat(type("notarize -o x lease.txt --follows lease.txt", Exit.USAGE))
+        assertThat(type("anchor notarize -o x lease.txt --follows lease.txt", Exit.USAGE))
                 .contains("not a notary's proof");
-        assertThat(type("notary-proof one.notary x --only diary.txt", Exit.USAGE))
+        assertThat(type("anchor derive-proof one.notary x --only diary.txt", Exit.USAGE))
                 .contains("has no file");
 
         Files.write(
@@ -180,9 +180,9 @@ class NotaryCommandsIT {
                 Optional.of(settings.client(cluster.node(1)).id()));
         Files.write(directory.resolve("unsent.notary"), unsent.toBytes().toArray());
         assertThat(type(CHECK + "unsent.notary --files lease.txt", 1)).contains("unfinished");
-        assertThat(type("notary-proof unsent.notary x --prove-again", Exit.REJECTED))
+        assertThat(type("anchor derive-proof unsent.notary x --prove-again", Exit.REJECTED))
                 .contains("has not recorded");
-        assertThat(type("notarize -o x lease.txt --follows unsent.notary", Exit.REJECTED))
+        assertThat(type("anchor notarize -o x lease.txt --follows unsent.notary", Exit.REJECTED))
                 .contains("NoEarlierVersion");
         assertThat(directory.resolve("x")).doesNotExist();
     }
@@ -219,7 +219,7 @@ class NotaryCommandsIT {
         assertThat(type(CHECK + "--checkpoint now.checkpoint lease.txt.notary --files lease.txt", 1))
                 .contains("NOT_FROM_HERE", "--prove-again");
 
-        type("notary-proof lease.txt.notary again.notary --prove-again", Exit.OK);
+        type("anchor derive-proof lease.txt.notary again.notary --prove-again", Exit.OK);
 
         assertThat(type(CHECK + "--checkpoint now.checkpoint again.notary --files lease.txt", 0))
                 .contains("second");

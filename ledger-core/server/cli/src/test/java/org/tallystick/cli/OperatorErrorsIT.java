@@ -30,7 +30,7 @@ class OperatorErrorsIT extends Terminal {
         start("a");
         ok("a", "status --wait");
         fails("run", Exit.IN_USE, "another process");
-        fails("verify", Exit.IN_USE, "another process");
+        fails("store verify", Exit.IN_USE, "another process");
         ok("a", "call counter add times=3");
         fails("call counter Add time=3", Exit.USAGE, "times is missing; write Add times=LONG");
         fails("call access SetAdminRole role=x admin=y", Exit.REJECTED, "requires a governance proposal");
@@ -41,8 +41,8 @@ class OperatorErrorsIT extends Terminal {
                         "propose call access GrantToGuest holder.role=reader holder.scope= terms.upTo=0 holder.account="
                                 + nonMember))
                 .contains("executed");
-        ok("a", "backup whole");
-        fails("restore whole", Exit.IN_USE, "move it away");
+        ok("a", "store backup whole");
+        fails("store restore whole", Exit.IN_USE, "move it away");
         stop("a");
 
         Path guess = Files.writeString(directory.resolve("a/guess"), "a guess");
@@ -58,12 +58,12 @@ class OperatorErrorsIT extends Terminal {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             fails("run", Exit.IN_USE, "cannot listen", "LISTEN", "127.0.0.1:" + taken.getLocalPort());
         }
-        assertThat(ok("a", "verify")).contains("Corrupt records: 0");
+        assertThat(ok("a", "store verify")).contains("Corrupt records: 0");
 
         Files.move(directory.resolve("a/store"), directory.resolve("old"));
         Files.write(directory.resolve("half"), Arrays.copyOf(Files.readAllBytes(directory.resolve("whole")), 5_000));
-        fails("restore half", Exit.DAMAGED, "truncated");
-        ok("a", "restore whole");
+        fails("store restore half", Exit.DAMAGED, "truncated");
+        ok("a", "store restore whole");
         Files.writeString(directory.resolve("a/tallystick.properties"), "peer=x:1");
         fails("run", Exit.USAGE, "or write peers");
     }

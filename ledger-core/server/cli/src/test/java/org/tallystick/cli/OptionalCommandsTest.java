@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringWriter;
+import java.io.Writer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -63,15 +65,19 @@ class OptionalCommandsTest extends Terminal {
                     "propose release counter.jar",
                     "vote",
                     "checkpoint trusted",
-                    "backup copy",
+                    "store backup copy",
                     "fork")) {
                 ok("app", command);
             }
 
-            assertNeeds("anchor", "anchors");
+            assertNeeds("anchor", "anchor status");
             assertNeeds("anchor", "propose anchoring");
+            assertNeeds("anchor", "propose notary");
+            assertNeeds("anchor", "prove --anchor anchored.proof " + transaction);
             assertNeeds("ballot", "propose polls");
-            assertNeeds("ballot", "trustee some-poll");
+            assertNeeds("ballot", "propose poll terms.json list.txt");
+            assertNeeds("ballot", "poll trustee some-poll");
+            assertThat(helpWithoutExtensions()).contains("check-proof");
             assertThat(ledger.health().isRunning()).isTrue();
         }
     }
@@ -81,6 +87,15 @@ class OptionalCommandsTest extends Terminal {
                 .loadClass(ControlServer.class.getName())
                 .getConstructor(NodeSettings.class)
                 .newInstance(settings);
+    }
+
+    private static String helpWithoutExtensions() throws ReflectiveOperationException {
+        StringWriter output = new StringWriter();
+        new WithoutExtensions()
+                .loadClass(TallystickCli.class.getName())
+                .getMethod("run", Writer.class, Writer.class, String[].class)
+                .invoke(null, output, output, new String[] {"--help"});
+        return output.toString();
     }
 
     private void assertNeeds(String extension, String command) {

@@ -92,18 +92,18 @@ class PollCommandsIT {
             ledger.ready().join();
             String poll = makeFiles();
             assertThat(atNode("propose poll terms.json codes.txt", Exit.USAGE)).contains("not the public list");
-            assertThat(atNode("poll-list list.txt", Exit.REJECTED)).contains("no such poll");
+            assertThat(atNode("poll upload list.txt", Exit.REJECTED)).contains("no such poll");
 
             atNode("propose poll terms.json list.txt", Exit.OK);
-            assertThat(atNode("poll-list list.txt", Exit.OK)).contains("all 20 credentials");
-            atNode("poll-export " + poll + " out", Exit.NOT_READY);
-            String vote = "poll-vote --relay http://127.0.0.1:1 --relay "
+            assertThat(atNode("poll upload list.txt", Exit.OK)).contains("all 20 credentials");
+            atNode("poll export " + poll + " out", Exit.NOT_READY);
+            String vote = "poll vote --relay http://127.0.0.1:1 --relay "
                     + ledger.service(HttpGateway.class).orElseThrow().uri() + " --chain " + ledger.chainId()
                     + " " + poll + " --ballot ";
             assertThat(here(vote + ballot(), Exit.NOT_READY))
                     .contains("2) 4000000 cents: \"A playground\"", "not looked up");
             consentAndAwaitOpening(poll);
-            atNode("poll-export " + poll + " early", Exit.OK);
+            atNode("poll export " + poll + " early", Exit.OK);
 
             assertThat(here(vote + ballot(), Exit.OK)).contains("2) 4000000 cents: \"A playground\"", "has not voted");
             assertThat(here(vote + ballot("1,2", "1"), Exit.USAGE)).contains("question 1 takes");
@@ -114,7 +114,7 @@ class PollCommandsIT {
             assertThat(here(vote + ballot(), Exit.OK)).endsWith(received);
             assertThat(here(vote + ballot("1", "1"), Exit.REJECTED)).contains("the first is final");
 
-            atNode("poll-export " + poll + " out", Exit.OK);
+            atNode("poll export " + poll + " out", Exit.OK);
             assertThat(PollVerifier.verify(directory.resolve("out/" + poll + ".bel"), 1))
                     .isInstanceOfSatisfying(
                             PollVerifier.Valid.class,
@@ -142,8 +142,8 @@ class PollCommandsIT {
     }
 
     private void aVerdictInJsonNamesTheRecovery(String poll, Path genesis, Hash recovery) {
-        atNode("poll-export " + poll + " late", Exit.OK);
-        String verify = "verify-poll late/" + poll + ".bel --json --genesis " + directory.relativize(genesis)
+        atNode("poll export " + poll + " late", Exit.OK);
+        String verify = "poll verify late/" + poll + ".bel --json --genesis " + directory.relativize(genesis)
                 + " --proof late/" + poll + ".proof --accept-recovery " + recovery.toHex();
 
         assertThat(here(verify, Exit.OK)).contains("\"recoveries\":[\"" + recovery.toHex() + "\"]");
@@ -183,19 +183,19 @@ class PollCommandsIT {
     private void onlyAProofShowsThatThePollIsVoid(String poll, Path genesis) {
         clock.ahead = Duration.ofDays(2);
         awaitPhase(poll, Phase.VOID);
-        atNode("poll-export " + poll + " void", Exit.OK);
+        atNode("poll export " + poll + " void", Exit.OK);
         String withProof = " --genesis " + directory.relativize(genesis) + " --proof void/" + poll + ".proof";
-        String verify = "verify-poll void/" + poll + ".bel";
+        String verify = "poll verify void/" + poll + ".bel";
 
         assertThat(here(verify + withProof, Exit.OK)).contains("Verdict: VALID and VOID");
         assertThat(here(verify + withProof + " --json", Exit.OK)).contains("\"verdict\":\"VOID\"");
         assertThat(here(verify, Exit.values()[4])).contains("Verdict: NO RESULT");
-        assertThat(here("verify-poll out/" + poll + ".bel" + withProof, Exit.values()[1]))
+        assertThat(here("poll verify out/" + poll + ".bel" + withProof, Exit.values()[1]))
                 .contains("NOT_THE_LEDGERS");
     }
 
     private void onlyItsOwnProofTiesTheRecordToTheLedger(String poll, Path genesis) throws Exception {
-        String verify = "verify-poll --unfinished --genesis " + directory.relativize(genesis) + " out/" + poll
+        String verify = "poll verify --unfinished --genesis " + directory.relativize(genesis) + " out/" + poll
                 + ".bel --proof ";
         Exit rejected = Exit.values()[1];
         assertThat(here(verify + "out/" + poll + ".proof", Exit.OK))
@@ -214,8 +214,8 @@ class PollCommandsIT {
 
     /** Returns the poll's id. */
     private String makeFiles() throws Exception {
-        String printed = here("poll-codes 20 codes.txt list.txt", Exit.OK);
-        assertThat(here("poll-codes 20 more.txt list.txt", Exit.USAGE)).contains("exists already");
+        String printed = here("poll codes 20 codes.txt list.txt", Exit.OK);
+        assertThat(here("poll codes 20 more.txt list.txt", Exit.USAGE)).contains("exists already");
         Path codes = directory.resolve("codes.txt");
         String code = Files.readAllLines(codes).get(0);
         assertThat(AtomicFiles.exposure(codes)).isEmpty();

@@ -42,12 +42,12 @@ class PollCommandsTest {
     void theListContinuesTheLedgerOnceAndNoRecordComesBeforeTheOpening() throws IOException {
         String poll = town.propose(PollingTown.TRUSTEES);
 
-        assertThat(town.type("poll-list codes", Exit.USAGE))
+        assertThat(town.type("poll upload codes", Exit.USAGE))
                 .doesNotContain(Files.readAllLines(directory.resolve("codes")).get(0));
-        assertThat(town.type("poll-list list", Exit.OK)).contains("all 25 credentials of " + poll);
-        town.type("poll-list list", Exit.OK);
-        town.type("poll-export " + poll + " out", Exit.NOT_READY);
-        town.type("poll-export ../Unknown out", Exit.REJECTED);
+        assertThat(town.type("poll upload list", Exit.OK)).contains("all 25 credentials of " + poll);
+        town.type("poll upload list", Exit.OK);
+        town.type("poll export " + poll + " out", Exit.NOT_READY);
+        town.type("poll export ../Unknown out", Exit.REJECTED);
         assertThat(directory.resolve("out")).doesNotExist();
     }
 
@@ -57,7 +57,7 @@ class PollCommandsTest {
 
         town.type("propose call poll Withdraw poll=" + poll, Exit.OK);
 
-        assertThat(town.type("trustee " + poll, Exit.OK)).contains("WITHDRAWN");
+        assertThat(town.type("poll trustee " + poll, Exit.OK)).contains("WITHDRAWN");
     }
 
     @Test
@@ -73,9 +73,9 @@ class PollCommandsTest {
     void codesAreMadeOnlyTogetherWithTheirList() throws IOException {
         Files.writeString(directory.resolve("taken"), "a letter");
 
-        town.type("poll-codes 0 fresh other", Exit.USAGE);
-        town.type("poll-codes 2 fresh taken", Exit.USAGE);
-        town.type("poll-codes 2 taken other", Exit.USAGE);
+        town.type("poll codes 0 fresh other", Exit.USAGE);
+        town.type("poll codes 2 fresh taken", Exit.USAGE);
+        town.type("poll codes 2 taken other", Exit.USAGE);
 
         assertThat(directory.resolve("taken")).hasContent("a letter");
         assertThat(directory.resolve("fresh")).doesNotExist();

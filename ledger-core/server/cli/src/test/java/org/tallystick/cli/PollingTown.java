@@ -87,7 +87,7 @@ final class PollingTown implements AutoCloseable {
                 """.formatted(options, now, now.plus(Duration.ofDays(7)), trustees));
         Files.deleteIfExists(directory.resolve("codes"));
         Files.deleteIfExists(directory.resolve("list"));
-        type("poll-codes 25 codes list", Exit.OK);
+        type("poll codes 25 codes list", Exit.OK);
         return Files.readAllLines(directory.resolve("list")).get(0);
     }
 
@@ -112,7 +112,7 @@ final class PollingTown implements AutoCloseable {
     /** Returns what the command prints. */
     String type(String commandLine, Exit expected) {
         StringWriter output = new StringWriter();
-        Optional<RunningNode> at = commandLine.startsWith("poll-codes")
+        Optional<RunningNode> at = commandLine.startsWith("poll codes")
                 ? Optional.empty()
                 : Optional.of(new RunningNode(ledger, settings));
         int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, at)

@@ -55,6 +55,6 @@ class PowerLossIT extends Terminal {
         }
         Files.move(home.resolve("store"), directory.resolve("damaged"));
 
-        assertThat(syncedBy("restore backup")).contains(home);
+        assertThat(syncedBy("store restore backup")).contains(home);
     }
 }

@@ -81,13 +81,13 @@ class ProcessEnvironmentIT extends Terminal {
         aHugeArrayEndsOnlyItsQueryOrCall();
 
         run("for signal in HUP USR1 USR2; do kill -$signal " + node.pid() + "; done", Exit.OK);
-        ok("a", "backup whole");
+        ok("a", "store backup whole");
         otherUsersCanReadNothing();
         node.destroy();
         assertThat(node.waitFor()).as("the exit code after SIGTERM").isZero();
 
         Path ofKilledRestore = Files.createDirectories(directory.resolve("a/restoring/store"));
-        run("mv a/store old && cat whole | tallystick restore /dev/stdin", Exit.OK);
+        run("mv a/store old && cat whole | tallystick store restore /dev/stdin", Exit.OK);
         assertThat(ofKilledRestore.getParent()).doesNotExist();
         relativeNamesStayInAWorkingDirectoryThatCannotBeListed();
         aFileIsWrittenIntoADirectoryThatCannotBeListed();
@@ -200,14 +200,14 @@ class ProcessEnvironmentIT extends Terminal {
     private void aFileIsWrittenIntoADirectoryThatCannotBeListed() throws Exception {
         run(
                 "mkdir -m 300 inbox && trap 'chmod 700 inbox' EXIT && " + PLAIN_USER
-                        + "tallystick template inbox/towns.json a/card.json=127.0.0.1:1",
+                        + "tallystick tenant template inbox/towns.json a/card.json=127.0.0.1:1",
                 Exit.OK);
         assertThat(directory.resolve("inbox/towns.json")).isNotEmptyFile();
     }
 
     private void commandsTakeTheCollectorThatWasChosenForTheNode() throws Exception {
         run("JAVA_OPTS=\"$JAVA_OPTS -XX:+UseG1GC\" tallystick status", Exit.OK);
-        run("JAVA_TOOL_OPTIONS=-XX:+UseParallelGC tallystick verify-poll --help", Exit.OK);
+        run("JAVA_TOOL_OPTIONS=-XX:+UseParallelGC tallystick poll verify --help", Exit.OK);
     }
 
     private void lostOutputHasItsOwnCode() throws Exception {
@@ -219,7 +219,7 @@ class ProcessEnvironmentIT extends Terminal {
     private void theNodeNeverTakesItsOwnStreamsForTheCallers() throws Exception {
         assertThat(run("cat a/card.json | tallystick propose admit /dev/stdin", Exit.USAGE))
                 .contains("a different file in the node's process");
-        assertThat(type("a", "backup /proc/self/cwd/elsewhere").err())
+        assertThat(type("a", "store backup /proc/self/cwd/elsewhere").err())
                 .contains("a different file in the node's process");
     }
 

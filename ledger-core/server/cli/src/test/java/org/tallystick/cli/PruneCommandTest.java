@@ -62,28 +62,29 @@ class PruneCommandTest extends Terminal {
             await().atMost(Duration.ofMinutes(1)).until(() -> projection.lag().blocks() == 0);
             head = ledger.head().height();
 
-            assertThat(ok("a", "prune")).contains("from block 0 on", "tallystick prune --keep-blocks N");
-            assertThat(type("a", "prune --keep-blocks 290").err())
-                    .contains("permanently deletes", "tallystick backup FILE", "--confirm");
+            assertThat(ok("a", "store prune")).contains("from block 0 on", "tallystick store prune --keep-blocks N");
+            assertThat(type("a", "store prune --keep-blocks 290").err())
+                    .contains("permanently deletes", "tallystick store backup FILE", "--confirm");
             assertThat(ledger.chain().firstRetained()).isZero();
-            assertThat(ok("a", "prune --keep-blocks 290 --confirm"))
+            assertThat(ok("a", "store prune --keep-blocks 290 --confirm"))
                     .containsPattern("The store took [\\d.]+ MB, and now takes [\\d.]+ MB")
                     .contains("from block " + (head - 289) + " on", "set keep-blocks=290");
             assertThat(ledger.health().isRunning()).isTrue();
 
             ledger.operations().advanceConsumer("export", 1);
-            assertThat(ledger.health().describe()).contains("tallystick prune --release 'export'");
-            ok("a", "prune --release export");
+            assertThat(ledger.health().describe()).contains("tallystick store prune --release 'export'");
+            ok("a", "store prune --release export");
             assertThat(ledger.health().describe()).doesNotContain("export");
-            assertThat(type("a", "prune --release export").exit()).isEqualTo(Exit.USAGE);
+            assertThat(type("a", "store prune --release export").exit()).isEqualTo(Exit.USAGE);
         }
         environment.put("TALLYSTICK_KEEP_BLOCKS", "280");
-        assertThat(member("firstRetained", "a", "prune")).isEqualTo(Long.toString(head - 279));
-        assertThat(type("a", "prune --keep-blocks 256").exit()).isEqualTo(Exit.USAGE);
-        assertThat(member("firstRetained", "a", "prune --keep-blocks 280")).isEqualTo(Long.toString(head - 279));
-        assertThat(member("firstRetained", "a", "prune --keep-blocks 256 --confirm"))
+        assertThat(member("firstRetained", "a", "store prune")).isEqualTo(Long.toString(head - 279));
+        assertThat(type("a", "store prune --keep-blocks 256").exit()).isEqualTo(Exit.USAGE);
+        assertThat(member("firstRetained", "a", "store prune --keep-blocks 280"))
+                .isEqualTo(Long.toString(head - 279));
+        assertThat(member("firstRetained", "a", "store prune --keep-blocks 256 --confirm"))
                 .isEqualTo(Long.toString(head - 255));
-        assertThat(ok("a", "verify")).contains("Corrupt records: 0");
+        assertThat(ok("a", "store verify")).contains("Corrupt records: 0");
     }
 
     /** The projection and the watermark are on the same disk, as on a standalone node by default. */
@@ -107,9 +108,9 @@ class PruneCommandTest extends Terminal {
                 isFull = next == null;
                 version = isFull ? version : next;
             }
-            await().until(() -> ledger.health().describe().contains("`tallystick prune --keep-blocks 256`"));
+            await().until(() -> ledger.health().describe().contains("`tallystick store prune --keep-blocks 256`"));
 
-            System.out.println(ok("a", "prune --keep-blocks 256 --confirm"));
+            System.out.println(ok("a", "store prune --keep-blocks 256 --confirm"));
 
             await().atMost(Duration.ofMinutes(1)).until(() -> ledger.health().isRunning());
             assertThat(store.put("key", "more").join()).isGreaterThan(version);
@@ -124,9 +125,9 @@ class PruneCommandTest extends Terminal {
     @Test
     void tooFewBlocksAndAMissingStoreAreRejected() {
         ok("a", "init a");
-        assertThat(type("a", "prune --keep-blocks 10").exit()).isEqualTo(Exit.USAGE);
-        assertThat(type("a", "prune --keep-blocks 0").err()).contains("at least 256 blocks");
-        assertThat(type("a", "prune").err()).contains("there is no store");
+        assertThat(type("a", "store prune --keep-blocks 10").exit()).isEqualTo(Exit.USAGE);
+        assertThat(type("a", "store prune --keep-blocks 0").err()).contains("at least 256 blocks");
+        assertThat(type("a", "store prune").err()).contains("there is no store");
         assertThat(directory.resolve("a/store")).doesNotExist();
     }
 }

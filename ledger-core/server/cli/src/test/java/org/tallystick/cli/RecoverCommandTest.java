@@ -52,7 +52,7 @@ class RecoverCommandTest extends Terminal {
 
         List<CompletableFuture<Typed>> commands = Stream.of("a", "b")
                 .map(node -> CompletableFuture.supplyAsync(
-                        () -> type(node, "cosign signatures a"), task -> new Thread(task).start()))
+                        () -> type(node, "recover cosign signatures a"), task -> new Thread(task).start()))
                 .toList();
         List<Exit> exits =
                 commands.stream().map(command -> command.join().exit()).toList();

@@ -58,7 +58,7 @@ class ReleaseCommandsTest extends Terminal {
     }
 
     private String hashOf(String jarAndOptions) {
-        return ok("a", "check-jar " + jarAndOptions).replaceFirst("(?s).* code ", "");
+        return ok("a", "contract check " + jarAndOptions).replaceFirst("(?s).* code ", "");
     }
 
     private void fails(String command, Exit exit, String... texts) {
@@ -74,17 +74,17 @@ class ReleaseCommandsTest extends Terminal {
         build("bad.jar", clock);
         Files.writeString(directory.resolve("text.jar"), "no jar");
 
-        assertThat(ok("a", "check-jar app.jar --set Fee.percent=1")).contains("counter 1, code ", "fee 1, code ");
+        assertThat(ok("a", "contract check app.jar --set Fee.percent=1")).contains("counter 1, code ", "fee 1, code ");
         assertThat(hashOf("app.jar --set Fee.percent=1")).isNotEqualTo(hashOf("app.jar --set Fee.percent=999"));
-        assertThat(ok("a", "check-jar app.jar --only Counter")).doesNotContain("fee");
-        fails("check-jar app.jar", Exit.CONTRACTS, "[percent]", "--set Fee.FIELD=VALUE");
-        fails("check-jar app.jar --set Fee.percent=many", Exit.CONTRACTS, "percent");
-        fails("check-jar app.jar --set Fee.percent=1 --set Fee.percent=2", Exit.USAGE, "each setting once");
-        fails("check-jar app.jar --set Fe.percent=1", Exit.USAGE, "names Fe,", "[Counter, Fee]");
-        fails("check-jar app.jar app.jar --only Counter", Exit.CONTRACTS, "both the contract counter");
-        fails("check-jar bad.jar", Exit.CONTRACTS, "Counter.java:15", "nanoTime");
-        fails("check-jar text.jar", Exit.CONTRACTS, "text.jar cannot be used");
-        fails("check-jar absent.jar", Exit.USAGE, "does not exist");
+        assertThat(ok("a", "contract check app.jar --only Counter")).doesNotContain("fee");
+        fails("contract check app.jar", Exit.CONTRACTS, "[percent]", "--set Fee.FIELD=VALUE");
+        fails("contract check app.jar --set Fee.percent=many", Exit.CONTRACTS, "percent");
+        fails("contract check app.jar --set Fee.percent=1 --set Fee.percent=2", Exit.USAGE, "each setting once");
+        fails("contract check app.jar --set Fe.percent=1", Exit.USAGE, "names Fe,", "[Counter, Fee]");
+        fails("contract check app.jar app.jar --only Counter", Exit.CONTRACTS, "both the contract counter");
+        fails("contract check bad.jar", Exit.CONTRACTS, "Counter.java:15", "nanoTime");
+        fails("contract check text.jar", Exit.CONTRACTS, "text.jar cannot be used");
+        fails("contract check absent.jar", Exit.USAGE, "does not exist");
     }
 
     @Test
@@ -175,7 +175,7 @@ class ReleaseCommandsTest extends Terminal {
         fails("vote " + id + " --jar two.jar --only Counter", Exit.CONTRACTS, "Step differs", "fee: your jar has no");
         assertThat(ok("a", "vote " + id + " --jar one.jar"))
                 .contains("executed", "Settings[percent=3]", "approval was not seen: node.")
-                .contains("tallystick accept " + hashOf("one.jar --only Counter"));
+                .contains("tallystick contract accept " + hashOf("one.jar --only Counter"));
 
         until("a", "query fee Percent", "3");
         until("a", "status", "Active:     counter 1");
@@ -219,7 +219,7 @@ class ReleaseCommandsTest extends Terminal {
         String id = JsonText.parse(proposed).members().get("id").text();
         ok("a", "vote --key c.p12 " + id);
 
-        until("a", "status", "tallystick accept " + hash);
+        until("a", "status", "tallystick contract accept " + hash);
         fails("vote --oppose " + id, Exit.REJECTED, "no open proposal");
         Typed status = type("a", "status");
         assertThat(status.out())
@@ -230,15 +230,18 @@ class ReleaseCommandsTest extends Terminal {
         assertThat(status.exit()).isEqualTo(Exit.ATTENTION);
         assertThat(type("a", "status --json").out()).contains("\"needsConsent\":[\"" + hash);
 
-        ok("a", "export-jar " + hash + " review.jar");
+        ok("a", "contract export " + hash + " review.jar");
         assertThat(hashOf("review.jar")).isEqualTo(hash);
-        assertThat(ok("a", "export-jar fee fee.jar")).contains("these settings: Settings[percent=3]");
-        fails("export-jar counter review.jar", Exit.USAGE, "exists already");
-        fails("export-jar token token.jar", Exit.USAGE, "[counter, fee]");
-        fails("accept " + "0".repeat(64), Exit.USAGE, "nothing was accepted"); // it could be the id of a recovery
-        assertThat(ok("a", "accept --recovery " + hash)).contains("as soon as a peer offers");
+        assertThat(ok("a", "contract export fee fee.jar")).contains("these settings: Settings[percent=3]");
+        fails("contract export counter review.jar", Exit.USAGE, "exists already");
+        fails("contract export token token.jar", Exit.USAGE, "[counter, fee]");
+        fails(
+                "contract accept " + "0".repeat(64),
+                Exit.USAGE,
+                "nothing was accepted"); // it could be the id of a recovery
+        assertThat(ok("a", "recover accept " + hash)).contains("as soon as a peer offers");
         assertThat(type("a", "status --json").out()).contains("\"needsConsent\":[\"" + hash);
-        assertThat(ok("a", "accept " + hash)).contains("may run counter 2");
+        assertThat(ok("a", "contract accept " + hash)).contains("may run counter 2");
         until("a", "status", "Active:     counter 2");
         assertThat(member("value", "a", "call counter Add times=10")).isEqualTo("30");
     }
@@ -284,7 +287,7 @@ class ReleaseCommandsTest extends Terminal {
                         .join()
                         .graceEndsAt())
                 .isEmpty();
-        ok("a", "accept " + hashOf("three.jar"));
+        ok("a", "contract accept " + hashOf("three.jar"));
         until("a", "status", "Active:     counter 3");
     }
 

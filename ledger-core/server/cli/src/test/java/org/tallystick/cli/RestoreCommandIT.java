@@ -24,7 +24,7 @@ import org.tallystick.node.Notebook;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.support.AtomicFiles;
 
-/** The command {@code restore} with the certificates of each engine. */
+/** The command {@code store restore} with the certificates of each engine. */
 @Timeout(300)
 class RestoreCommandIT {
     @TempDir
@@ -33,7 +33,7 @@ class RestoreCommandIT {
     private String restore(Path backup) {
         StringWriter output = new StringWriter();
         new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, Optional.empty())
-                .execute("-d", directory.toString(), "restore", backup.toString());
+                .execute("-d", directory.toString(), "store", "restore", backup.toString());
         return output.toString();
     }
 

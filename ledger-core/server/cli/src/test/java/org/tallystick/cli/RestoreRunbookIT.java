@@ -39,7 +39,7 @@ class RestoreRunbookIT extends Terminal {
 
         for (String node : all) {
             add(node);
-            ok(node, "backup " + node + ".backup");
+            ok(node, "store backup " + node + ".backup");
         }
         stopAll(all);
         for (String node : all) {
@@ -63,7 +63,7 @@ class RestoreRunbookIT extends Terminal {
         startAll(all);
         for (String node : all) {
             add(node);
-            ok(node, "backup " + node + ".backup");
+            ok(node, "store backup " + node + ".backup");
         }
         stopAll(all);
         for (String node : all) {
@@ -76,11 +76,11 @@ class RestoreRunbookIT extends Terminal {
         }
         String status = awaitStatus("a", "Too few validators can vote");
         assertThat(status).contains(LOST_VOTES, "2 of the governors").doesNotContain("propose epoch", "reconnect");
-        String recover = printed(status, "recover").replace("FILE", "recovery.signed");
+        String recover = printed(status, "recover sign").replace("FILE", "recovery.signed");
         ok("b", recover.replace("KEY", "b/recovery.p12"));
         String id = member("id", "a", recover.replace("KEY", "a/recovery.p12"));
         for (String node : List.of("b", "c")) {
-            ok(node, printed(status, "accept").replace("ID", id));
+            ok(node, printed(status, "recover accept").replace("ID", id));
         }
         add("c");
     }
@@ -92,7 +92,7 @@ class RestoreRunbookIT extends Terminal {
         startAll(all);
         for (String node : all) {
             add(node);
-            ok(node, "backup " + node + ".backup");
+            ok(node, "store backup " + node + ".backup");
         }
         ok("a", "call counter Add times=100"); // in no backup
         stopAll(all);
@@ -125,7 +125,7 @@ class RestoreRunbookIT extends Terminal {
     private void startNewEpoch(String suspended, List<String> governors) throws Exception {
         String status = awaitStatus(suspended, "The others have a quorum");
         assertThat(status).contains(LOST_VOTES).doesNotContain("tallystick recover");
-        assertThat(type(suspended, "recover needless.signed d --key d/recovery.p12")
+        assertThat(type(suspended, "recover sign needless.signed d --key d/recovery.p12")
                         .err())
                 .contains("have a quorum");
         String id = member("id", governors.get(0), printed(status, "propose"));
@@ -153,7 +153,7 @@ class RestoreRunbookIT extends Terminal {
 
     private String restore(String node) throws IOException {
         AtomicFiles.deleteTree(directory.resolve(node).resolve("store"));
-        return ok(node, "restore " + node + ".backup");
+        return ok(node, "store restore " + node + ".backup");
     }
 
     private void moveToNewMachine(String node) throws IOException {

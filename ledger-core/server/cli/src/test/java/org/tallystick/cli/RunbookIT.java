@@ -245,7 +245,7 @@ class RunbookIT extends Terminal {
 
         until("a", "status", "When it left the network");
         assertThat(awaitCause("a", Cause.AWAITING_CONSENT, "d").remedy()).contains("The operator of d reviews");
-        ok("d", awaitCause("d", Cause.AWAITING_CONSENT, "d").command("accept"));
+        ok("d", awaitCause("d", Cause.AWAITING_CONSENT, "d").command("contract accept"));
     }
 
     private void fullDisk() throws Exception {

@@ -16,7 +16,7 @@ class TemplateCommandTest extends Terminal {
     @Test
     @Tag("slow")
     void everyLedgerOfATemplateHasItsHeartbeat() {
-        String command = "template towns.json a/card.json=a:1 --heartbeat ";
+        String command = "tenant template towns.json a/card.json=a:1 --heartbeat ";
         ok("a", "init a");
 
         assertThat(type("a", command + "P2D").err()).contains("--heartbeat is from PT1S to PT24H");
@@ -31,7 +31,7 @@ class TemplateCommandTest extends Terminal {
     @Test
     void aTemplateIsNotReadWhileAnotherCommandExtendsIt() throws IOException {
         Files.writeString(directory.resolve("towns.json"), "{}");
-        String extension = "template towns.json absent.json=b:1 --extend";
+        String extension = "tenant template towns.json absent.json=b:1 --extend";
 
         try (FileChannel ofOther = FileChannel.open(directory.resolve(".towns.json.lock"), CREATE, WRITE)) {
             ofOther.lock();

@@ -93,14 +93,14 @@ class TenantsGuideIT extends Terminal {
                 .contains("has moved to");
         assertThat(type("assen", "tenant found solo towns.json breda").err()).contains("name your own organisation");
         assertThat(ok("breda", "tenant show pair")).containsPattern("/ledgers/pair/#.*" + placeholders.get("ID"));
-        assertThat(type("breda", "-t pair verify").err()).contains("tenant suspend pair");
+        assertThat(type("breda", "-t pair store verify").err()).contains("tenant suspend pair");
         assertThat(type("breda", "tenant found solo absent.json breda").err()).contains("there is no template");
         assertThat(type("breda", "tenant set pair gateway.readers=ACCOUNT").err())
                 .contains("64 hexadecimal digits");
         assertThat(type("breda", "-t pair call token Issue symbol=EUR to=assen amount=1")
                         .err())
                 .contains("64 hexadecimal digits");
-        assertThat(type("breda", "-t pair restore absent").err()).contains("there is no backup");
+        assertThat(type("breda", "-t pair store restore absent").err()).contains("there is no backup");
         assertThat(type("breda", "vote").err()).contains("name a tenant with --tenant");
         assertThat(type("breda", "-t Pair vote").exit()).isEqualTo(Exit.USAGE);
         assertThat(type("breda", "tenant destroy pair " + "0".repeat(64)).exit())
@@ -110,7 +110,7 @@ class TenantsGuideIT extends Terminal {
 
         ok(
                 "breda",
-                "template later.json assen/card.json=a:1 breda/card.json=b:1 --time-zone Europe/Amsterdam --jar app.jar");
+                "tenant template later.json assen/card.json=a:1 breda/card.json=b:1 --time-zone Europe/Amsterdam --jar app.jar");
         List<String> agreed = outputs.get("breda found").lines().toList();
         assertThat(ok("breda", "tenant found pair later.json assen breda --dry-run")
                         .lines())

@@ -23,26 +23,27 @@ class TrusteeCommandIT {
     @Test
     void aGovernorReadsAndApprovesAndTheServiceDoesTheRest() throws Exception {
         try (PollingTown town = new PollingTown(directory, this::addOtherTrustees)) {
-            assertThat(town.type("trustee", Exit.OK)).contains("There is no unfinished poll.");
+            assertThat(town.type("poll trustee", Exit.OK)).contains("There is no unfinished poll.");
             String poll = town.propose(PollingTown.TRUSTEES);
-            town.type("poll-list list", Exit.OK);
+            town.type("poll upload list", Exit.OK);
             Hash terms = town.termsOf(poll);
             Path seed = town.settings.file("seeds").resolve(poll + ".seed");
 
-            assertThat(town.type("trustee", Exit.OK)).contains(poll, "waits for the consent of delft, gouda, leiden");
-            assertThat(town.type("trustee " + poll, Exit.OK))
+            assertThat(town.type("poll trustee", Exit.OK))
+                    .contains(poll, "waits for the consent of delft, gouda, leiden");
+            assertThat(town.type("poll trustee " + poll, Exit.OK))
                     .contains("A bridge?", "Voting codes: 25", "--approve " + terms);
             assertThat(seed).doesNotExist();
 
-            town.type("trustee " + poll + " --approve " + terms, Exit.OK);
+            town.type("poll trustee " + poll + " --approve " + terms, Exit.OK);
             town.othersConsent(poll);
-            until(() -> assertThat(town.type("trustee", Exit.OK)).contains("OPEN, with 0 ballots"));
+            until(() -> assertThat(town.type("poll trustee", Exit.OK)).contains("OPEN, with 0 ballots"));
 
-            town.type("backup copy", Exit.OK);
+            town.type("store backup copy", Exit.OK);
             assertThat(Files.readString(directory.resolve("copy"), StandardCharsets.ISO_8859_1))
                     .doesNotContain(".seed", Files.readString(seed));
             Files.delete(seed);
-            until(() -> assertThat(town.type("trustee", Exit.ATTENTION)).contains("has lost its seed"));
+            until(() -> assertThat(town.type("poll trustee", Exit.ATTENTION)).contains("has lost its seed"));
             assertThat(town.ledger.health().describe()).contains("has lost its seed");
             assertThat(town.ledger.operations().metrics().series())
                     .anyMatch(series -> series.family().equals("tallystick_trustee_seeds_lost") && series.value() == 1);

@@ -34,13 +34,13 @@ class TrusteeCommandTest {
     @Test
     void itNamesWhoHasConsentedAndWhoHoldsUpTheKey() throws IOException {
         String poll = town.propose(PollingTown.TRUSTEES);
-        town.type("trustee " + poll + " --approve " + town.termsOf(poll), Exit.OK);
-        assertThat(town.type("trustee " + poll, Exit.OK))
+        town.type("poll trustee " + poll + " --approve " + town.termsOf(poll), Exit.OK);
+        assertThat(town.type("poll trustee " + poll, Exit.OK))
                 .contains("delft has consented by its governor, for this node.", "the consent of gouda, leiden");
 
         town.othersConsent(poll);
 
-        assertThat(town.type("trustee " + poll, Exit.OK))
+        assertThat(town.type("poll trustee " + poll, Exit.OK))
                 .contains("gouda has consented by its governor, for the account ")
                 .containsPattern("attempt 1 of 5 waits for (delft, )?gouda, leiden\\.");
     }
@@ -48,15 +48,15 @@ class TrusteeCommandTest {
     @Test
     void itApprovesOnlyTheTermsThatWereReadAndOnlyAsATrustee() throws IOException {
         String poll = town.propose("\"ede\", \"gouda\", \"leiden\"");
-        String approve = "trustee " + poll + " --approve ";
+        String approve = "poll trustee " + poll + " --approve ";
 
-        assertThat(town.type("trustee Unknown", Exit.REJECTED)).contains("no such poll");
-        assertThat(town.type("trustee --approve " + town.termsOf(poll), Exit.USAGE))
+        assertThat(town.type("poll trustee Unknown", Exit.REJECTED)).contains("no such poll");
+        assertThat(town.type("poll trustee --approve " + town.termsOf(poll), Exit.USAGE))
                 .contains("give the id");
         assertThat(town.type(approve + Hash.ZERO, Exit.REJECTED)).contains("other terms");
         assertThat(town.type(approve + town.termsOf(poll), Exit.REJECTED)).contains("only the governor of one of");
 
-        assertThat(town.type("trustee " + poll, Exit.OK))
+        assertThat(town.type("poll trustee " + poll, Exit.OK))
                 .contains("the consent of ede, gouda, leiden", approve + town.termsOf(poll));
     }
 }

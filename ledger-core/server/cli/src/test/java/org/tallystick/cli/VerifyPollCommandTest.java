@@ -31,7 +31,7 @@ class VerifyPollCommandTest {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text, true);
         String[] words = Stream.concat(
-                        Stream.of("verify-poll"), Stream.of(arguments).map(Object::toString))
+                        Stream.of("poll", "verify"), Stream.of(arguments).map(Object::toString))
                 .toArray(String[]::new);
         assertThat(TallystickCli.run(out, out, words)).as("%s", text).isEqualTo(exitCode);
         return text.toString();

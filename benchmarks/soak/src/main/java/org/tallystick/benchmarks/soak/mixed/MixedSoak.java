@@ -222,7 +222,7 @@ public final class MixedSoak implements Callable<Integer> {
         }
         int node = backups++ % nodeCount;
         Path backup = nodes.home(node).resolveSibling("backup");
-        Commands.run(nodes.command(node, "backup", backup.toString()), output);
+        Commands.run(nodes.command(node, "store", "backup", backup.toString()), output);
         Files.delete(backup);
     }
 

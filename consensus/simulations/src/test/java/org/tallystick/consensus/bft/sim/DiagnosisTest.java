@@ -54,7 +54,7 @@ class DiagnosisTest {
         assertThat(findings(0, 3)).hasSize(2).allSatisfy(finding -> {
             assertThat(finding.validator()).contains("v3");
             assertThat(finding.cause()).isEqualTo(Cause.AWAITING_CONSENT);
-            assertThat(finding.remedy()).contains("current governors", "`tallystick accept --recovery ID`");
+            assertThat(finding.remedy()).contains("current governors", "`tallystick recover accept ID`");
         });
 
         Health.StallReport stall = ((Health.Stalled) ledger(3).health()).report();

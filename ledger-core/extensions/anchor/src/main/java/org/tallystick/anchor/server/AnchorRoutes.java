@@ -39,7 +39,7 @@ public final class AnchorRoutes implements RouteProvider {
          *
          * <p>Retry: yes.
          *
-         * <p>Remedy: Wait for the next anchor, or have the anchoring node run {@code tallystick anchors --now}.
+         * <p>Remedy: Wait for the next anchor, or have the anchoring node run {@code tallystick anchor status --now}.
          */
         NOT_ANCHORED_YET,
         /**

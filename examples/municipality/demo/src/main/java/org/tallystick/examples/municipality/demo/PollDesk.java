@@ -211,7 +211,7 @@ public final class PollDesk {
                 new AccessContract.Holder(Poll.SMALL_POLLS, office, DemoTown.TOWN), AccessContract.Terms.UNLIMITED));
     }
 
-    /** Consents as the governor of each trustee organisation, as a real governor would with {@code tallystick trustee}. */
+    /** Consents as the governor of each trustee organisation, as a real governor would with {@code tallystick poll trustee}. */
     public void consent(String poll) {
         town.query(new TermsOf(poll)).trustees().parallelStream().forEach(organisation -> consent(poll, organisation));
     }

@@ -104,7 +104,7 @@ function trusteeBadge({ hasConsented, steps }) {
 /** @param {Progress} progress */
 function trusteesCard({ terms, head, trustees }) {
   const isPreparing = PREPARING.includes(head.phase);
-  const command = el('code.poll-command', `tallystick trustee ${terms.poll}`);
+  const command = el('code.poll-command', `tallystick poll trustee ${terms.poll}`);
   return card(
     t('trustees.title'),
     el('p', t('trustees.lead', { threshold: terms.threshold, count: trustees.length })),

@@ -39,27 +39,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Disaster recovery commands: {@code recover} signs a recovery on a running node, {@code cosign} signs offline, and
- * {@code accept} lets a node follow it. Governors collect their signatures in a file.
- */
+/** Disaster recovery commands. Governors collect their signatures in a file, and each operator accepts the result. */
 @Command(
         name = "recover",
-        description = {
-            "Restart a chain that has permanently lost its quorum.",
-            "Each governor runs this with the same validators and passes FILE on. The last signature that is needed applies it.",
-            "The operator of every other node then runs accept --recovery with the id that this prints."
-        })
-final class RecoverCommand implements Remote {
-    @CommandLine.Mixin
-    private Signatures given;
-
-    @Option(
-            names = "--without-governor",
-            paramLabel = "NAME",
-            description = "Also remove a permanently lost governor. Repeatable.")
-    private List<String> removedGovernors = new ArrayList<>();
-
+        description = "Restart a chain that has permanently lost its quorum.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {RecoverCommands.Sign.class, RecoverCommands.Cosign.class, RecoverCommands.Accept.class})
+final class RecoverCommands {
     /** The file of signatures collected so far, and this governor's key. */
     static final class Signatures {
         @Parameters(index = "0", paramLabel = "FILE", description = "Collects the signatures.")
@@ -157,56 +143,96 @@ final class RecoverCommand implements Remote {
         }
     }
 
-    @Override
-    public Reply run(RunningNode node) throws Exception {
-        Ledger ledger = node.ledger();
-        if (ledger.health().isRunning()) {
-            throw Exit.USAGE.because("the ledger works; change its validators with tallystick propose");
+    @Command(
+            name = "sign",
+            description = {
+                "Sign a recovery on a running node.",
+                "Each governor runs this with the same validators and passes FILE on. The last signature that is needed applies it.",
+                "The operator of every other node then runs recover accept with the id that this prints."
+            })
+    static final class Sign implements Remote {
+        @CommandLine.Mixin
+        private Signatures given;
+
+        @Option(
+                names = "--without-governor",
+                paramLabel = "NAME",
+                description = "Also remove a permanently lost governor. Repeatable.")
+        private List<String> removedGovernors = new ArrayList<>();
+
+        @Override
+        public Reply run(RunningNode node) throws Exception {
+            Ledger ledger = node.ledger();
+            if (ledger.health().isRunning()) {
+                throw Exit.USAGE.because("the ledger works; change its validators with tallystick propose");
+            }
+            if (ledger.health() instanceof Health.Stalled stalled
+                    && stalled.report() instanceof Health.StallReport.VotingSuspended suspended
+                    && suspended.lossCode().isEmpty()
+                    && !suspended.remedy().isEmpty()) {
+                throw Exit.USAGE.because("a recovery would fork this node from the ledger. " + suspended.remedy());
+            }
+            Governance activeGovernance = node.governance()
+                    .activeConfig(ledger.head().height() + 1)
+                    .governance()
+                    .orElseThrow();
+            BlockRef head = ledger.head();
+            List<Validator> staying = given.names.stream()
+                    .map(node::validator)
+                    .sorted(Comparator.comparing(Validator::key))
+                    .toList();
+            LedgerConfig next = ledger.config().next(staying).with(remainingGovernors(node));
+            // The order and timestamp must not depend on local state, since all governors must sign the same bytes.
+            long timestamp = head.timestamp().toEpochMilli() + 1;
+            RecoveryStatement statement = new RecoveryStatement(head.height(), head.hash(), timestamp, next);
+            RecoveryCertificate certificate = given.add(statement, node.settings());
+            Hash id = statement.id(ledger.chainId());
+            int missing = activeGovernance.recoveryThreshold()
+                    - certificate.signatures().size();
+            if (missing > 0) {
+                String text = "Signed recovery " + id + " for block " + head.height() + ". Pass " + given.file
+                        + " on; signatures missing: " + missing + ".";
+                return Reply.ok(text).with("id", id).with("missing", missing);
+            }
+            RecoveryResult result = ledger.governance().recover(certificate).join();
+            if (result instanceof RecoveryResult.Rejected why) {
+                throw Exit.REJECTED.because(why.reason());
+            }
+            String text = "The ledger resumes after block " + head.height()
+                    + ". At every other node: tallystick recover accept " + id;
+            return Reply.ok(text).with("id", id).with("missing", 0);
         }
-        if (ledger.health() instanceof Health.Stalled stalled
-                && stalled.report() instanceof Health.StallReport.VotingSuspended suspended
-                && suspended.lossCode().isEmpty()
-                && !suspended.remedy().isEmpty()) {
-            throw Exit.USAGE.because("a recovery would fork this node from the ledger. " + suspended.remedy());
+
+        private Governance remainingGovernors(RunningNode node) {
+            List<Change> removals = removedGovernors.stream()
+                    .<Change>map(name ->
+                            new Change.RemoveGovernor(node.governor(name).account()))
+                    .toList();
+            return ConfigChanges.apply(node.ledger().config(), removals)
+                    .governance()
+                    .orElseThrow();
         }
-        Governance activeGovernance = node.governance()
-                .activeConfig(ledger.head().height() + 1)
-                .governance()
-                .orElseThrow();
-        BlockRef head = ledger.head();
-        List<Validator> staying = given.names.stream()
-                .map(node::validator)
-                .sorted(Comparator.comparing(Validator::key))
-                .toList();
-        LedgerConfig next = ledger.config().next(staying).with(remainingGovernors(node));
-        // The order and timestamp must not depend on local state, since all governors must sign the same bytes.
-        long timestamp = head.timestamp().toEpochMilli() + 1;
-        RecoveryStatement statement = new RecoveryStatement(head.height(), head.hash(), timestamp, next);
-        RecoveryCertificate certificate = given.add(statement, node.settings());
-        Hash id = statement.id(ledger.chainId());
-        int missing =
-                activeGovernance.recoveryThreshold() - certificate.signatures().size();
-        if (missing > 0) {
-            String text = "Signed recovery " + id + " for block " + head.height() + ". Pass " + given.file
-                    + " on; signatures missing: " + missing + ".";
-            return Reply.ok(text).with("id", id).with("missing", missing);
-        }
-        RecoveryResult result = ledger.governance().recover(certificate).join();
-        if (result instanceof RecoveryResult.Rejected why) {
-            throw Exit.REJECTED.because(why.reason());
-        }
-        String text = "The ledger resumes after block " + head.height()
-                + ". At every other node: tallystick accept --recovery " + id;
-        return Reply.ok(text).with("id", id).with("missing", 0);
     }
 
-    private Governance remainingGovernors(RunningNode node) {
-        List<Change> removals = removedGovernors.stream()
-                .<Change>map(
-                        name -> new Change.RemoveGovernor(node.governor(name).account()))
-                .toList();
-        return ConfigChanges.apply(node.ledger().config(), removals)
-                .governance()
-                .orElseThrow();
+    /** Separate from {@link CodeCommands.Accept}: an attacker could present a recovery id as a code hash, or vice versa. */
+    @Command(name = "accept", description = "Let this node follow a recovery.")
+    static final class Accept implements Remote {
+        @Parameters(paramLabel = "ID", description = "The recovery id, as confirmed by the current governors.")
+        private Hash id;
+
+        @Override
+        public Reply run(RunningNode node) {
+            node.ledger().governance().acceptRecovery(id);
+            return Reply.ok(afterRecoveryWasAccepted(node)).with("id", id);
+        }
+
+        private static String afterRecoveryWasAccepted(RunningNode node) {
+            if (node.ledger().health() instanceof Health.Stalled stalled
+                    && stalled.report() instanceof Health.StallReport.RecoveryPending pending) {
+                return "Accepted. But a peer offers another one, which this node does not follow: "
+                        + pending.recovery().describe() + ".";
+            }
+            return "Accepted. The node follows the recovery as soon as a peer offers it.";
+        }
     }
 }
