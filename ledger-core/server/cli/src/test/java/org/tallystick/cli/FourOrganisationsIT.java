@@ -63,16 +63,16 @@ class FourOrganisationsIT extends Terminal {
         until("a", "status", "No quorum of validators");
         until("b", "status", "No quorum of validators");
         assertThat(type("a", "call counter Add times=1").exit()).isEqualTo(Exit.NOT_READY);
-        ok("a", "recover signatures a b --without-governor e"); // with the key of the setting recovery-key
+        ok("a", "recover sign signatures a b --without-governor e"); // with the key of the setting recovery-key
         assertThat(type("d", "recover cosign signatures a b --key d/recovery.p12")
                         .exit())
                 .isEqualTo(Exit.KEYS);
-        assertThat(type("b", "recover signatures b --key b/recovery.p12").exit())
+        assertThat(type("b", "recover sign signatures b --key b/recovery.p12").exit())
                 .isEqualTo(Exit.REJECTED);
         assertThat(ok("c", "recover cosign signatures a b --key c/recovery.p12"))
                 .contains("Governor \"c\": account", "Of these 3 governors")
                 .doesNotContain("Governor \"e\"");
-        String applied = ok("b", "recover signatures b a --without-governor e --key b/recovery.p12")
+        String applied = ok("b", "recover sign signatures b a --without-governor e --key b/recovery.p12")
                 .strip();
         String recovery = applied.substring(applied.lastIndexOf(' ') + 1);
         until("a", "status", "A peer offers the recovery " + recovery);
