@@ -1,7 +1,6 @@
 package org.tallystick.internal.block;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -281,23 +280,24 @@ public final class DisputeResolver {
         deferredSince.keySet().removeIf(isPending.negate());
         deferredSince.values().removeIf(since -> nanoTime.getAsLong() - since > deferralNanos());
         Set<Hash> deferred = Set.copyOf(deferredSince.keySet());
-        List<ResultComparison> located = new ArrayList<>();
-        List<PublicKey> proposers = new ArrayList<>(); // of the blocks that failed without a suspect
-        for (ResultComparison comparison : comparisons.values()) {
-            boolean isChild = comparison.header.parent().equals(parent.hash());
-            if (isChild && comparison.hasSuspects()) {
-                located.add(comparison);
-            } else if (isChild && (comparison.isRejectedHere || !canBecomeFinal(comparison.rejections))) {
-                proposers.add(comparison.header.proposer());
-            }
-        }
+        List<ResultComparison> located = comparisons.values().stream()
+                .filter(comparison -> comparison.header.parent().equals(parent.hash()))
+                .filter(comparison -> comparison.rejections.hasSuspects)
+                .toList();
+        // Of the blocks that failed without a suspect. More than f of them may exceed the retained comparisons.
+        List<PublicKey> proposers = tallies.values().stream()
+                .filter(tally -> tally.header.parent().equals(parent.hash()) && !tally.hasSuspects)
+                .filter(tally -> tally.isRejectedHere || !canBecomeFinal(tally))
+                .map(tally -> tally.header.proposer())
+                .toList();
         if (located.isEmpty() && proposers.isEmpty() && deferred.isEmpty()) {
             return List.of(BlockFilter.NONE);
         }
         ValidatorSet validators = parent.epochInfo().config().validators();
         boolean hasHonestProposer =
                 validators.powerOf(i -> proposers.contains(validators.get(i).key())) > validators.maxFaulty();
-        return BlockFilter.after(located, hasHonestProposer ? proposers.size() : 0, mayBeEmpty).stream()
+        int unexplained = hasHonestProposer ? Math.min(proposers.size(), MAX_BLOCKS) : 0;
+        return BlockFilter.after(located, unexplained, mayBeEmpty).stream()
                 .map(filter -> filter.without(deferred))
                 .toList();
     }
@@ -375,7 +375,7 @@ public final class DisputeResolver {
     }
 
     private synchronized void expire() {
-        tallies.values().removeIf(tally -> tally.height <= finalHeight());
+        tallies.values().removeIf(tally -> tally.header.height() <= finalHeight());
         comparisons.values().removeIf(comparison -> {
             long depth = head.get().height() - comparison.header.height();
             long age = nanoTime.getAsLong() - comparison.executedAt;

@@ -1,18 +1,24 @@
 package org.tallystick.internal.block;
 
 import java.util.BitSet;
+import org.tallystick.model.BlockHeader;
 import org.tallystick.model.ValidatorSet;
 
-/** The validators that have reported that they cannot reproduce one block. Not thread-safe. */
+/** The validators that cannot reproduce one block. It is retained longer than the block's results. Not thread-safe. */
 final class RejectionTally {
-    final long height;
+    final BlockHeader header;
     final ValidatorSet validators;
+    final boolean isRejectedHere;
+
+    /** Whether the reports have located a transaction whose results differ. */
+    boolean hasSuspects;
 
     private final BitSet rejecters = new BitSet();
 
-    RejectionTally(long height, ValidatorSet validators) {
-        this.height = height;
+    RejectionTally(BlockHeader header, ValidatorSet validators, boolean isRejectedHere) {
+        this.header = header;
         this.validators = validators;
+        this.isRejectedHere = isRejectedHere;
     }
 
     void add(int validator) {

@@ -42,7 +42,7 @@ final class ResultComparison {
         this.validators = validators;
         this.isRejectedHere = isRejectedHere;
         this.executedAt = executedAt;
-        this.rejections = new RejectionTally(header.height(), validators);
+        this.rejections = new RejectionTally(header, validators, isRejectedHere);
         this.compared = trace.size();
     }
 
@@ -74,6 +74,7 @@ final class ResultComparison {
             if (own.output() != other.output()) {
                 if (!isProposer) {
                     suspects.set(i);
+                    rejections.hasSuspects = true;
                 }
                 if (accused.isEmpty() || own.input() == other.input()) {
                     accused.add(i);
@@ -91,10 +92,6 @@ final class ResultComparison {
     /** Whether so many validators accuse a transaction that one of them is honest. */
     boolean isNondeterministic(int index) {
         return dissent.getOrDefault(index, 0L) > validators.maxFaulty();
-    }
-
-    boolean hasSuspects() {
-        return !suspects.isEmpty();
     }
 
     /** The indexes of the transactions whose output differs in some report. */

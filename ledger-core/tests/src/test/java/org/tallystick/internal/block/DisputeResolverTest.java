@@ -29,9 +29,9 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** When the first of four validators tells its engine that a block cannot become final. */
+/** When a validator tells its engine that a block cannot become final, and when it restricts its next block. */
 class DisputeResolverTest {
-    private final Genesis genesis = fourValidators();
+    private final Genesis genesis = genesisOf(4);
     private final LedgerStore store = new InMemoryStorage().open(GenesisCodec.chainId(genesis), 1);
     private final BlockState head = FinalChain.open(store, genesis).head();
     private final List<EngineEvent> events = new ArrayList<>();
@@ -39,12 +39,12 @@ class DisputeResolverTest {
             new DisputeResolver(node(0), () -> head, null, (peer, message) -> {}, events::add, set -> 1, () -> 0);
 
     private static NodeId node(int validator) {
-        return new NodeId(MockSigner.numbered(10 + validator).publicKey());
+        return new NodeId(MockSigner.numbered(100 + validator).publicKey());
     }
 
-    private static Genesis fourValidators() {
+    private static Genesis genesisOf(int validators) {
         Genesis.Builder builder = Genesis.builder("disputes", "solo", Instant.EPOCH);
-        for (int i = 0; i < 4; i++) {
+        for (int i = 0; i < validators; i++) {
             builder.validator(new Validator("v" + i, MockSigner.numbered(i).publicKey(), node(i)));
         }
         return builder.build();
@@ -56,12 +56,16 @@ class DisputeResolverTest {
     }
 
     private BlockHeader header(long height) {
+        return header(head, height, 0);
+    }
+
+    private static BlockHeader header(BlockState head, long height, int proposer) {
         return new BlockHeader(
                 head.header().chainId(),
                 height,
                 head.hash(),
                 height,
-                MockSigner.numbered(0).publicKey(),
+                MockSigner.numbered(proposer).publicKey(),
                 1,
                 Hash.ZERO,
                 Hash.ZERO,
@@ -74,10 +78,12 @@ class DisputeResolverTest {
 
     private Hash execute(long height) {
         Hash block = HeaderCodec.hash(header(height));
-        ExecutionTrace trace =
-                CallWatchdog.disabled().newTrace(CallWatchdog.disabled().certifiedTimer(Duration.ofSeconds(1)));
-        resolver.executed(head, header(height), block, trace, false);
+        resolver.executed(head, header(height), block, emptyTrace(), false);
         return block;
+    }
+
+    private static ExecutionTrace emptyTrace() {
+        return CallWatchdog.disabled().newTrace(CallWatchdog.disabled().certifiedTimer(Duration.ofSeconds(1)));
     }
 
     private void report(int validator, Hash block, boolean isRejected) throws MalformedException {
@@ -100,6 +106,23 @@ class DisputeResolverTest {
         report(3, block, true);
         report(3, block, true);
         assertThat(events).containsExactly(new EngineEvent.BlockRejected(block));
+    }
+
+    @Test
+    void failuresWithoutASuspectRestrictTheNextBlockInALargeValidatorSet() {
+        Genesis large = genesisOf(40);
+        try (LedgerStore largeStore = new InMemoryStorage().open(GenesisCodec.chainId(large), 1)) {
+            BlockState parent = FinalChain.open(largeStore, large).head();
+            DisputeResolver disputes = new DisputeResolver(
+                    node(0), () -> parent, null, (peer, message) -> {}, events::add, set -> 1, () -> 0);
+            for (int proposer = 1; proposer <= 14; proposer++) { // 13 may be faulty
+                assertThat(disputes.filtersFor(parent, true, id -> true)).hasSize(1);
+                BlockHeader header = header(parent, 1, proposer);
+                disputes.executed(parent, header, HeaderCodec.hash(header), emptyTrace(), true);
+            }
+
+            assertThat(disputes.filtersFor(parent, true, id -> true)).hasSizeGreaterThan(1);
+        }
     }
 
     @Test
