@@ -27,7 +27,7 @@ gateway:
   addresses: []
   # Scopes that need no sign-in. Not for the mode tenants, where each tenant sets its own.
   public: [metrics]
-  # Address ranges of reverse proxies. In the mode tenants, also that of the pods, which forward requests to each other.
+  # Address ranges of reverse proxies. In the mode tenants, also that of the ingress controller.
   proxies: []
   # In the mode tenants: https://DOMAIN:PORT under which each tenant has the host name NAME.DOMAIN.
   subdomains: []
@@ -52,10 +52,17 @@ database:
   persistence: {size: 100Gi, storageClass: ""}
 
 tenants:
-  # The number of pods.
+  # The number of hosts: the pods RELEASE-0, RELEASE-1 and so on.
   replicas: 2
-  # How many of them get tenants. The others hand theirs over.
-  activePods: 2
+  # The number of each tenant's host, such as "delft: 1". Other names are routed to host 0.
+  # This only routes requests: create a tenant on its host, and move it with "tallystick tenant move".
+  hosts: {}
+  # The Ingress for gateway.addresses and gateway.subdomains. Its controller must connect to the hosts with HTTPS.
+  ingress:
+    className: ""
+    annotations: {}
+    # The Secret with the certificate for those names. The controller's default if empty.
+    tlsSecret: ""
   # A ConfigMap of genesis templates, mounted at /templates.
   templatesConfigMap: ""
 
@@ -73,7 +80,7 @@ persistence:
   # The signing watermark prevents double signing. Exclude this volume from snapshots and restores.
   watermarks: {size: 1Gi, storageClass: ""}
 
-# The Service RELEASE-public, for peers and clients outside the cluster. A test network has none.
+# The Service RELEASE-public, or RELEASE-N-public for each host, for peers and clients outside the cluster. A test network has none.
 service:
   type: LoadBalancer
   annotations: {}

@@ -33,6 +33,11 @@ storageClassName: {{ quote . }}
 {{- end }}
 {{- end }}
 
+{{/* An Ingress path to a host. Takes the root, the path and the host's number. */}}
+{{- define "tallystick.route" -}}
+- {path: {{ quote .path }}, pathType: Prefix, backend: {service: {name: {{ .root.Release.Name }}-{{ int .host }}-public, port: {name: https}}}}
+{{- end }}
+
 {{/* The environment variables of one StatefulSet that are equal in all its pods. Takes the root and the name. */}}
 {{- define "tallystick.environment" -}}
 {{- $values := .root.Values -}}
@@ -71,7 +76,6 @@ TALLYSTICK_DATABASE_URL: {{ quote . }}
 TALLYSTICK_DATABASE_PASSWORD_FILE: /database/database-password
 {{- end }}
 {{- if eq $values.mode "tenants" }}
-TALLYSTICK_HOST_PODS_FILE: /pods/count
 TALLYSTICK_GATEWAY_TOKEN_FILE: /secrets/metrics-token
 TALLYSTICK_GATEWAY_SUBDOMAINS: {{ join "," $values.gateway.subdomains | quote }}
 {{- else }}

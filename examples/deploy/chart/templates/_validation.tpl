@@ -26,12 +26,10 @@
     (and $isTestnet (or $values.existingSecret $values.announce $hasDatabase))
   "remove genesisConfigMap, peers and announce: tenants get these from their genesis template"
     (and $isTenants (or $values.genesisConfigMap $values.peers $values.announce))
-  "remove gateway.subdomains and tenants.templatesConfigMap, or set mode to tenants"
-    (and (not $isTenants) (or $values.gateway.subdomains $values.tenants.templatesConfigMap))
-  "set gateway.proxies to the address range of the pods, which forward requests to each other"
+  "remove gateway.subdomains, tenants.hosts and tenants.templatesConfigMap, or set mode to tenants"
+    (and (not $isTenants) (or $values.gateway.subdomains $values.tenants.hosts $values.tenants.templatesConfigMap))
+  "set gateway.proxies to the address range of the ingress controller, or all anonymous clients share one rate limit"
     (and $isTenants (not $values.gateway.proxies))
-  "raise tenants.replicas to at least tenants.activePods"
-    (gt (int $values.tenants.activePods) (int $values.tenants.replicas))
   "set only one of database.url and database.deploy"
     (and $values.database.url $values.database.deploy)
   "set database.existingSecret to the name of a Secret with database-password"
@@ -42,20 +40,21 @@
     (and $values.monitoring.serviceMonitor (not $isTenants) (not (has "metrics" $values.gateway.public)) (not (has "all" $values.gateway.public)))
 }}
 
+{{- range $tenant, $host := $values.tenants.hosts }}
+{{- $_ := set $checks
+  (printf "tenants.hosts.%s is %d; raise tenants.replicas, or move that tenant to a host with a lower number" $tenant (int $host))
+  (ge (int $host) (int $values.tenants.replicas)) }}
+{{- end }}
+
 {{- $environment := include "tallystick.environment" (dict "root" . "name" $name) | fromYaml }}
 {{- range $key := keys $values.settings }}
 {{- $variable := printf "TALLYSTICK_%s" ($key | upper | replace "." "_" | replace "-" "_") }}
-{{- $isPerPod := has $key (list "listen" "gateway.listen" "host.listen" "host.pod" "host.pod-address") }}
+{{- $isPerPod := has $key (list "listen" "gateway.listen" "host.listen") }}
 {{- $_ := set $checks (printf "remove settings.%s, which the chart sets; helm show values lists its own values" $key) (or $isPerPod (hasKey $environment $variable)) }}
 {{- end }}
 
-{{- /* These compare with the cluster, so helm template skips them. */}}
+{{- /* This compares with the cluster, so helm template skips it. */}}
 {{- if .Release.IsUpgrade }}
-{{- $installed := lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-pods" $name) }}
-{{- $active := dig "data" "count" "0" $installed | int }}
-{{- $_ := set $checks
-  (printf "%d pods have tenants; keep tenants.replicas=%d, lower tenants.activePods, and wait with tallystick tenant await-empty" $active $active)
-  (lt (int $values.tenants.replicas) $active) }}
 {{- $settings := lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-settings" $name) }}
 {{- $mode := dig "data" "mode" $values.mode $settings }}
 {{- $_ := set $checks (printf "keep mode=%s, or install another release: the volumes belong to that mode" $mode) (ne $mode $values.mode) }}

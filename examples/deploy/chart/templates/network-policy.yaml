@@ -46,7 +46,7 @@ spec:
         - {port: {{ . }}}
         {{- end }}
     {{- if eq .Values.mode "tenants" }}
-    - ports: [{port: 30304}, {port: 8443}]
+    - ports: [{port: 30304}]
       to: [{{ $ownPods }}]
     {{- end }}
     {{- if .Values.database.deploy }}

@@ -23,25 +23,28 @@ spec:
     {{- end }}
 {{- end }}
 {{- if ne .Values.mode "testnet" }}
+{{- range $number := until ($isTenants | ternary (int .Values.tenants.replicas) 1) }}
+{{- $pod := printf "%s-%d" $.Release.Name $number }}
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-public
-  labels: {{- include "tallystick.labels" . | nindent 4 }}
-  {{- with .Values.service.annotations }}
+  name: {{ $isTenants | ternary $pod $.Release.Name }}-public
+  labels: {{- include "tallystick.labels" $ | nindent 4 }}
+  {{- with $.Values.service.annotations }}
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:
-  type: {{ .Values.service.type }}
-  {{- if ne .Values.service.type "ClusterIP" }}
+  type: {{ $.Values.service.type }}
+  {{- if ne $.Values.service.type "ClusterIP" }}
   externalTrafficPolicy: Local # the network policy and the rate limits need the client's own address
   {{- end }}
   publishNotReadyAddresses: {{ not $isTenants }}
-  selector: {{- include "tallystick.selector" . | nindent 4 }}
+  selector:
+    {{- include "tallystick.selector" $ | nindent 4 }}
+    statefulset.kubernetes.io/pod-name: {{ $pod }}
   ports:
-    - {name: https, port: 8443}
-    {{- if not $isTenants }}
+    - {name: https, port: 8443, appProtocol: https}
     - {name: peers, port: 30303}
-    {{- end }}
+{{- end }}
 {{- end }}

@@ -16,14 +16,3 @@ metadata:
   labels: {{- include "tallystick.labels" $ | nindent 4 }}
 data: {{- include "tallystick.environment" (dict "root" $ "name" $name) | nindent 2 }}
 {{- end }}
-{{- if eq .Values.mode "tenants" }}
----
-# Each pod reads this every second, so a change restarts nothing.
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: {{ .Release.Name }}-pods
-  labels: {{- include "tallystick.labels" . | nindent 4 }}
-data:
-  count: {{ int .Values.tenants.activePods | quote }}
-{{- end }}

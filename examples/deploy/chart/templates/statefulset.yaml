@@ -69,8 +69,6 @@ spec:
             - {name: JAVA_OPTS, value: {{ quote $values.javaOptions }}}
             {{- if $isTenants }}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-            - {name: TALLYSTICK_HOST_POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-            - {name: TALLYSTICK_HOST_POD_ADDRESS, value: "{{ $name }}-{}.{{ $name }}.{{ $.Release.Namespace }}.svc:30304"}
             - {name: TALLYSTICK_HOST_LISTEN, value: "$(POD_IP):30304"}
             - {name: TALLYSTICK_LISTEN, value: "$(POD_IP):30303"}
             - {name: TALLYSTICK_GATEWAY_LISTEN, value: "$(POD_IP):8443"}
@@ -89,9 +87,7 @@ spec:
             - {name: watermarks, mountPath: /watermarks}
             - {name: tmp, mountPath: /tmp}
             - {name: secrets, mountPath: /secrets, readOnly: true}
-            {{- if $isTenants }}
-            - {name: pods, mountPath: /pods, readOnly: true} # no subPath, which would not follow a change
-            {{- else }}
+            {{- if not $isTenants }}
             - {name: ledger, mountPath: /ledger, readOnly: true}
             {{- end }}
             {{- if $values.tenants.templatesConfigMap }}
@@ -107,9 +103,7 @@ spec:
         - {name: settings, configMap: {name: {{ $.Release.Name }}-settings}}
         - {name: tmp, emptyDir: {sizeLimit: 64Mi}}
         - {name: secrets, secret: {secretName: {{ default $name $values.existingSecret | quote }}, defaultMode: 288}} # r--r-----
-        {{- if $isTenants }}
-        - {name: pods, configMap: {name: {{ $name }}-pods}}
-        {{- else }}
+        {{- if not $isTenants }}
         - {name: ledger, configMap: {name: {{ quote $values.genesisConfigMap }}}}
         {{- end }}
         {{- with $values.tenants.templatesConfigMap }}

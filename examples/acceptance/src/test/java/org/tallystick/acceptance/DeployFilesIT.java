@@ -117,9 +117,29 @@ class DeployFilesIT {
             assertThat(ended.code()).as(wrong.getKey()).isNotZero();
             assertThat(ended.output()).contains(wrong.getValue());
         }
-        assertThat(Programs.attempt(helm("template", TENANTS, "--set", "tenants.activePods=3"))
+        assertThat(Programs.attempt(helm("template", TENANTS, "--set", "tenants.replicas=1"))
                         .output())
-                .contains("raise tenants.replicas");
+                .contains("tenants.hosts.delft is 1; raise tenants.replicas");
+    }
+
+    @Test
+    void theIngressRoutesEachTenantToItsHostAndOtherNamesToTheFirst() throws Exception {
+        String changes = "tenants.replicas=3,tenants.hosts.ede=2,gateway.addresses={https://assen.example/town/}";
+        List<JsonNode> objects = new ArrayList<>();
+        for (String document : documentsOf(helm("template", TENANTS, "--set", changes))) {
+            objects.add(new YAMLMapper().readTree(document));
+        }
+
+        assertThat(IngressRoutes.podsByRoute(objects))
+                .isEqualTo(Map.of(
+                        "assen.example/town", "release-name-0",
+                        "assen.example/town/ledgers/pair", "release-name-0",
+                        "assen.example/town/ledgers/delft", "release-name-1",
+                        "assen.example/town/ledgers/ede", "release-name-2",
+                        "*.ledgers.assen.example/", "release-name-0",
+                        "pair.ledgers.assen.example/", "release-name-0",
+                        "delft.ledgers.assen.example/", "release-name-1",
+                        "ede.ledgers.assen.example/", "release-name-2"));
     }
 
     @Test

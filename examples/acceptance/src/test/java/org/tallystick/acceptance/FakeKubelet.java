@@ -77,7 +77,7 @@ final class FakeKubelet implements AutoCloseable {
             String shortName = specifications.get(pod).at("/spec/subdomain").asText();
             String service = shortName + "." + ControlPlane.NAMESPACE + ".svc";
             names.append(ipOf(pod) + " " + shortName + "\n");
-            names.append(ipOf(pod) + " " + pod + "." + service + "\n" + ipOf(pod) + " " + service + "\n");
+            names.append(ipOf(pod) + " " + pod + "." + shortName + "\n" + ipOf(pod) + " " + service + "\n");
         }
         replace(directory.resolve("dns"), names.toString());
         for (String pod : List.copyOf(running.keySet())) {
@@ -212,11 +212,7 @@ final class FakeKubelet implements AutoCloseable {
             String field = variable.at("/valueFrom/fieldRef/fieldPath").asText();
             String value = field.equals("status.podIP")
                     ? ipOf(pod)
-                    : variable.path("value")
-                            .asText(specifications
-                                    .get(pod)
-                                    .at("/" + field.replace('.', '/'))
-                                    .asText());
+                    : variable.path("value").asText();
             for (Map.Entry<String, String> earlier : variables.entrySet()) {
                 value = value.replace("$(" + earlier.getKey() + ")", earlier.getValue());
             }

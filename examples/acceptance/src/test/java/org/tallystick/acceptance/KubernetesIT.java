@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -24,14 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.cli.TallystickCli;
 import org.tallystick.fixtures.Postgres;
-import org.tallystick.node.internal.tenant.PodSet;
 
 /**
  * Types the commands of {@code deploy.md} for many ledgers at a real API server, and plays the pods of Assen as processes. Breda
@@ -41,12 +38,8 @@ import org.tallystick.node.internal.tenant.PodSet;
 class KubernetesIT {
     static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    private static final List<String> TENANTS = List.of("pair", "delft", "ede", "goes");
     private static final DeployGuide SECTION = DeployGuide.section("Many ledgers in a StatefulSet");
     private static final String SITE = "ledgers.assen.example";
-
-    /** Makes a move last long enough for a kill to come in the middle of it. */
-    private static final int BALLAST_BYTES = 8 << 20;
 
     @TempDir
     private Path directory;
@@ -54,6 +47,7 @@ class KubernetesIT {
     /** A loopback network of its own, so that the ports of the chart are free. */
     private final String network = "127." + new Random().nextInt(1, 255) + "." + new Random().nextInt(255) + ".";
 
+    private final Map<String, String> podsByTenant = new HashMap<>(Map.of("pair", "hosts-0", "delft", "hosts-1"));
     private final Map<String, JsonNode> lastStatus = new HashMap<>();
     private ControlPlane cluster;
     private FakeKubelet pods;
@@ -66,7 +60,7 @@ class KubernetesIT {
 
     @Test
     @Timeout(1_200)
-    void tenantsAreSpreadAndMovedWithNothingLostAlsoWhenPodsDie() throws Exception {
+    void tenantsAreRoutedToTheirHostsAndMovedWithNothingLost() throws Exception {
         assumeThat(ControlPlane.isInstalled())
                 .as("Kubernetes and etcd are on the path")
                 .isTrue();
@@ -142,81 +136,45 @@ class KubernetesIT {
         awaitWithTimeout().untilAsserted(() -> pods.names().forEach(pod -> ok(pods.volumeOf(pod), "tenant list")));
         awaitWithTimeout().untilAsserted(() -> ok(directory.resolve("breda"), "tenant list"));
         typeThrough("tenant found pair");
-        for (String tenant : TENANTS) {
-            if (!tenant.equals("pair")) {
-                ok(pods.volumeOf("hosts-1"), founding(tenant) + " --set gateway.public=all");
-            }
-            ok(directory.resolve("breda"), founding(tenant));
-        }
-        checkTenants(2);
-        assertThat(type(pods.volumeOf("hosts-0"), founding("pair")).output()).contains("has moved to");
+        ok(pods.volumeOf("hosts-0"), "tenant set pair gateway.public=all");
+        ok(pods.volumeOf("hosts-1"), founding("delft") + " --set gateway.public=all");
+        podsByTenant.keySet().forEach(tenant -> ok(directory.resolve("breda"), founding(tenant)));
+        checkTenants();
     }
 
     private String founding(String tenant) {
         return "tenant found " + tenant + " " + directory + "/assen/towns.json assen breda";
     }
 
-    private static String podOf(String tenant, int count) {
-        return "hosts-" + new PodSet(0, count, "").homeOf(tenant);
-    }
-
     private void grow() throws Exception {
-        List<String> moving = TENANTS.stream()
-                .filter(tenant -> podOf(tenant, 3).equals("hosts-2"))
-                .toList();
-        assertThat(moving).hasSize(2);
-        Files.write(
-                pods.volumeOf(podOf(moving.get(0), 2)).resolve("tenants/" + moving.get(0) + "/ballast"),
-                new byte[BALLAST_BYTES]);
-        typeThrough("tenants.activePods=3");
+        typeThrough("tenants.replicas=3");
         pods.follow(3);
-        awaitArrivalOf(moving.get(0), "hosts-2");
-        pods.killAndRestart("hosts-2"); // the receiver
-        checkTenants(3);
-        assertThat(pods.replacements()).as("scaling restarts no pod").isZero();
-        assertThat(type(pods.volumeOf("hosts-2"), founding("delft")).output())
-                .as("a pod that has never heard of a ledger asks the others")
-                .contains("has this ledger already");
+        pods.awaitProbes();
+        typeThrough("tenants.hosts.pair=2");
+        podsByTenant.put("pair", "hosts-2");
+        pods.killAndRestart("hosts-2");
+        checkTenants();
+        pods.follow(3);
+        assertThat(pods.replacements()).as("scaling and routing restart no pod").isZero();
+        assertThat(type(pods.volumeOf("hosts-0"), founding("pair")).output()).contains("has moved to");
     }
 
     private void shrink() throws Exception {
-        String heavy = TENANTS.stream()
-                .filter(tenant -> podOf(tenant, 3).equals("hosts-2"))
-                .findFirst()
-                .orElseThrow();
-        assertThatThrownBy(() -> cluster.shell(directory.resolve("assen"), "helm upgrade hosts $CHART -f values.yaml"))
-                .as("the original values would remove a pod that has tenants")
-                .hasMessageContaining("3 pods have tenants; keep tenants.replicas=3, lower tenants.activePods");
-        typeThrough("tenants.activePods=2");
-        pods.follow(3);
-        awaitArrivalOf(heavy, podOf(heavy, 2));
-        pods.killAndRestart("hosts-2"); // the sender
-        awaitWithTimeout().untilAsserted(() -> ok(pods.volumeOf("hosts-2"), "tenant list"));
+        assertThatThrownBy(() -> cluster.shell(directory, "helm upgrade hosts $CHART --reuse-values --set tenants.replicas=2"))
+                .hasMessageContaining("tenants.hosts.pair is 2; raise tenants.replicas, or move that tenant");
         typeThrough("tenants.replicas=2");
+        podsByTenant.put("pair", "hosts-0");
         pods.follow(2);
-        checkTenants(2);
+        checkTenants();
         assertThat(pods.volumeOf("hosts-2").resolve("tenants")).isEmptyDirectory();
-        assertThat(pods.volumeOf(podOf(heavy, 2)).resolve("tenants/" + heavy + "/ballast"))
-                .hasSize(BALLAST_BYTES);
     }
 
-    /** Returns when the first files of a tenant have reached a pod. */
-    private void awaitArrivalOf(String tenant, String pod) {
-        await().atMost(TIMEOUT)
-                .pollInterval(Duration.ofMillis(5))
-                .until(() -> Stream.of("drafts", "tenants")
-                        .map(place -> pods.volumeOf(pod).resolve(place).toFile())
-                        .filter(File::exists)
-                        .flatMap(place -> Stream.of(place.list()))
-                        .anyMatch(name -> name.startsWith(tenant)));
-    }
-
-    /** Checks that each tenant runs only on its pod, has lost no block, finalises a call, and responds to HTTP on every pod. */
-    private void checkTenants(int count) throws Exception {
+    /** Checks that each tenant runs only on its pod, has lost no block, finalises a call, and responds where the Ingress leads. */
+    private void checkTenants() throws Exception {
         pods.awaitProbes();
         for (String pod : pods.names()) {
-            List<String> own = TENANTS.stream()
-                    .filter(tenant -> podOf(tenant, count).equals(pod))
+            List<String> own = podsByTenant.keySet().stream()
+                    .filter(tenant -> podsByTenant.get(tenant).equals(pod))
                     .sorted()
                     .toList();
             awaitWithTimeout()
@@ -224,8 +182,8 @@ class KubernetesIT {
                                     json(pods.volumeOf(pod), "tenant list").findValuesAsText("name"))
                             .isEqualTo(own));
         }
-        for (String tenant : TENANTS) {
-            Path home = pods.volumeOf(podOf(tenant, count));
+        for (String tenant : podsByTenant.keySet()) {
+            Path home = pods.volumeOf(podsByTenant.get(tenant));
             awaitWithTimeout().untilAsserted(() -> ok(home, "-t " + tenant + " status"));
             if (lastStatus.containsKey(tenant)) {
                 long before = lastStatus.get(tenant).get("height").asLong();
@@ -239,38 +197,34 @@ class KubernetesIT {
             awaitWithTimeout()
                     .untilAsserted(() -> lastStatus.put(tenant, json(home, "-t " + tenant + " status --wait")));
         }
-        for (String pod : pods.names()) {
-            for (String tenant : TENANTS.subList(1, TENANTS.size())) {
-                String id = lastStatus.get(tenant).get("id").asText();
-                awaitWithTimeout()
-                        .untilAsserted(() -> assertThat(fetch(pod, SITE, "/ledgers/" + tenant + "/health/ready"))
-                                .contains(id));
-                awaitWithTimeout()
-                        .untilAsserted(() -> assertThat(fetch(pod, tenant + "." + SITE, "/health/ready"))
-                                .contains(id));
-            }
+        Map<String, String> routes = IngressRoutes.podsByRoute(cluster.get("ingresses,services"));
+        for (String tenant : podsByTenant.keySet()) {
+            String id = lastStatus.get(tenant).get("id").asText();
+            String path = "/ledgers/" + tenant;
+            String subdomain = tenant + "." + SITE;
+            awaitWithTimeout()
+                    .untilAsserted(() -> assertThat(fetch(routes.get(SITE + path), SITE, path + "/health/ready"))
+                            .contains(id));
+            awaitWithTimeout()
+                    .untilAsserted(() -> assertThat(fetch(routes.get(subdomain + "/"), subdomain, "/health/ready"))
+                            .contains(id));
         }
     }
 
     private String fetch(String pod, String host, String path) throws Exception {
         return cluster.shell(
                 directory.resolve("assen"),
-                "curl -sS --cacert certificate.pem --noproxy '*' --resolve " + host + ":8443:" + pods.ipOf(pod)
-                        + " https://" + host + ":8443" + path);
+                "curl -sS --cacert certificate.pem --noproxy '*' --connect-to ::" + pods.ipOf(pod) + ":8443 https://" + host + path);
     }
 
     private void destroy(Postgres lists) throws Exception {
         assertThat(schemas(lists))
-                .containsExactlyInAnyOrderElementsOf(
-                        TENANTS.stream().map("ledger_"::concat).toList());
+                .containsExactlyInAnyOrder("ledger_pair", "ledger_delft");
         ok(
-                pods.volumeOf(podOf("pair", 2)),
+                pods.volumeOf("hosts-0"),
                 "tenant destroy pair " + lastStatus.get("pair").get("id").asText());
-        assertThat(schemas(lists)).hasSize(TENANTS.size() - 1).doesNotContain("ledger_pair");
-        for (String pod : pods.names()) {
-            assertThat(type(pods.volumeOf(pod), founding("pair")).output())
-                    .containsPattern("was destroyed|has moved to");
-        }
+        assertThat(schemas(lists)).containsExactly("ledger_delft");
+        assertThat(type(pods.volumeOf("hosts-0"), founding("pair")).output()).contains("was destroyed");
     }
 
     private static List<String> schemas(Postgres lists) throws SQLException {

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,10 +29,7 @@ import org.tallystick.gateway.bootstrap.HttpPort;
 import org.tallystick.model.Genesis;
 import org.tallystick.projection.SqlProjection;
 
-/**
- * Chromium visits two hidden ledgers of one host. It goes through nginx to the first of two ports, which has Delft and forwards
- * all other names to the second. Every hop speaks TLS.
- */
+/** Chromium visits two hidden ledgers on one port, through nginx. Both hops use TLS. */
 class SharedPortPageIT extends InBrowser {
     private static final String DOMAIN = "ledgers.localhost";
     private static final char[] PASSWORD = "secret".toCharArray();
@@ -43,15 +39,13 @@ class SharedPortPageIT extends InBrowser {
 
     private static URI address;
     private static Nginx nginx;
-    private static Path keyStore;
-    private static HttpPort first;
-    private static HttpPort second;
+    private static HttpPort port;
     private static Ledger delft;
     private static Ledger assen;
 
     @BeforeAll
     static void open() throws Exception {
-        int firstPort = Nginx.freePort();
+        int httpPort = Nginx.freePort();
         address = URI.create("https://" + DOMAIN + ":" + Nginx.freePort());
         String servers = Nginx.shipped(
                         "nginx-ledgers.conf",
@@ -61,7 +55,7 @@ class SharedPortPageIT extends InBrowser {
                                 "/etc/ssl/tallystick/",
                                 "",
                                 "server 127.0.0.1:8640",
-                                "server 127.0.0.1:" + firstPort,
+                                "server 127.0.0.1:" + httpPort,
                                 "proxy_connect_timeout 20s",
                                 "proxy_connect_timeout 60s",
                                 "#proxy_ssl",
@@ -70,25 +64,18 @@ class SharedPortPageIT extends InBrowser {
                                 "proxy_pass https:"))
                 .replace("ledgers.example.org", DOMAIN);
         nginx = new Nginx(directory.resolve("nginx"), servers);
-        keyStore = nginx.keyStore("secret");
-        second = process(0, address).open();
-        first = process(firstPort, address)
-                .placement(name -> name.equals("delft") ? Optional.empty() : Optional.of(second.listenAddress()))
-                .open();
-        delft = node("delft", Town.node(directory.resolve("delft")), first);
-        assen = node("assen", Town.node(directory.resolve("assen"), Genesis.Builder::closedNetwork), second);
-    }
-
-    private static HttpPort.Builder process(int port, URI publicAddress) {
-        return HttpPort.listen("127.0.0.1", port)
-                .tls(keyStore, PASSWORD)
-                .address(publicAddress)
-                .subdomains(publicAddress)
+        port = HttpPort.listen("127.0.0.1", httpPort)
+                .tls(nginx.keyStore("secret"), PASSWORD)
+                .address(address)
+                .subdomains(address)
                 .trustedProxy("127.0.0.1")
-                .limits(new GatewayLimits(1_000, 10_000, Duration.ofMinutes(1)));
+                .limits(new GatewayLimits(1_000, 10_000, Duration.ofMinutes(1)))
+                .open();
+        delft = node("delft", Town.node(directory.resolve("delft")));
+        assen = node("assen", Town.node(directory.resolve("assen"), Genesis.Builder::closedNetwork));
     }
 
-    private static Ledger node(String name, LedgerBuilder builder, HttpPort port) {
+    private static Ledger node(String name, LedgerBuilder builder) {
         Ledger ledger = builder.service(SqlProjection.embedded(directory.resolve(name)))
                 .service(HttpGateway.on(port, name))
                 .open();
@@ -101,8 +88,7 @@ class SharedPortPageIT extends InBrowser {
         nginx.close();
         delft.close();
         assen.close();
-        first.close();
-        second.close();
+        port.close();
     }
 
     @AfterEach
@@ -152,7 +138,7 @@ class SharedPortPageIT extends InBrowser {
     }
 
     @Test
-    void underItsSubdomainAForwardedLedgerRejectsANonMemberAndStaysLiveForAGovernor() throws IOException {
+    void underItsSubdomainALedgerRejectsANonMemberAndStaysLiveForAGovernor() throws IOException {
         Page page = tab("nl", 380);
         page.navigate(assen.service(HttpGateway.class).orElseThrow().link().toString());
         useKey(page, FAMILY);
@@ -173,18 +159,5 @@ class SharedPortPageIT extends InBrowser {
         assertThat(page.url()).startsWith("https://assen." + DOMAIN);
         see(page, "STADSPAS");
         inspect(page, "shared-port-phone");
-    }
-
-    @Test
-    void nothingIsForwardedToAProcessWhoseCertificateLacksTheName() throws Exception {
-        try (HttpPort misled = process(0, URI.create("https://other.example"))
-                .placement(name -> Optional.of(second.listenAddress()))
-                .open()) {
-            String url = "https://127.0.0.1:" + misled.listenAddress().getPort() + "/ledgers/assen/v1/status";
-
-            assertThat(Programs.run(new ProcessBuilder(
-                            "curl", "--silent", "--cacert", nginx.certificate().toString(), url)))
-                    .contains("does not respond");
-        }
     }
 }

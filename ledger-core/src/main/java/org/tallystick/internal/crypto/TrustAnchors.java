@@ -32,7 +32,7 @@ public final class TrustAnchors {
     }
 
     /** Returns trust managers that accept only chains that end in one of the certificates. */
-    public static TrustManager[] managersFor(Collection<? extends Certificate> anchors)
+    private static TrustManager[] managersFor(Collection<? extends Certificate> anchors)
             throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance("PKCS12", JdkProvider.SUN.get());
         store.load(null, null);

@@ -47,23 +47,16 @@ record RunningHost(NodeHost host, NodeSettings settings, TenantCommandBulkhead b
 
     /** Returns the named tenant, whatever its state; throws if the host has no such tenant. */
     Tenant tenant(String name) {
-        String pod = host.podOf(name)
-                .map(number -> "; that name belongs to the pod " + number)
-                .orElse("");
         return host.tenant(TenantNames.require(name))
-                .orElseThrow(() -> Exit.USAGE.because("this host has no tenant " + name + pod));
+                .orElseThrow(() -> Exit.USAGE.because("this host has no tenant " + name));
     }
 
-    /** Returns whether the condition was met before the timeout. */
-    static boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+    /** Waits until the condition is met or the timeout has passed. */
+    private static void await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
         long startNanos = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - startNanos >= timeout.toNanos()) {
-                return false;
-            }
+        while (!condition.getAsBoolean() && System.nanoTime() - startNanos < timeout.toNanos()) {
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
         }
-        return true;
     }
 
     /** Waits for all tenants to become healthy, then lists those that need attention. */

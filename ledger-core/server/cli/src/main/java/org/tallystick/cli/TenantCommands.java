@@ -2,7 +2,6 @@ package org.tallystick.cli;
 
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +40,6 @@ import picocli.CommandLine.Parameters;
             TenantCommands.ResumeTenant.class,
             TenantCommands.RestoreTenant.class,
             TenantCommands.MoveTenant.class,
-            TenantCommands.AwaitNoTenants.class,
             TenantCommands.DestroyTenant.class
         })
 final class TenantCommands {
@@ -210,20 +208,6 @@ final class TenantCommands {
         public Reply run(RunningHost running) {
             running.host().move(name, address);
             return Reply.ok(name + " has moved to " + address + ", and its files here are removed.");
-        }
-    }
-
-    @Command(name = "await-empty", description = "Wait until this host is drained of tenants, before removing it.")
-    static final class AwaitNoTenants implements OnHost {
-        @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait. Default: 3600.")
-        private int timeout = 3_600;
-
-        @Override
-        public Reply run(RunningHost running) throws InterruptedException {
-            if (!RunningHost.await(() -> running.host().tenants().isEmpty(), Duration.ofSeconds(timeout))) {
-                throw Exit.NOT_READY.because("this host still has tenants; tallystick tenant list says why");
-            }
-            return Reply.ok("This host has no tenants.");
         }
     }
 

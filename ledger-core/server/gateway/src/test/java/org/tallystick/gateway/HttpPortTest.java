@@ -10,25 +10,16 @@ import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.Metrics;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.crypto.PrivateKey;
@@ -184,25 +175,6 @@ class HttpPortTest extends SharedPortFixture {
     }
 
     @Test
-    void aForwardedRequestCarriesNoSecondOneAndNoAddressOfItsChoice() throws IOException {
-        ServerSocket owner = closedLater(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        HttpPort front = open(loopback()
-                .placement(name -> Optional.of(new InetSocketAddress(owner.getInetAddress(), owner.getLocalPort()))));
-        String inner = "GET /metrics HTTP/1.1\r\n\r\n";
-        send(
-                front,
-                "POST /ledgers/delft/v1/transactions",
-                Integer.toHexString(inner.length()) + "\r\n" + inner + "\r\n0\r\nX-Forwarded-For: 192.0.2.2\r\n\r\n",
-                "Transfer-Encoding: chunked",
-                "Connection: content-length, x-forwarded-for",
-                "X-Forwarded-For: 192.0.2.1");
-
-        assertThat(readUntil(closedLater(owner.accept()), inner).toLowerCase(Locale.ROOT))
-                .contains("content-length: " + inner.length() + "\r\n", "x-forwarded-for: 127.0.0.1\r\n")
-                .doesNotContain("192.0.2.", "transfer-encoding", "connection:");
-    }
-
-    @Test
     void whatIsPublicOfOneLedgerShowsNothingOfAnother() {
         HttpPort port = open(loopback());
         start(HttpGateway.on(port, "delft").application(new EchoApplication()), delft);
@@ -300,111 +272,5 @@ class HttpPortTest extends SharedPortFixture {
         assertThat(HttpGateway.on(port, "delft").isLocal()).isFalse();
         port.close();
         assertThatThrownBy(() -> HttpGateway.on(port, "delft").start(delft)).hasMessageContaining("port is closed");
-    }
-
-    private static HttpPort.Builder process() {
-        return loopback().address(SHARED).trustedProxy("127.0.0.1");
-    }
-
-    private HttpPort forwardingTo(HttpPort owner) {
-        InetSocketAddress byName = InetSocketAddress.createUnresolved(
-                "127.0.0.1", owner.listenAddress().getPort());
-        return open(process().placement(name -> Optional.of(byName)));
-    }
-
-    private static double usageAt(HttpPort port, String resource) {
-        return port.metrics().stream()
-                .filter(series -> series.family().equals("tallystick_gateway_places"))
-                .filter(series -> series.labels().containsValue(resource))
-                .mapToDouble(Metrics.Series::value)
-                .sum();
-    }
-
-    @Test
-    void anotherProcessForwardsBodiesAndResponsesOverOneConnection() throws IOException {
-        HttpPort owner = open(process());
-        HttpPort front = forwardingTo(owner);
-        start(HttpGateway.on(owner, "delft").application(new EchoApplication()), delft);
-        String large = "\"" + "x".repeat(1 << 20) + "\"";
-
-        Socket client = post(front, "/ledgers/delft/app/echo", large, governorOf(delft, SHARED));
-        assertThat(responseOn(client)).startsWith("HTTP/1.1 200").endsWith(large);
-        for (String method : List.of("HEAD", "GET")) {
-            String request = method + " /ledgers/delft/health/live HTTP/1.1\r\nHost: ledgers.example\r\n\r\n";
-            client.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            String response = method.equals("HEAD") ? readUntil(client, "\r\n\r\n") : responseOn(client);
-            assertThat(response).startsWith("HTTP/1.1 200");
-        }
-
-        assertThat(usageAt(owner, "connections")).isEqualTo(1);
-        assertThat(sendRaw(front, "GET /ledgers/gouda/v1/status"))
-                .isEqualTo(sendRaw(owner, "GET /ledgers/gouda/v1/status"));
-    }
-
-    @Test
-    void aForwardedStreamDeliversImmediatelyAndEndsWithItsClient() throws IOException {
-        HttpPort owner = open(process());
-        HttpPort front = forwardingTo(owner);
-        start(HttpGateway.on(owner, "delft"), delft);
-        Socket stream = send(front, "GET /ledgers/delft/v1/streams/events", "", governorOf(delft, SHARED));
-        readUntil(stream, "id: ");
-
-        Town.call(delft, Town.grant(2, 1, "from afar"));
-        assertThat(readUntil(stream, "from afar")).endsWith("from afar");
-
-        stream.close();
-        await().atMost(Duration.ofMinutes(1)).until(() -> usageAt(owner, "streams") == 0);
-    }
-
-    @Test
-    void aCallWhoseProcessDiesGetsNoResponseAndALaterOneIsRejected() throws InterruptedException {
-        HttpPort owner = open(process());
-        HttpPort front = forwardingTo(owner);
-        EchoApplication application = new EchoApplication();
-        start(HttpGateway.on(owner, "delft").application(application), delft);
-        Socket call = post(front, "/ledgers/delft/app/pay", "{}", governorOf(delft, SHARED));
-        application.waitingCalls.acquire();
-
-        owner.close();
-
-        assertThat(readUntil(call, NO_END)).as("it may have taken effect").isEmpty();
-        HttpPort lost = open(process().placement(name -> Optional.of(new InetSocketAddress("127.0.0.1", 1))));
-        assertThat(outcome(responseOn(post(lost, "/ledgers/delft/app/pay", "{}"))))
-                .isEqualTo("503 BUSY");
-    }
-
-    @Test
-    void processesThatDisagreeFormNoLoopAndALedgerThatIsHereIsServedHere() {
-        AtomicReference<HttpPort> second = new AtomicReference<>();
-        HttpPort first =
-                open(process().placement(name -> Optional.of(second.get().listenAddress())));
-        second.set(forwardingTo(first));
-        start(HttpGateway.on(first, "delft"), delft);
-
-        assertThat(outcome(sendRaw(first, "GET /ledgers/delft/v1/status", governorOf(delft, SHARED))))
-                .isEqualTo("200");
-        assertThat(sendRaw(first, "GET /ledgers/delft/v1/status"))
-                .contains("disagree")
-                .isEqualTo(sendRaw(first, "GET /ledgers/gouda/v1/status"));
-    }
-
-    /** The budget is 50 requests. The rejection is counted immediately, and its response is delayed by a second. */
-    @ParameterizedTest
-    @CsvSource({"GET, Ledger-Forwarded: 1", "PUT, Accept: */*", "POST, Content-Length: 9000000"})
-    void whatAProcessRejectsInsteadOfForwardingCostsBudget(String method, String header) {
-        HttpPort front = open(loopback()
-                .limits(new GatewayLimits(1_000, 1, Duration.ofMinutes(1)))
-                .placement(name -> Optional.of(new InetSocketAddress("127.0.0.1", 1))));
-        for (int i = 0; i < 49; i++) {
-            sendRaw(front, method + " /ledgers/delft/v1/status", header);
-        }
-
-        for (int i = 0; i < 9; i++) { // alone, their connections would fit the budget
-            send(front, "GET /ledgers/delft/v1/status", "");
-        }
-
-        await().pollInterval(Duration.ofMillis(10))
-                .until(() -> front.metrics().stream()
-                        .anyMatch(series -> series.labels().containsValue("TOO_MANY_REQUESTS")));
     }
 }

@@ -17,7 +17,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -163,10 +162,8 @@ abstract class SharedPortFixture {
         return status + (!status.startsWith("2") && reason.find() ? " " + reason.group(1) : "");
     }
 
-    /** An application with one page, whose operation {@code echo} returns its body and whose others never return. */
+    /** An application with one page, whose operations return their body. */
     static final class EchoApplication implements WebApplication {
-        final Semaphore waitingCalls = new Semaphore(0);
-
         @Override
         public Map<String, URL> files() {
             return Map.of("index.html", WebApplication.class.getResource("index.html"));
@@ -174,11 +171,7 @@ abstract class SharedPortFixture {
 
         @Override
         public CompletableFuture<Bytes> call(String operation, SignedInCaller caller, Bytes json) {
-            if (operation.equals("echo")) {
-                return CompletableFuture.completedFuture(json);
-            }
-            waitingCalls.release();
-            return new CompletableFuture<>();
+            return CompletableFuture.completedFuture(json);
         }
     }
 

@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -128,21 +126,6 @@ class SharedPortTest extends SharedPortFixture {
                         sendRaw(port, "GET /ledgers/town/health/live"),
                         sendRaw(port, "GET /health/live", "Host: assen.example")))
                 .allMatch(response -> response.contains(assen.chainId().toHex()));
-    }
-
-    @Test
-    void theHostIsAskedOnlyWhereValidNamesAre() {
-        List<String> asked = new CopyOnWriteArrayList<>();
-        HttpPort port = open(loopback().placement(name -> {
-            asked.add(name);
-            return Optional.empty();
-        }));
-
-        for (String name : List.of("..", "%2e%2e", "Delft", "a.b", "-a", "a".repeat(64), "", "gouda")) {
-            sendRaw(port, "GET /ledgers/" + name + "/v1/status");
-        }
-
-        assertThat(asked).containsExactly("gouda");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package org.tallystick.node;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -177,19 +176,15 @@ public final class NodeHost implements AutoCloseable {
             settings.createKeys();
         }
         HostTls tls = new HostTls(settings.identity().nodeKey(), settings.secret(Setting.PASSPHRASE_FILE));
-        String address = new PodSettings(settings)
-                .read()
-                .map(pods -> pods.addressOf(pods.own()))
-                .orElse(settings.text(Setting.HOST_LISTEN));
-        registry = own(TenantRegistry.open(settings.file("register"), address));
+        registry = own(TenantRegistry.open(settings.file("register"), settings.text(Setting.HOST_LISTEN)));
         resources = own(new SharedResources(settings, additions));
         own(threads);
         tenants = new Tenants(settings, registry, resources);
         tenants.files().prepare(registry);
         migrationSender = new TenantMigrationSender(
                 tenants, new HostLink(tls, registry.self().id()));
-        reconciler = new TenantReconciler(tenants, migrationSender, new PodSettings(settings), threads);
-        admission = new TenantAdmission(settings, tenants, migrationSender, resources, reconciler::pods);
+        reconciler = new TenantReconciler(tenants, migrationSender, threads);
+        admission = new TenantAdmission(settings, tenants, resources);
         own((AutoCloseable) reconciler::closeTenants);
         own(migrationSender.link());
     }
@@ -204,31 +199,16 @@ public final class NodeHost implements AutoCloseable {
                 .httpPort()
                 .ifPresent(port -> resources.openHttp(port.readyWhen(reconciler::hasStarted)
                         .metrics(() -> Stream.concat(metrics().stream(), extraMetrics.get().stream())
-                                .toList())
-                        .placement(this::httpAddressOf)));
+                                .toList())));
         if (!settings.text(Setting.HOST_LISTEN).isEmpty()) {
             migrationSender
                     .link()
                     .listen(
                             settings.read(Setting.HOST_LISTEN, NetworkSettings::address),
                             threads,
-                            new TenantMigrationReceiver(tenants, reconciler::pods));
+                            new TenantMigrationReceiver(tenants));
         }
         reconciler.start();
-    }
-
-    /** Returns the HTTP address of the pod that a tenant name is assigned to. All pods use the same port. */
-    private Optional<InetSocketAddress> httpAddressOf(String name) {
-        return reconciler
-                .pods()
-                .filter(pods -> !pods.isHomeOf(name))
-                .map(pods -> InetSocketAddress.createUnresolved(
-                        NetworkSettings.address(pods.addressOf(pods.homeOf(name)))
-                                .getHostString(),
-                        new NetworkSettings(settings)
-                                .httpAddress()
-                                .orElseThrow()
-                                .getPort()));
     }
 
     /** Returns a builder for a host in the settings' directory. The caller must close the settings after the host. */
@@ -250,10 +230,10 @@ public final class NodeHost implements AutoCloseable {
     }
 
     /**
-     * Adds and opens the ledger of a genesis. Repeating the call changes no setting. Fails if this host or another pod has
-     * previously hosted that ledger, so all pods must be running. If the tenant directory contains a stopped node of that
-     * ledger, it is adopted, and missing settings are added from {@code own}. The tenant remains registered even if it fails to
-     * open.
+     * Adds and opens the ledger of a genesis. Repeating the call changes no setting. Fails if this host has previously hosted that
+     * ledger. Other hosts are not asked: add a ledger to only one of an organisation's hosts, or its validator can equivocate. If
+     * the tenant directory contains a stopped node of that ledger, it is adopted, and missing settings are added from
+     * {@code own}. The tenant remains registered even if it fails to open.
      *
      * @param own the tenant's settings by their keys, such as {@code peers}, {@code gateway.readers} and {@code quota-mb}
      * @return the chain id
@@ -311,11 +291,6 @@ public final class NodeHost implements AutoCloseable {
                 state,
                 health,
                 tenants.slot(tenant.name()).problem());
-    }
-
-    /** Returns the ordinal of the pod that a name maps to; empty if this host is not part of a pod set. */
-    public Optional<Integer> podOf(String name) {
-        return reconciler.pods().map(pods -> pods.homeOf(name));
     }
 
     /** Returns the entries of a tenant's settings file. */
@@ -388,9 +363,6 @@ public final class NodeHost implements AutoCloseable {
      */
     public void move(String name, String address) {
         NetworkSettings.address(address);
-        if (reconciler.pods().isPresent()) {
-            throw new LedgerException("pods place their tenants themselves; change the number of pods instead");
-        }
         tenants.change(name, slot -> {
             TenantRecord tenant = recordOf(name);
             if (tenant.stage() == Stage.LEAVING) {
@@ -428,10 +400,7 @@ public final class NodeHost implements AutoCloseable {
 
     private TenantRecord recordOf(String name) {
         return registry.named(TenantNames.require(name))
-                .orElseThrow(() -> new LedgerException("this host has no tenant " + name
-                        + podOf(name)
-                                .map(pod -> "; that name belongs to the pod " + pod)
-                                .orElse("")));
+                .orElseThrow(() -> new LedgerException("this host has no tenant " + name));
     }
 
     private TenantRecord recordHere(String name) {

@@ -272,24 +272,6 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
             "",
             "HOST:PORT for tenant migrations from the organisation's other hosts; disabled if empty",
             Trait.HOST_LEVEL);
-    /** A name. */
-    public static final Setting HOST_POD = builtIn(
-            "host.pod",
-            "",
-            "This host's pod name, ending in its ordinal; not part of a pod set if empty",
-            Trait.HOST_LEVEL);
-    /** An address. */
-    public static final Setting HOST_POD_ADDRESS = builtIn(
-            "host.pod-address",
-            "",
-            "HOST:PORT at which each pod accepts tenant migrations, with {} for its ordinal",
-            Trait.HOST_LEVEL);
-    /** A path. */
-    public static final Setting HOST_PODS_FILE = builtIn(
-            "host.pods-file",
-            "pods",
-            "The file with the number of pods that get tenants; read every second",
-            Trait.HOST_LEVEL);
     /** A level, followed by levels of packages. */
     public static final Setting LOG_LEVEL = builtIn(
             "log.level",

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
@@ -24,17 +23,11 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.node.LedgerTemplate.Member;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.tenant.InitialRolesService;
-import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 
-/** Adds a ledger that is new to all of the organisation's hosts. Writing the tenant record is the commit point. */
-record TenantAdmission(
-        NodeSettings host,
-        Tenants tenants,
-        TenantMigrationSender moves,
-        SharedResources resources,
-        Supplier<Optional<PodSet>> pods) {
+/** Adds a ledger that is new to this host. Writing the tenant record is the commit point. */
+record TenantAdmission(NodeSettings host, Tenants tenants, SharedResources resources) {
     /** Writes additional files to a tenant's staging directory. */
     interface Contents {
         void writeTo(Path draft) throws IOException;
@@ -184,7 +177,7 @@ record TenantAdmission(
                 SettingsFile.write(draft, settings);
                 further.writeTo(draft);
             }
-            generation = moves.claim(wanted, declaredLosses, pods.get());
+            generation = tenants.registry().claim(wanted, declaredLosses);
             if (isAdopted) { // deferred, so that a rejection leaves the directory unchanged
                 addMissing(wanted.name(), settings);
             }

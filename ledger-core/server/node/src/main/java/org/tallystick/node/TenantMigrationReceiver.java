@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.tenant.HostConnection;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
 import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Verdict;
 import org.tallystick.node.internal.tenant.HostLink;
-import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
@@ -34,12 +32,10 @@ final class TenantMigrationReceiver implements HostLink.Handler {
     private static final long MAX_BYTES = 1L << 50;
 
     private final Tenants tenants;
-    private final Supplier<Optional<PodSet>> pods;
     private final AtomicLong inFlightBytes = new AtomicLong(); // total size of incoming migrations
 
-    TenantMigrationReceiver(Tenants tenants, Supplier<Optional<PodSet>> pods) {
+    TenantMigrationReceiver(Tenants tenants) {
         this.tenants = tenants;
-        this.pods = pods;
     }
 
     private TenantRegistry register() {
@@ -50,8 +46,6 @@ final class TenantMigrationReceiver implements HostLink.Handler {
     public Response handle(Request request, HostConnection connection) {
         try {
             return switch (request.kind()) {
-                case CLAIM ->
-                    new Response(Verdict.ACCEPTED, register().claim(request.tenant(), request.declaredLosses()), "");
                 case OFFER -> evaluateOffer(request);
                 case HAND_OVER -> takeOver(request, connection);
             };
@@ -63,10 +57,6 @@ final class TenantMigrationReceiver implements HostLink.Handler {
     }
 
     private Response evaluateOffer(Request offer) {
-        // Pods that disagree on the pod count would otherwise send a tenant back and forth.
-        if (pods.get().filter(set -> !set.isHomeOf(offer.tenant().name())).isPresent()) {
-            return Response.of(Verdict.LATER, register().self() + " is not the assigned pod of this tenant");
-        }
         Optional<String> obstacle = rejectionReason(offer, inFlightBytes.get());
         return obstacle.isPresent()
                 ? Response.of(Verdict.REFUSED, obstacle.get())

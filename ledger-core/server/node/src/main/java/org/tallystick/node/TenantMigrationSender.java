@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.tenant.HostConnection;
@@ -14,7 +13,6 @@ import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Verdict;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;
-import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantArchive;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.node.internal.tenant.TenantRecord;
@@ -34,31 +32,6 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
 
     private TenantRegistry register() {
         return tenants.registry();
-    }
-
-    /**
-     * Claims a new ledger on every pod. All hosts contact pod 0 first, so only one of two concurrent claims succeeds.
-     *
-     * @return the highest generation that any of them knows
-     */
-    long claim(TenantRecord tenant, Set<String> declaredLosses, Optional<PodSet> pods) throws IOException {
-        if (pods.isEmpty()) {
-            return register().claim(tenant, declaredLosses);
-        }
-        long generation = 0;
-        for (int pod : pods.get().withOwn()) {
-            long known = pod == pods.get().own()
-                    ? register().claim(tenant, declaredLosses)
-                    : claimAt(pods.get().addressOf(pod), new Request(Kind.CLAIM, tenant, 0, declaredLosses));
-            generation = Math.max(generation, known);
-        }
-        return generation;
-    }
-
-    private long claimAt(String address, Request claim) throws IOException {
-        try (HostConnection other = connect(address)) {
-            return requireAccepted(other.request(claim)).generation();
-        }
     }
 
     private HostConnection connect(String address) throws IOException {
@@ -86,7 +59,7 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
         long bytes = TenantArchive.of(tenants.files().of(slot.name)).bytes();
         TenantRecord leaving;
         try (HostConnection other = connect(address)) {
-            Response response = requireAccepted(other.request(new Request(Kind.OFFER, tenant, bytes, Set.of())));
+            Response response = requireAccepted(other.request(new Request(Kind.OFFER, tenant, bytes)));
             long generation = Math.max(tenant.generation(), response.generation()) + 1;
             leaving = tenant.in(Stage.LEAVING, generation, new HostRef(other.peerId(), address));
         }
@@ -154,7 +127,7 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
             if (!other.peerId().equals(leaving.holder().id())) {
                 throw new IOException("its address now leads to the host " + other.peerId());
             }
-            Response first = other.request(new Request(Kind.HAND_OVER, leaving, archive.bytes(), Set.of()));
+            Response first = other.request(new Request(Kind.HAND_OVER, leaving, archive.bytes()));
             return first.verdict() == Verdict.SEND ? other.send(archive) : first;
         }
     }

@@ -12,17 +12,13 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.internal.tenant.ElasticThreadPool;
 import org.tallystick.node.internal.tenant.HostExecutors;
-import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.ThrottledLogger;
 
-/**
- * Reconciliation loop that runs every second: opens and reopens tenants, resumes interrupted operations, and migrates each
- * tenant to its pod.
- */
+/** Reconciliation loop that runs every second: opens and reopens tenants, and resumes interrupted operations. */
 final class TenantReconciler {
     private static final ThrottledLogger LOG = ThrottledLogger.of(TenantReconciler.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -37,29 +33,20 @@ final class TenantReconciler {
 
     private final Tenants tenants;
     private final TenantMigrationSender migrationSender;
-    private final PodSettings podSettings;
     private final HostExecutors threads;
     private final ElasticThreadPool openExecutor;
     private final Executor migrationExecutor; // separate, so that an unresponsive host cannot delay opening
-    private volatile Optional<PodSet> pods;
     private volatile List<String> warnings = List.of();
     private volatile boolean hasStarted;
     private long rounds; // confined to the reconciliation thread
 
     TenantReconciler(
-            Tenants tenants, TenantMigrationSender migrationSender, PodSettings podSettings, HostExecutors threads) {
+            Tenants tenants, TenantMigrationSender migrationSender, HostExecutors threads) {
         this.tenants = tenants;
         this.migrationSender = migrationSender;
-        this.podSettings = podSettings;
-        this.pods = podSettings.read();
         this.threads = threads;
         this.openExecutor = threads.elasticPool("open", PARALLEL_OPENINGS);
         this.migrationExecutor = threads.pool("move", PARALLEL_MOVES);
-    }
-
-    /** Returns the most recently read pod set. */
-    Optional<PodSet> pods() {
-        return pods;
     }
 
     List<String> warnings() {
@@ -88,7 +75,7 @@ final class TenantReconciler {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // they still open
         }
-        warnings = refreshPodsAndWarnings();
+        warnings = findWarnings();
         hasStarted = true;
         threads.newTask("maintenance", RetryPolicy.of(Backoff.fixed(INTERVAL), "reconciles the tenants"), () -> {
                     round(System.nanoTime());
@@ -99,7 +86,7 @@ final class TenantReconciler {
 
     /** Runs one reconciliation pass at the given {@link System#nanoTime}. Failures are isolated per tenant. */
     void round(long now) {
-        warnings = refreshPodsAndWarnings();
+        warnings = findWarnings();
         threads.logScope().reportDue();
         openExecutor.resize(now);
         migrationSender.link().closeTimedOut(now);
@@ -109,7 +96,7 @@ final class TenantReconciler {
         for (TenantRecord tenant : all) {
             TenantSlot slot = tenants.slot(tenant.name());
             boolean isItsTurn = Math.floorMod(tenant.name().hashCode() + rounds, roundsPerCycle) == 0;
-            if (slot.open().isPresent() && !isItsTurn && !isMisplaced(tenant)) {
+            if (slot.open().isPresent() && !isItsTurn) {
                 continue;
             }
             slot.logScope.reportDue();
@@ -126,45 +113,32 @@ final class TenantReconciler {
         if (slot.lock.isLocked() || !slot.mayRetry(now)) {
             return;
         }
-        if (tenant.stage() == Stage.LEAVING || isMisplaced(tenant)) {
-            enqueue(slot, migrationExecutor, this::migrate, () -> {});
+        if (tenant.stage() == Stage.LEAVING) {
+            enqueue(slot, migrationExecutor, this::resumeMigration, () -> {});
         } else if (!tenants.isReconciled(tenant) || slot.problem().isPresent()) {
             enqueue(slot, openExecutor, tenants::reconcile, () -> {});
         }
     }
 
-    /** Reloads the pod count and returns operator warnings. An unreadable file leaves the count unchanged. */
-    private List<String> refreshPodsAndWarnings() {
+    /** Reloads records that are in doubt, and returns operator warnings. */
+    private List<String> findWarnings() {
         tenants.registry().reread();
         List<String> found = new ArrayList<>(tenants.registry().problems());
         try {
-            pods = podSettings.read();
             for (Path stray : tenants.files().orphanedDirectories(tenants.registry())) {
                 found.add(
                         SafeText.line(stray + " is not a tenant of this host. Remove it, or add it with its genesis."));
             }
-        } catch (IOException | SettingException e) {
+        } catch (IOException e) {
             found.add(SafeText.line(e.getMessage()));
         }
         return List.copyOf(found);
     }
 
-    private boolean isMisplaced(TenantRecord tenant) {
-        return tenant.stage() == Stage.HERE
-                && pods.filter(set -> !set.isHomeOf(tenant.name())).isPresent();
-    }
-
-    private void migrate(TenantSlot slot) throws IOException {
+    private void resumeMigration(TenantSlot slot) throws IOException {
         Optional<TenantRecord> tenant = tenants.registry().named(slot.name);
         if (tenant.isPresent() && tenant.get().stage() == Stage.LEAVING) {
             migrationSender.handOver(slot, tenant.get());
-        } else if (tenant.isPresent() && isMisplaced(tenant.get())) {
-            PodSet set = pods.orElseThrow();
-            try {
-                migrationSender.move(slot, tenant.get(), set.addressOf(set.homeOf(slot.name)));
-            } finally {
-                tenants.reconcile(slot); // keep it running here until it can migrate
-            }
         }
     }
 

@@ -24,10 +24,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Validator;
 import org.tallystick.node.LedgerTemplate.Member;
-import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;
-import org.tallystick.node.internal.tenant.HostTls;
-import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
@@ -43,10 +40,8 @@ class TenantAdmissionTest {
     private static TenantRegistry register;
     private static SharedResources resources;
     private static Tenants tenants;
-    private static TenantMigrationSender moves;
 
-    private Optional<PodSet> pods = Optional.empty();
-    private final TenantAdmission admission = new TenantAdmission(us.settings, tenants, moves, resources, () -> pods);
+    private final TenantAdmission admission = new TenantAdmission(us.settings, tenants, resources);
 
     @BeforeAll
     static void assemble() throws IOException {
@@ -57,9 +52,6 @@ class TenantAdmissionTest {
                 new SharedResources(us.settings, new SharedResources.Additions(List.of(), Optional.empty(), List.of()));
         tenants = new Tenants(us.settings, register, resources);
         tenants.files().prepare(register);
-        HostTls tls = new HostTls(us.settings.identity().nodeKey(), us.settings.secret(Setting.PASSPHRASE_FILE));
-        moves = new TenantMigrationSender(
-                tenants, new HostLink(tls, register.self().id()));
     }
 
     @AfterEach
@@ -113,13 +105,6 @@ class TenantAdmissionTest {
                 .hasMessage("cuijk: no room");
 
         assertThat(register.of(GenesisCodec.chainId(genesis("cuijk")))).isEmpty();
-    }
-
-    @Test
-    void anUnresponsivePodMayHaveTheLedger() {
-        pods = Optional.of(new PodSet(0, 2, "127.0.0.1:{}"));
-
-        assertThatThrownBy(() -> add("delft", Map.of())).hasMessageContaining("no host of this organisation responds");
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -65,7 +64,7 @@ class TenantMigrationReceiverTest {
     }
 
     private static Request handOver(TenantRecord tenant, long bytes) {
-        return new Request(Kind.HAND_OVER, tenant, bytes, Set.of());
+        return new Request(Kind.HAND_OVER, tenant, bytes);
     }
 
     private static HostConnection connect() throws IOException {
@@ -126,7 +125,7 @@ class TenantMigrationReceiverTest {
     @Test
     void anArrivalInProgressKeepsItsNameAndItsCapacityUntilItBreaksOff() throws IOException {
         long mostOfTheDisk = Files.getFileStore(directory).getUsableSpace() / 3 * 2;
-        Request offer = new Request(Kind.OFFER, tenant("ede", 0), mostOfTheDisk, Set.of());
+        Request offer = new Request(Kind.OFFER, tenant("ede", 0), mostOfTheDisk);
         try (HostConnection first = connect()) {
             assertThat(first.request(handOver(tenant("delft", 1), mostOfTheDisk))
                             .verdict())

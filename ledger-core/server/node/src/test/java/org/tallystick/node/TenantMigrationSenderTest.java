@@ -9,8 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -29,7 +27,6 @@ import org.tallystick.node.internal.tenant.HostExecutors;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;
 import org.tallystick.node.internal.tenant.HostTls;
-import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
@@ -225,8 +222,8 @@ class TenantMigrationSenderTest {
         Tenants restarted = new Tenants(settings, register, /* resources= */ null);
         restarted.files().prepare(register);
 
-        Response response = new TenantMigrationReceiver(restarted, Optional::empty)
-                .handle(new Request(Kind.HAND_OVER, namesake, 0, Set.of()), /* connection= */ null);
+        Response response = new TenantMigrationReceiver(restarted)
+                .handle(new Request(Kind.HAND_OVER, namesake, 0), /* connection= */ null);
 
         assertThat(response.verdict()).isEqualTo(Verdict.REFUSED);
         assertThat(draft).doesNotExist();
@@ -300,18 +297,5 @@ class TenantMigrationSenderTest {
 
         assertThat(tenant().stage()).isEqualTo(Stage.HERE);
         assertThat(votes).doesNotExist();
-    }
-
-    @Test
-    void aClaimStopsAtTheFirstPodThatRejectsAndElseGivesTheHighestGeneration() throws IOException {
-        String address =
-                receiver("pod 0", Response.of(Verdict.REFUSED, "taken"), new Response(Verdict.ACCEPTED, 5, ""));
-        Optional<PodSet> pods = Optional.of(new PodSet(1, 2, address));
-        TenantRecord breda = new TenantRecord(Hash.ofWords(1, 0, 0, 0), "breda", Stage.HERE, 0, register.self(), true);
-
-        assertThatThrownBy(() -> moves.claim(breda, Set.of(), pods)).hasMessage("taken");
-        assertThat(register.of(breda.chain())).isEmpty();
-
-        assertThat(moves.claim(breda, Set.of(), pods)).isEqualTo(5);
     }
 }

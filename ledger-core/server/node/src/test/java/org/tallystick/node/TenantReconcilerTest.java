@@ -76,7 +76,7 @@ class TenantReconcilerTest {
         tenants = new Tenants(us.settings, register, resources);
         tenants.files().prepare(register);
         TenantMigrationSender moves = new TenantMigrationSender(tenants, new HostLink(tls, "us"));
-        maintenance = new TenantReconciler(tenants, moves, new PodSettings(us.settings), threads);
+        maintenance = new TenantReconciler(tenants, moves, threads);
     }
 
     @AfterEach

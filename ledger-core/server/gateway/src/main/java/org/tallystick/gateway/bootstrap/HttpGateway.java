@@ -131,7 +131,7 @@ public final class HttpGateway implements LedgerService {
      * Access tokens for the loopback address are then rejected, on the whole port, unless that address is added too.
      *
      * <p>On a shared port, startup fails if the port or another ledger already uses the host. Any client can detect that the
-     * port serves this host, and other processes do not forward requests for it.
+     * port serves this host.
      *
      * @throws IllegalArgumentException if the URL has a query, user info, or a prefix that is a gateway path, such as
      *     {@code /v1}

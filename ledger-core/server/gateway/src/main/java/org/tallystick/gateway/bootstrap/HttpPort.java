@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -108,17 +107,13 @@ public final class HttpPort implements AutoCloseable {
         private Optional<Supplier<String>> operatorToken = Optional.empty();
         private BooleanSupplier isReady = () -> true;
         private Supplier<List<Metrics.Series>> hostMetrics = List::of;
-        private Function<String, Optional<InetSocketAddress>> placement = name -> Optional.empty();
 
         private Builder(String host, int port) {
             this.host = Objects.requireNonNull(host, "host");
             this.port = port;
         }
 
-        /**
-         * Like {@link HttpGateway#tls(SSLContext)}. With a {@link #placement}, the context's trust managers verify the other
-         * processes.
-         */
+        /** See {@link HttpGateway#tls(SSLContext)}. */
         public Builder tls(SSLContext context) {
             Objects.requireNonNull(context, "context");
             tls = Optional.of(() -> context);
@@ -162,7 +157,7 @@ public final class HttpPort implements AutoCloseable {
             return this;
         }
 
-        /** Like {@link HttpGateway#trustedProxy}. With a {@link #placement}, the other processes act as such proxies. */
+        /** See {@link HttpGateway#trustedProxy}. */
         public Builder trustedProxy(String range) {
             proxies.add(TrustedProxies.AddressRange.parse(range));
             return this;
@@ -222,20 +217,6 @@ public final class HttpPort implements AutoCloseable {
         }
 
         /**
-         * Enables forwarding to ledgers in other processes. A request that no local ledger accepts is forwarded, at most once.
-         * All these ports need the same addresses, subdomains and kind of certificate, and must trust each other as proxies;
-         * see {@code ledger-core/docs/run/proxy.md}.
-         *
-         * @param processOf gives the HTTP port of the process that a name belongs to, which may be unresolved; empty for this
-         *     process. Called for each request on any thread; must not block. It should depend on the name alone, also for a name
-         *     that no ledger has: an exception for one ledger can show that it exists
-         */
-        public Builder placement(Function<String, Optional<InetSocketAddress>> processOf) {
-            placement = Objects.requireNonNull(processOf, "processOf");
-            return this;
-        }
-
-        /**
          * Binds the socket and starts the port's threads. Their number does not depend on the number of ledgers.
          *
          * @throws LedgerException when it cannot listen, or lacks TLS or an address beyond loopback; nothing is then left open
@@ -243,7 +224,7 @@ public final class HttpPort implements AutoCloseable {
          */
         public HttpPort open() {
             SharedPort.SharingSettings sharing =
-                    new SharedPort.SharingSettings(domains, operatorToken, isReady, hostMetrics, placement);
+                    new SharedPort.SharingSettings(domains, operatorToken, isReady, hostMetrics);
             // Netty creates thread-locals, which on the caller's thread would outlive a redeployment.
             return new HttpPort(DedicatedThread.call("open", () -> SharedPort.open(settings(), sharing)), isLocal());
         }

@@ -101,13 +101,11 @@ public final class HiddenLedgerFilter {
      * Checks whether a ledger knows the request's reader. Never fails.
      *
      * @param ledger empty if the requested ledger is not in this process
-     * @param isLastResort whether a rejection is final and so must be delayed; otherwise the request is forwarded next
      */
     public CompletableFuture<Boolean> authenticate(
             GatewayRequest head,
             RequestProgress progress,
-            Optional<? extends HiddenLedger> ledger,
-            boolean isLastResort) {
+            Optional<? extends HiddenLedger> ledger) {
         if (ledger.isPresent() && ledger.get().hasSession(head)) {
             return CompletableFuture.completedFuture(true);
         }
@@ -117,7 +115,7 @@ public final class HiddenLedgerFilter {
         } catch (HttpProblem needsNoCheck) {
             return CompletableFuture.completedFuture(false);
         }
-        long rejectAtNanos = runtime.nanoTime() + (isLastResort ? REJECTION_DELAY.toNanos() : 0);
+        long rejectAtNanos = runtime.nanoTime() + REJECTION_DELAY.toNanos();
         Hash chainId = ledger.map(HiddenLedger::chainId).orElse(dummyChainId);
         return progress.queue(
                         worker,

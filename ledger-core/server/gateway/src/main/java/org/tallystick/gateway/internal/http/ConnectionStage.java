@@ -17,8 +17,6 @@ enum ConnectionStage {
     WRITING,
     /** Writes events or a download until the connection ends. */
     STREAMING,
-    /** Relays another process's response, or waits for its next chunk. */
-    FORWARDING,
     /** Has written its last response. */
     LINGERING;
 
@@ -29,12 +27,7 @@ enum ConnectionStage {
 
     /** Whether bytes may still be buffered in the kernel for a client that is not reading. */
     boolean isSending() {
-        return this == WRITING || isOpenEnded();
-    }
-
-    /** Whether the state can last as long as the client stays connected. */
-    boolean isOpenEnded() {
-        return this == STREAMING || this == FORWARDING;
+        return this == WRITING || this == STREAMING;
     }
 
     /** @param request empty until a head has been read and routed */
@@ -46,7 +39,6 @@ enum ConnectionStage {
             case WORKING -> isUpload || hasSubmitted ? timeouts.finality() : timeouts.request();
             case DELAYING -> PENALTY_DELAY;
             case LINGERING -> LINGER_TIME;
-            case FORWARDING -> timeouts.forwarded();
             case IDLE, WRITING, STREAMING -> timeouts.idle();
         };
     }

@@ -35,7 +35,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.tallystick.api.Metrics;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.TrustAnchors;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -177,7 +176,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509", JdkProvider.JSSE.get());
         keys.init(store, secret);
         SSLContext context = SSLContext.getInstance("TLSv1.3", JdkProvider.JSSE.get());
-        context.init(keys.getKeyManagers(), trusting(certificates), null);
+        context.init(keys.getKeyManagers(), new TrustManager[0], null); // clients present no certificate
         return new LoadedKeyStore(content, context, certificates);
     }
 
@@ -191,15 +190,6 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         }
         return "its password is incorrect, or openssl has taken a Windows line ending for a part of it;"
                 + " export it again with a password of ASCII from a file with Unix line endings";
-    }
-
-    /**
-     * Clients present no certificate. These verify other processes of the host, which have this certificate or one from the
-     * same issuer.
-     */
-    private static TrustManager[] trusting(List<X509Certificate> certificates)
-            throws IOException, GeneralSecurityException {
-        return TrustAnchors.managersFor(certificates);
     }
 
     /** The context for a new connection. Open connections keep theirs. */

@@ -87,8 +87,7 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
                 budgets,
                 new Dispatcher(
                         table, authorizer, budgets, height -> ChainPosition.requireHeight(ledger, height), runtime),
-                Optional.of(feed),
-                Optional.empty());
+                Optional.of(feed));
         this.isHidden = !settings.isAnnounced()
                 && settings.publicScopes().isEmpty()
                 && !hasApplication

@@ -18,7 +18,6 @@ import org.tallystick.gateway.internal.shares.WorkBudgets;
  *
  * @param ledger the name of the ledger whose share of the port its requests use; empty for all other sites, and on a private port
  * @param feed present if it has event streams
- * @param nextHop present if requests are forwarded to another process
  */
 record GatewaySite(
         String ledger,
@@ -26,17 +25,11 @@ record GatewaySite(
         SizeLimits sizes,
         WorkBudgets budgets,
         Dispatcher dispatcher,
-        Optional<EventFeed> feed,
-        Optional<Forwarder.NextHop> nextHop) {
+        Optional<EventFeed> feed) {
 
     /** Creates a site that is not tied to a ledger. It accepts the largest body size of any gateway. */
     static GatewaySite ofPort(CorsPolicy cors, WorkBudgets budgets, Dispatcher dispatcher) {
-        return new GatewaySite("", cors, SizeLimits.LARGEST, budgets, dispatcher, Optional.empty(), Optional.empty());
-    }
-
-    /** Returns a copy of this site that forwards one request to another process. */
-    GatewaySite via(Forwarder.NextHop hop) {
-        return new GatewaySite(ledger, cors, sizes, budgets, dispatcher, feed, Optional.of(hop));
+        return new GatewaySite("", cors, SizeLimits.LARGEST, budgets, dispatcher, Optional.empty());
     }
 
     /** Like {@link Dispatcher#admit}, but first rejects disallowed origins and oversized content lengths. */

@@ -35,11 +35,6 @@ record GatewayTimeouts(Duration request) {
         return request.multipliedBy(2);
     }
 
-    /** The timeout for the next chunk of an upstream response. Longer than any timeout of that process. */
-    Duration forwarded() {
-        return request.multipliedBy(5);
-    }
-
     /** The timeout for contract code. Shorter than {@link #request}, so that the client learns which query is slow. */
     Duration query() {
         return request.dividedBy(2);

@@ -26,7 +26,6 @@ import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.response.Download;
 import org.tallystick.gateway.internal.response.EventStream;
-import org.tallystick.gateway.internal.response.ForwardedBody;
 import org.tallystick.gateway.internal.response.GatewayReply;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
@@ -51,7 +50,7 @@ import org.tallystick.model.SafeText;
  * <p>Closing the channel releases the lease and the request, with all their resources.
  */
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
-        implements InboundLimiter.InboundListener, ConnectionLoop.LoopConnection, ForwardedExchange.ExchangeListener {
+        implements InboundLimiter.InboundListener, ConnectionLoop.LoopConnection {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
     /** How long a connection that is identified only by its address counts as new. */
@@ -75,7 +74,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     private Optional<IncomingRequest> request = Optional.empty();
     private Optional<GatewayResponse> delayedResponse = Optional.empty();
     private Optional<EventStreamWriter> streamWriter = Optional.empty();
-    private Optional<ForwardedExchange> exchange = Optional.empty();
 
     /** @param peer the other end of the connection, which may be a proxy */
     HttpConnection(ConnectionServices services, Channel channel, InetAddress peer) {
@@ -246,7 +244,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     /** A disconnect cannot be detected without reading, so a stream must close now. Every other stage has a timeout. */
     @Override
     public void onReadingStopped() {
-        if (stage.isOpenEnded()) {
+        if (stage == ConnectionStage.STREAMING) {
             abort();
         }
     }
@@ -262,9 +260,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         }
         incoming.dropBody();
         incoming.progress().dropWork();
-        if (!(reply instanceof ForwardedBody)) { // a forwarded body retains its memory until the request ends
-            lease.releaseBytes();
-        }
+        lease.releaseBytes();
         if (failure != null) {
             sendProblem(site.dispatcher().problemOf(failure));
             return;
@@ -274,8 +270,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
                 startStream(incoming, stream);
             } else if (reply instanceof Download download) {
                 startDownload(incoming, download);
-            } else if (reply instanceof ForwardedBody body) {
-                forward(incoming.head(), body.content());
             } else {
                 sendResponse(incoming, (GatewayResponse) reply);
             }
@@ -304,8 +298,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         }
     }
 
-    @Override
-    public void sendProblem(HttpProblem problem) {
+    private void sendProblem(HttpProblem problem) {
         GatewayPayer payer = payer();
         lease.settle();
         dropRequest(); // its reply may be a large response for which no memory was available
@@ -360,37 +353,18 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         writer.writeChunks(pieces, this::abort);
     }
 
-    private void forward(HttpRequest arrived, Bytes body) {
-        Forwarder.NextHop hop = site.nextHop().orElseThrow();
-        exchange = Optional.of(new ForwardedExchange(channel, arrived, this));
-        enter(ConnectionStage.FORWARDING);
-        hop.forwarder().forward(hop, arrived, body, services.headReader().clientOf(arrived, peer), exchange.get());
-    }
-
-    @Override
-    public void onProgress() {
-        lease.settle();
-        enter(ConnectionStage.FORWARDING);
-    }
-
-    @Override
-    public boolean mayStayOpen() {
-        return head.filter(HttpUtil::isKeepAlive).isPresent() && !limiter.isDiscarding();
-    }
-
     private void writeDelayed(GatewayResponse response) {
         delayedResponse = Optional.of(response);
         enter(ConnectionStage.DELAYING);
     }
 
     private void write(GatewayResponse response) {
-        boolean staysOpen = mayStayOpen();
+        boolean staysOpen = head.filter(HttpUtil::isKeepAlive).isPresent() && !limiter.isDiscarding();
         enter(ConnectionStage.WRITING);
         writer.write(head, response, staysOpen, () -> onWritten(staysOpen));
     }
 
-    @Override
-    public void onWritten(boolean staysOpen) {
+    private void onWritten(boolean staysOpen) {
         hasResponded = true;
         lease.settle();
         if (limiter.isDiscarding()) { // closing with unread input would reset the connection and lose the response
@@ -405,12 +379,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         }
     }
 
-    /** The request references its reply (a response or a forwarded body), so that memory is counted until now. */
+    /** The request references its reply, so that memory is counted until now. */
     private void releaseRequest() {
         lease.releaseBytes();
         dropRequest();
-        exchange.ifPresent(ForwardedExchange::cancel);
-        exchange = Optional.empty();
         site = services.router().front();
         head = Optional.empty();
         delayedResponse = Optional.empty();
@@ -457,7 +429,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
                 reject(new HttpProblem(ProblemType.TOO_SLOW, "a request must arrive within " + limitMillis + " ms"));
             case WORKING -> request.orElseThrow().timeOut("no response within " + limitMillis + " ms");
             case DELAYING -> write(delayedResponse.orElseThrow());
-            case WRITING, STREAMING, FORWARDING, LINGERING -> abort();
+            case WRITING, STREAMING, LINGERING -> abort();
         }
     }
 

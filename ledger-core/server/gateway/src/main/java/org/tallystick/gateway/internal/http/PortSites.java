@@ -6,7 +6,6 @@ import java.util.function.LongConsumer;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.internal.access.HiddenLedgerFilter;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.routes.ForwardedRoutes;
 import org.tallystick.gateway.internal.routes.PortRoutes;
 import org.tallystick.gateway.internal.routes.RouteTable;
 import org.tallystick.gateway.internal.routes.StaticFiles;
@@ -24,7 +23,6 @@ final class PortSites {
     private final HiddenLedgerFilter hiddenLedgerFilter;
     private final GatewaySite root;
     private final GatewaySite fallback;
-    private final GatewaySite forwarding;
 
     PortSites(
             PortSettings settings,
@@ -45,10 +43,6 @@ final class PortSites {
         RouteTable onlyFiles = new RouteTable(List.of(), pageFiles, hiddenLedgerFilter::rejectionOf);
         this.fallback = GatewaySite.ofPort(
                 CorsPolicy.ALL_SITES, budgets, new Dispatcher(onlyFiles, routes, budgets, NEVER_BEHIND, runtime));
-
-        RouteTable everyPath = new RouteTable(ForwardedRoutes.all(), StaticFiles.none());
-        this.forwarding = GatewaySite.ofPort(
-                CorsPolicy.ALL_SITES, budgets, new Dispatcher(everyPath, routes, budgets, NEVER_BEHIND, runtime));
     }
 
     private static HttpProblem noSuchPath() {
@@ -70,10 +64,5 @@ final class PortSites {
      */
     GatewaySite fallback() {
         return fallback;
-    }
-
-    /** The site that receives requests to be forwarded to another process; see {@link GatewaySite#via}. */
-    GatewaySite forwarding() {
-        return forwarding;
     }
 }

@@ -2,7 +2,6 @@ package org.tallystick.gateway.internal.http;
 
 import java.util.Optional;
 import org.tallystick.gateway.internal.request.RequestProgress;
-import org.tallystick.gateway.internal.response.ForwardedBody;
 import org.tallystick.gateway.internal.response.GatewayReply;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
@@ -38,9 +37,6 @@ final class RequestCharges {
     void chargeRequest(RequestProgress progress, Optional<GatewayReply> reply) {
         if (progress.madeFinal() && progress.bodySize() <= GatewayCapacity.FREE_BYTES) {
             return;
-        }
-        if (reply.filter(ForwardedBody.class::isInstance).isPresent()) {
-            return; // the other process knows the reader, and charges for the request
         }
         long bytes = progress.bodySize();
         if (reply.isPresent() && reply.get() instanceof GatewayResponse response) {

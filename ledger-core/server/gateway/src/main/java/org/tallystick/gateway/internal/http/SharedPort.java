@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
@@ -34,9 +33,8 @@ import org.tallystick.support.ThrottledLogger;
 /**
  * A port that hosts the gateways of many ledgers. Thread-safe.
  *
- * <p>Each name has a default site for unauthenticated clients, determined by the name alone: another process, or the
- * {@link PortSites#fallback}. A request leaves that site only for a ledger that is public or knows its reader. Hidden and
- * absent ledgers therefore return identical responses, produced by the same code.
+ * <p>Every request for a ledger starts at the {@link PortSites#fallback}, and leaves that site only for a ledger that is public or
+ * knows its reader. Hidden and absent ledgers therefore return identical responses, produced by the same code.
  */
 public final class SharedPort implements SiteRouter {
     private static final ThrottledLogger LOG = ThrottledLogger.of(SharedPort.class);
@@ -53,7 +51,6 @@ public final class SharedPort implements SiteRouter {
     private final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
     private final PortRoutes routes;
     private final PortSites sites;
-    private final Forwarder forwarder;
 
     // Modified only while holding this object's lock.
     private final Map<String, PortTenant> byName = new ConcurrentHashMap<>();
@@ -72,8 +69,7 @@ public final class SharedPort implements SiteRouter {
             List<URI> domains,
             Optional<Supplier<String>> operatorToken,
             BooleanSupplier isReady,
-            Supplier<List<Series>> hostMetrics,
-            Function<String, Optional<InetSocketAddress>> placement) {}
+            Supplier<List<Series>> hostMetrics) {}
 
     private SharedPort(PortSettings settings, SharingSettings sharing) {
         this.settings = settings;
@@ -83,19 +79,6 @@ public final class SharedPort implements SiteRouter {
         this.routes = new PortRoutes(
                 () -> !server.hasStopped(), sharing.isReady(), this::hostMetrics, this::ledgers, Optional.empty());
         this.sites = new PortSites(settings, server.runtime(), routes, pageFiles, verifier);
-        this.forwarder = new Forwarder(
-                new UpstreamPool(settings, certifiedName(), server.runtime()),
-                sites.root().budgets());
-    }
-
-    /** A host name present in the certificate of every process with these settings. */
-    private String certifiedName() {
-        if (!settings.addresses().isEmpty()) {
-            return settings.addresses().get(0).getHost();
-        }
-        return sharing.domains().isEmpty()
-                ? "localhost"
-                : addresses.firstOf("any").getHost();
     }
 
     /**
@@ -280,33 +263,26 @@ public final class SharedPort implements SiteRouter {
     @Override
     public SiteChoice route(HttpRequest head) {
         String hostName = GatewayAddresses.withoutPort(GatewayAddresses.hostOf(head));
-        String wholeTarget = head.uri();
         PortTenant owner = byOwnHost.get(hostName);
-        if (owner != null) { // no other process knows this host
-            return choose(Optional.of(owner), owner.ownAddresses.resolve(head), Optional.empty());
+        if (owner != null) {
+            return choose(Optional.of(owner), owner.ownAddresses.resolve(head));
         }
         LedgerAddresses.NamedTarget target = addresses.resolve(head, hostName);
         if (target.ledger().isEmpty()) {
             return SiteChoice.of(sites.root(), target.addresses());
         }
-        String name = target.ledger().get();
-        Optional<GatewaySite> remote = sharing.placement()
-                .apply(name)
-                .map(process -> sites.forwarding().via(new Forwarder.NextHop(forwarder, process, wholeTarget)));
-        return choose(Optional.ofNullable(byName.get(name)), target.addresses(), remote);
+        return choose(Optional.ofNullable(byName.get(target.ledger().get())), target.addresses());
     }
 
-    private SiteChoice choose(Optional<PortTenant> tenant, List<URI> usedAddresses, Optional<GatewaySite> remote) {
+    private SiteChoice choose(Optional<PortTenant> tenant, List<URI> usedAddresses) {
         Optional<GatewayServer> gateway = tenant.map(present -> present.gateway);
         if (gateway.isPresent() && !gateway.get().isHidden()) {
             return SiteChoice.of(gateway.get().site(), usedAddresses);
-        } else if (gateway.isEmpty() && remote.isPresent()) {
-            return SiteChoice.of(remote.get(), usedAddresses);
         }
         HiddenSiteSearch search = (request, progress) -> sites.hiddenLedgerFilter()
-                .authenticate(request, progress, gateway, /* isLastResort= */ remote.isEmpty())
+                .authenticate(request, progress, gateway)
                 .thenApply(isKnown -> gateway.filter(hidden -> isKnown).map(GatewayServer::site));
-        return new SiteChoice(remote.orElse(sites.fallback()), usedAddresses, Optional.of(search));
+        return new SiteChoice(sites.fallback(), usedAddresses, Optional.of(search));
     }
 
     public URI uri() {

@@ -1,4 +1,4 @@
 package org.tallystick.gateway.internal.response;
 
-/** The result of handling a request: a buffered response, a streamed download, an event stream, or forwarding to another process. */
-public sealed interface GatewayReply permits GatewayResponse, Download, EventStream, ForwardedBody {}
+/** The result of handling a request: a buffered response, a streamed download, or an event stream. */
+public sealed interface GatewayReply permits GatewayResponse, Download, EventStream {}

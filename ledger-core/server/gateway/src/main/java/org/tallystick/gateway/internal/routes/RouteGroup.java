@@ -23,7 +23,7 @@ public record RouteGroup(
         List<String> connectSources,
         boolean makesLedgerVisible) {
 
-    /** A port that forwards requests to another process accepts no larger body. */
+    /** The limit of a shared port for an absent ledger. A larger one would reveal a hidden ledger. */
     private static final int MAX_BODY_BYTES = 4 << 20;
 
     private static final Pattern PREFIX = Pattern.compile("(/[a-z0-9-]+)+");

@@ -87,7 +87,6 @@ class HttpConnectionTest {
                         List.of(new RouteGroup("/relay", List.of(), 36 << 10, true, List.of(), true))),
                 budgets,
                 new Dispatcher(table, readers, budgets, minHeight -> {}, runtime),
-                Optional.empty(),
                 Optional.empty());
         HeadReader heads = new HeadReader(new TrustedProxies(List.of()));
         return new ConnectionServices(

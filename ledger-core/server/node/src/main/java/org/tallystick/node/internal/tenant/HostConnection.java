@@ -11,7 +11,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
 import javax.net.ssl.SSLSocket;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.MalformedException;
@@ -20,11 +19,11 @@ import org.tallystick.model.SafeText;
 /**
  * A single-request connection between two hosts of one organisation. Not thread-safe, but any thread may close it.
  *
- * <p>After the handshake, each side sends the protocol version and its host id. A request consists of its kind, a record, a
- * byte count and the declared losses. A response consists of a verdict, a generation and a reason.
+ * <p>After the handshake, each side sends the protocol version and its host id. A request consists of its kind, a record and a
+ * byte count. A response consists of a verdict, a generation and a reason.
  */
 public final class HostConnection implements AutoCloseable {
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int MAX_REASON = 1_000;
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(20);
@@ -32,8 +31,6 @@ public final class HostConnection implements AutoCloseable {
 
     /** The request type. */
     public enum Kind {
-        /** Records that the sender is creating or adding a ledger. */
-        CLAIM,
         /** Checks whether the receiver would accept a tenant now, without side effects. */
         OFFER,
         /** Transfers a tenant that the sender has fenced. */
@@ -43,10 +40,10 @@ public final class HostConnection implements AutoCloseable {
     /**
      * A request between hosts.
      *
-     * @param tenant the tenant record; its owner is the sender for a claim, otherwise the receiver
+     * @param tenant the tenant record
      * @param bytes the size of the tenant's files
      */
-    public record Request(Kind kind, TenantRecord tenant, long bytes, Set<String> declaredLosses) {}
+    public record Request(Kind kind, TenantRecord tenant, long bytes) {}
 
     /** The final or intermediate status of a request. */
     public enum Verdict {
@@ -138,7 +135,6 @@ public final class HostConnection implements AutoCloseable {
         out.writeUTF(request.kind().name());
         out.writeUTF(request.tenant().toJson());
         out.writeLong(request.bytes());
-        out.writeUTF(String.join(",", request.declaredLosses()));
         out.flush();
         return readResponse();
     }
@@ -162,8 +158,7 @@ public final class HostConnection implements AutoCloseable {
             return new Request(
                     Kind.valueOf(in.readUTF()),
                     TenantRecord.parse(in.readUTF()),
-                    in.readLong(),
-                    Set.of(in.readUTF().split(",")));
+                    in.readLong());
         } catch (MalformedException | IllegalArgumentException e) {
             throw new IOException("the other host's request is malformed", e);
         }

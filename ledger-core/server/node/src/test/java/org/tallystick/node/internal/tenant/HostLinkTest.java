@@ -11,7 +11,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -35,8 +34,7 @@ class HostLinkTest {
     private static final Request OFFER = new Request(
             Kind.OFFER,
             new TenantRecord(Hash.ZERO, "delft", TenantRecord.Stage.HERE, 3, new HostRef("a", ""), false),
-            9,
-            Set.of("x", "y"));
+            9);
 
     private final HostExecutors threads = new HostExecutors();
     private final HostLink server = link(1, "secret", "server");
