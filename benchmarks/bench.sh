@@ -76,7 +76,6 @@ case "${1:-} ${2:-}" in
 'soak age') flags="-Xmx1g -Xmn64m -XX:+UseSerialGC $huge_pages" ;;
 'soak '*) flags="-Xmx2g -XX:+UseParallelGC $huge_pages" ;;
 'gateway '* | 'flood '*) flags='-Xms2g -Xmx2g -XX:+UseParallelGC' log_level=error ;;
-'state '*) flags='-Xms300m -Xmx300m -XX:+UseParallelGC' log_level=warn ;;
 'growth '*) flags='-Xms1100m -Xmx1100m -XX:+UseSerialGC' log_level=warn ;; # large enough for caches of full size
 'poll '*)
     . "$root/.ci/tools.sh"
@@ -84,7 +83,6 @@ case "${1:-} ${2:-}" in
     flags=-Xmx64m
     ;;
 'tenants '*) flags='-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1' log_level=error ;;
-'start '*) flags='-Xmx128m -XX:+UseSerialGC' ;;
 *) flags=-Xmx256m log_level=warn ;; # JMH hands its own flags to its forks, so no collector is chosen here
 esac
 

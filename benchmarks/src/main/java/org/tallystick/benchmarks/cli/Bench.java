@@ -9,16 +9,13 @@ import org.tallystick.benchmarks.CommandRunner;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.cluster.ClusterCommand;
 import org.tallystick.benchmarks.cold.ColdCommand;
-import org.tallystick.benchmarks.cold.WarmCommand;
 import org.tallystick.benchmarks.jmh.CompareCommitsCommand;
 import org.tallystick.benchmarks.jmh.JmhCommand;
 import org.tallystick.benchmarks.lab.Lab;
 import org.tallystick.benchmarks.lab.MutantsCommand;
 import org.tallystick.benchmarks.poll.PollBenchCommand;
 import org.tallystick.benchmarks.prices.PricesCommand;
-import org.tallystick.benchmarks.start.StartCommand;
 import org.tallystick.benchmarks.state.GrowthCommand;
-import org.tallystick.benchmarks.state.StateCommitCommand;
 import org.tallystick.benchmarks.testnet.TestnetBenchCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -39,14 +36,11 @@ import picocli.CommandLine.ScopeType;
             ClusterCommand.class,
             TestnetBenchCommand.class,
             ColdCommand.class,
-            WarmCommand.class,
             JmhCommand.class,
             CompareCommitsCommand.class,
             Lab.class,
             MutantsCommand.class,
-            StateCommitCommand.class,
             GrowthCommand.class,
-            StartCommand.class,
             PollBenchCommand.class,
             PricesCommand.class
         },

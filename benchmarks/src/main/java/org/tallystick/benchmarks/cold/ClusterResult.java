@@ -33,14 +33,6 @@ record ClusterResult(Map<String, Object> fields, List<String> nodeFlags) {
         throw new IllegalStateException("the cluster's result has no number " + path);
     }
 
-    /** Requests per second between two offsets from the start of the load. */
-    double rate(int fromSecond, int toSecond) {
-        List<?> completed = (List<?>) at("completed_by_second");
-        double difference =
-                ((Number) completed.get(toSecond)).doubleValue() - ((Number) completed.get(fromSecond)).doubleValue();
-        return difference / (toSecond - fromSecond);
-    }
-
     private Object at(String path) {
         Object value = fields;
         for (String name : path.split("\\.", -1)) {

@@ -13,13 +13,10 @@ import picocli.CommandLine;
             KillSoak.class,
             SlowLinksSoak.class,
             BitFlipSoak.class,
-            DiskUse.class,
-            ImportSoak.class,
             JoinSoak.class,
             AgeSoak.class,
             MixedSoak.class,
             ErasureSoak.class,
-            AttachmentSpeed.class,
             HostileSoak.class
         })
 public final class Soak {

@@ -55,7 +55,7 @@ class BenchTest {
     void helpWorksAtEveryDepthAndNeedsNoRequiredOption() {
         assertThat(bench("--help")).isZero();
         assertThat(out.toString())
-                .contains("cluster", "jmh", "compare", "lab", "mutants", "soak", "state", "start", "gateway", "poll");
+                .contains("cluster", "jmh", "compare", "lab", "mutants", "soak", "growth", "gateway", "poll");
         assertThat(bench("soak", "kills", "--help")).isZero();
         assertThat(out.toString()).contains("Usage: bench.sh soak kills", "--dir=DIR", "Default: 100.");
     }
