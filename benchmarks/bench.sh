@@ -56,7 +56,10 @@ shared_archive=
 node_flags=
 log_level=off
 
-case "${1:-} ${2:-}" in
+command="${1:-} ${2:-}"
+case " $* " in *' --standalone '*) command=standalone ;; esac
+
+case $command in
 'cluster --help' | 'cluster -h' | 'poll --help' | 'poll -h') flags=-Xmx256m ;; # needs no archive and no other program
 'cluster '*)
     prepare_fast_start
@@ -67,7 +70,7 @@ case "${1:-} ${2:-}" in
     flags="-Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=error:stderr $compiler"
     log_level=warn
     ;;
-'testnet '* | 'soak mixed') flags="-Xmx512m -XX:+UseSerialGC $compiler" log_level=warn ;; # for the clients; the CLI's launcher starts the nodes
+standalone | 'soak mixed') flags="-Xmx512m -XX:+UseSerialGC $compiler" log_level=warn ;; # for the clients; the CLI's launcher starts the nodes
 # One run is one thread, which is faster when its young objects stay in the processor's caches.
 'lab simulate') flags="-Xmx2g -Xmn24m -XX:+UseSerialGC $huge_pages" ;;
 'lab simplex') flags="-Xms2g -Xmx3g -XX:+UseParallelGC $huge_pages" ;; # 300 nodes wait mostly for memory

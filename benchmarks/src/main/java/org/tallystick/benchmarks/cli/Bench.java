@@ -16,7 +16,6 @@ import org.tallystick.benchmarks.lab.MutantsCommand;
 import org.tallystick.benchmarks.poll.PollBenchCommand;
 import org.tallystick.benchmarks.prices.PricesCommand;
 import org.tallystick.benchmarks.state.GrowthCommand;
-import org.tallystick.benchmarks.testnet.TestnetBenchCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,7 +33,6 @@ import picocli.CommandLine.ScopeType;
         description = "Benchmarks Tallystick, and tests it under load, faults and attacks.",
         subcommands = {
             ClusterCommand.class,
-            TestnetBenchCommand.class,
             ColdCommand.class,
             JmhCommand.class,
             CompareCommitsCommand.class,

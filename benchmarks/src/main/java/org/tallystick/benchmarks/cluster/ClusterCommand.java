@@ -181,6 +181,9 @@ public final class ClusterCommand implements Callable<Integer> {
     @Mixin
     private HostOptions hosts;
 
+    @Mixin
+    private StandaloneMode standalone;
+
     @Option(
             names = {"-V", "--version"},
             versionHelp = true,
@@ -193,6 +196,7 @@ public final class ClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         ClusterOptions options = options();
+        standalone.validate(spec.commandLine(), options);
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         if (hosts.loadOn().isPresent()) {
@@ -202,7 +206,9 @@ public final class ClusterCommand implements Callable<Integer> {
                 options.data().isPresent() ? options.data().get() : Files.createTempDirectory("tallystick-cluster-");
         int code;
         try {
-            code = run(options, directory.toAbsolutePath(), out, err);
+            code = standalone.isSelected()
+ ? standalone.run(options, directory.toAbsolutePath(), out, err)
+ : run(options, directory.toAbsolutePath(), out, err);
         } catch (ClusterException | IOException e) {
             err.println(e.getMessage() == null ? e.toString() : e.getMessage());
             code = ExitStatus.CANNOT_RUN;

@@ -182,16 +182,17 @@ record ClusterReport(
                 result.kills(),
                 result.quorumLosses(),
                 result.rejoinMax() / 1000.0));
-        verdict.problems().stream().limit(MAX_PROBLEMS).forEach(problem -> lines.add("  PROBLEM: " + problem));
-        lines.add(
-                verdict.passed()
-                        ? format(
-                                "PASSED: %,d blocks, all nodes agree, no %s lost or duplicated",
-                                verdict.height(), write)
-                        : format(
-                                "FAILED: %d problems; --json FILE lists them",
-                                verdict.problems().size()));
+        verdictRows(
+                lines,
+                verdict.passed(),
+                format("%,d blocks, all nodes agree, no %s lost or duplicated", verdict.height(), write),
+                verdict.problems());
         return lines;
+    }
+
+    static void verdictRows(List<String> lines, boolean passed, String whatPassed, List<String> problems) {
+        problems.stream().limit(MAX_PROBLEMS).forEach(problem -> lines.add("  PROBLEM: " + problem));
+        lines.add(passed ? "PASSED: " + whatPassed : "FAILED: " + problems.size() + " problems; --json FILE lists them");
     }
 
     private List<String> transferLines(Measurement first) {
@@ -252,7 +253,7 @@ record ClusterReport(
                 options.engine().name(), options.nodes(), first.load(), detail, first.seconds(), options.seed());
     }
 
-    private static void latencyRow(List<String> lines, String name, DoubleUnaryOperator millisAtPercentile) {
+    static void latencyRow(List<String> lines, String name, DoubleUnaryOperator millisAtPercentile) {
         row(
                 lines,
                 name,
@@ -281,7 +282,7 @@ record ClusterReport(
         row(lines, "stake", "%d validators earned %,d; %,d burned", validators, rewards(summary), burned);
     }
 
-    private static void row(List<String> lines, String name, String format, Object... values) {
+    static void row(List<String> lines, String name, String format, Object... values) {
         lines.add(format("  %-16s %s", name, format(format, values)));
     }
 

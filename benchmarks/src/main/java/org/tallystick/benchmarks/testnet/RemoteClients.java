@@ -32,7 +32,7 @@ import org.tallystick.spi.consensus.ConsensusEngine;
  * A closed loop through the remote client. There is one {@link RemoteLedger} for each gateway, and the clients are spread over them.
  * Each client has an account, and pays one unit to the next when its previous transfer is final.
  */
-final class RemoteClients implements AutoCloseable {
+public final class RemoteClients implements AutoCloseable {
     private static final String SYMBOL = "LOAD";
     private static final Amount ONE = Amount.of(1);
     private static final long FUNDS = 1_000_000_000;
@@ -50,7 +50,7 @@ final class RemoteClients implements AutoCloseable {
     private volatile boolean isStopped;
 
     /** Connects, and returns when a first call is final. */
-    RemoteClients(Hash chainId, ConsensusEngine engine, List<URI> gateways, int clients) {
+    public RemoteClients(Hash chainId, ConsensusEngine engine, List<URI> gateways, int clients) {
         sent = new AtomicLongArray(clients);
         try {
             gateways.forEach(gateway -> ledgers.add(RemoteLedger.builder(chainId)
@@ -75,7 +75,7 @@ final class RemoteClients implements AutoCloseable {
     }
 
     /** Funds the accounts, and starts the load. */
-    void start() {
+    public void start() {
         List<CompletableFuture<CallResult<Hash>>> issues = new ArrayList<>();
         for (int client = 0; client < sent.length(); client++) {
             accounts.add(ledgers.get(client % ledgers.size()).account(newKey()));
@@ -113,12 +113,12 @@ final class RemoteClients implements AutoCloseable {
     }
 
     /** Returns the latencies of the transfers that became final since the last call, in microseconds. */
-    Histogram takeLatencies() {
+    public Histogram takeLatencies() {
         return latency.getIntervalHistogram();
     }
 
     /** Ends the load, and compares every balance on every node with the receipts. Returns all problems of the run. */
-    List<String> stopAndCheck() {
+    public List<String> stopAndCheck() {
         isStopped = true;
         loops.forEach(CompletableFuture::join);
         for (RemoteLedger ledger : ledgers) {

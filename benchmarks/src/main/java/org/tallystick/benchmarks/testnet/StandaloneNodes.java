@@ -171,7 +171,7 @@ public final class StandaloneNodes implements AutoCloseable {
     }
 
     /** Reads what the kernel and each node's metrics count. */
-    List<NodeCounters> counters() throws IOException {
+    public List<NodeCounters> counters() throws IOException {
         List<NodeCounters> counters = new ArrayList<>();
         for (int node = 0; node < size; node++) {
             List<CounterReading> readings = new ArrayList<>();
@@ -188,7 +188,8 @@ public final class StandaloneNodes implements AutoCloseable {
         return counters;
     }
 
-    List<Long> residentMegabytes() {
+    /** Each node's resident memory. */
+    public List<Long> residentMegabytes() {
         return processes.stream()
                 .map(process -> ProcessUsage.kibibytes(process.pid(), "VmRSS") >> 10)
                 .toList();

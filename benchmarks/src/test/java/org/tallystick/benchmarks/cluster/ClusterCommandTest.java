@@ -59,7 +59,11 @@ class ClusterCommandTest {
                 "--records 5 | --records requires smallbank or kv",
                 "--workload kv --records 1 | --records must be from 2",
                 "--workload kv --payload 5 | --payload requires --workload transfer",
-                "--reads 1 --chaos | --chaos needs some writes"
+                "--reads 1 --chaos | --chaos needs some writes",
+                "--standalone --workload kv | --workload cannot be combined with --standalone",
+                "--standalone --clients 1001 | --standalone takes at most 1000 clients",
+                "--standalone --cli absent | --cli must be an executable file",
+                "--base-port 20000 | --base-port requires --standalone"
             })
     void aWorkloadThatCannotBeRunIsAUsageError(String words, String message) {
         assertThat(execute(words.split(" ", -1))).isEqualTo(2);

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.benchmarks.CommandRunner;
-import org.tallystick.benchmarks.testnet.TestnetBenchCommand;
+import org.tallystick.benchmarks.cluster.ClusterCommand;
 
-/** Runs {@code bench.sh testnet} against the CLI's launcher. */
-class TestnetBenchIT {
+/** Runs {@code bench.sh cluster --standalone} against the CLI's launcher. */
+class StandaloneBenchIT {
     @Test
     @Timeout(600)
     void standaloneNodesAreMeasuredThroughTheRemoteClient(@TempDir Path directory) throws Exception {
@@ -22,10 +22,11 @@ class TestnetBenchIT {
         Path json = directory.resolve("result.json");
 
         int status = CommandRunner.execute(
-                CommandRunner.treeOf(TestnetBenchCommand.class),
+                CommandRunner.treeOf(ClusterCommand.class),
                 new PrintWriter(out, true),
                 new PrintWriter(err, true),
-                "testnet",
+                "cluster",
+                "--standalone",
                 "--cli=" + TestnetIT.installCli(directory),
                 "--base-port=" + TestnetIT.freeBasePort(),
                 "--json=" + json,
