@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.fixtures.Programs;
 
 /** Runs {@code .mvn/launch.sh} in a fake checkout, with a script in the place of Maven. */
 @Timeout(120)
@@ -183,7 +184,7 @@ class LauncherIT {
         shell.directory(directory.toFile()).redirectOutput(out.toFile()).redirectError(err.toFile());
         shell.environment().put("PATH", directory + ":" + System.getenv("PATH"));
         shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        int status = shell.start().waitFor();
+        int status = Programs.exitCode(shell);
         return new Launch(status, Files.readString(out), Files.readString(err));
     }
 

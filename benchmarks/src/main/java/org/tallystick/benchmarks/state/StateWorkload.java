@@ -74,11 +74,6 @@ final class StateWorkload {
         return HashedKey.of(new StateKey("bench", Bytes.wrap(key)));
     }
 
-    /** Picks one of the first {@code keys} keys at random. */
-    HashedKey randomKey(int keys) {
-        return key(random.nextInt(keys));
-    }
-
     /** Values for the keys from {@code first} (inclusive) to {@code end} (exclusive). */
     Updates range(int first, int end) {
         Map<HashedKey, Optional<Bytes>> values = new HashMap<>(2 * (end - first));
@@ -92,7 +87,7 @@ final class StateWorkload {
     Updates scattered(int count, int keys) {
         Map<HashedKey, Optional<Bytes>> values = new HashMap<>(2 * count);
         while (values.size() < count) {
-            values.put(randomKey(keys), Optional.of(randomValue()));
+            values.put(key(random.nextInt(keys)), Optional.of(randomValue()));
         }
         return new Updates(values);
     }

@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.tallystick.fixtures.Programs;
 
 /** etcd, the API server and the controllers of StatefulSets and jobs, on one loopback address. There is no scheduler and no kubelet. */
 final class ControlPlane implements AutoCloseable {

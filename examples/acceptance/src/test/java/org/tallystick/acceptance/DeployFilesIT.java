@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.codec.JsonText;
@@ -166,11 +166,7 @@ class DeployFilesIT {
         String unit = Files.readString(DEPLOY.resolve("tallystick.service"))
                 .replace("/usr/local/bin/tallystick", "/bin/true");
         Path file = Files.writeString(directory.resolve("tallystick.service"), unit);
-        Process check = new ProcessBuilder("systemd-analyze", "verify", file.toString())
-                .redirectErrorStream(true)
-                .start();
-        assertThat(check.inputReader(StandardCharsets.UTF_8).lines()).noneMatch(line -> line.contains("tallystick"));
-        assertThat(check.waitFor()).isZero();
+        assertThat(Programs.run(new ProcessBuilder("systemd-analyze", "verify", file.toString()))).doesNotContain("tallystick");
         assertThat(unit.lines())
                 .as("a node ends with 0 after any SIGTERM, and with 143 while Java starts")
                 .contains("Restart=always", "SuccessExitStatus=143");

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.cli.TallystickCli;
+import org.tallystick.fixtures.Programs;
 
 /** A developer goes from an empty directory to a network of four, with Maven and JDK 25, outside the checkout. */
 class DeveloperJourneyIT {

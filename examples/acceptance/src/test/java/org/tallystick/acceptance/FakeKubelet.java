@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.tallystick.fixtures.Programs;
 
 /**
  * Fake kubelet and DNS: runs each node pod of the Helm chart as a process, by its specification in the API

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.tallystick.fixtures.Programs;
 
 /** Runs spin on the formal model of {@code bft}, with the script that its reference page describes. */
 class FormalModelIT {

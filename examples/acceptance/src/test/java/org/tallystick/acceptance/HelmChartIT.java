@@ -16,6 +16,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.fixtures.Programs;
 
 /** Types the Helm commands of {@code deploy.md} for a node and a test network at a real API server, and runs the pods as processes. */
 class HelmChartIT {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.cli.TallystickCli;
+import org.tallystick.fixtures.Programs;
 
 /** Builds the projects that the documents show, in an empty directory, from the installed artifacts. */
 @Tag("on-demand")

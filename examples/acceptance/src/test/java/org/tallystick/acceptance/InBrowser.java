@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.tallystick.fixtures.Programs;
 
 /** Chromium, with what goes wrong in it collected in {@code errors}. All test classes share its process, but no context. */
 abstract class InBrowser {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.fixtures.Programs;
 
 /** Tests the script that installs the CLI for systemd and the container image. */
 class InstallationIT {

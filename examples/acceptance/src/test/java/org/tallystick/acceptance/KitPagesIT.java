@@ -30,6 +30,7 @@ import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;

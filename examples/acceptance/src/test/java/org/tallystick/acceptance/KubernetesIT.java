@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.cli.TallystickCli;
 import org.tallystick.fixtures.Postgres;
+import org.tallystick.fixtures.Programs;
 
 /**
  * Types the commands of {@code deploy.md} for many ledgers at a real API server, and plays the pods of Assen as processes. Breda

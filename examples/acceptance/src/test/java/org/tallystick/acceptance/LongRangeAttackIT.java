@@ -24,6 +24,7 @@ import org.tallystick.contract.staking.StakingRecords.Register;
 import org.tallystick.contract.staking.StakingRecords.Unbond;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.Signer;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.AccountId;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.cli.TallystickCli;
+import org.tallystick.fixtures.Programs;
 
 /** The projects of {@code tallystick new} pass their tests and run. {@link DeveloperJourneyIT} covers the default one. */
 @Tag("on-demand")

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.tallystick.fixtures.Programs;
 
 /** A real nginx in a directory of its own, with a certificate for 127.0.0.1. */
 final class Nginx implements AutoCloseable {

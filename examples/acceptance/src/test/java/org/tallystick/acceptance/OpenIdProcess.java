@@ -9,6 +9,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import org.tallystick.fixtures.Programs;
 
 /** The npm package {@code oidc-provider} in a process of its own, with one client. */
 final class OpenIdProcess implements AutoCloseable {

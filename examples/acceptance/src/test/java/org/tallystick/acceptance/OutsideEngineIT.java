@@ -20,6 +20,7 @@ import org.tallystick.benchmarks.CommandRunner;
 import org.tallystick.benchmarks.cluster.ClusterCommand;
 import org.tallystick.benchmarks.lab.Lab;
 import org.tallystick.consensus.registry.EngineRegistry;
+import org.tallystick.fixtures.Programs;
 
 /** Builds the engine of {@code writing-an-engine.md} outside the repository, and runs it from its jar with each tool. */
 @Timeout(600)

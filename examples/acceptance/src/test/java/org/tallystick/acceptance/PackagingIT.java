@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.cli.TallystickCli;
+import org.tallystick.fixtures.Programs;
 
 /** Builds and runs the jars of the packaging guide, in an empty directory, from the installed artifacts. */
 @Tag("on-demand")

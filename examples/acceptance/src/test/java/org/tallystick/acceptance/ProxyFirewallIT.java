@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.fixtures.Programs;
 
 /** One client floods a real nginx with unfinished requests. The firewall's rules get a network namespace of their own. */
 class ProxyFirewallIT {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.fixtures.Programs;
 
 /** The shipped nginx before one node that hangs up after each request, and another that is behind and rejects it. */
 class ProxyRetryIT {

@@ -47,6 +47,7 @@ import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
 import org.tallystick.fixtures.Postgres;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.support.AtomicFiles;

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.tallystick.fixtures.Programs;
 
 /** A running {@code bash}. Like a terminal, it keeps its directory, variables and background jobs between commands. */
 final class ShellSession implements AutoCloseable {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.fixtures.Programs;
 
 /** Runs what {@code tallystick testnet} writes, with a real Prometheus. */
 @Timeout(900)

@@ -31,6 +31,7 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.M
 import org.tallystick.examples.municipality.demo.CertificateDesk;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.FakePerson;
+import org.tallystick.fixtures.Programs;
 
 /** The life of certificates on the screens of officers and a resident. zbarimg reads what they print and show. */
 class TownCertificatesIT extends TownBrowser {

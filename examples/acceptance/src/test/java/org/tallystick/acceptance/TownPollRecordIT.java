@@ -29,6 +29,7 @@ import org.tallystick.contract.group.Group;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.model.Bytes;
 
 /** A poll of the town, with a replaced code and ballots of the page and of {@code belenios-tool}, before the verifiers of three authors. */

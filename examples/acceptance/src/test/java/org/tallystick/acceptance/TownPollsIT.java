@@ -21,6 +21,7 @@ import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
 import org.tallystick.examples.municipality.polls.PollOperations.ShowPoll;
 import org.tallystick.examples.municipality.polls.VotingLetter;
+import org.tallystick.fixtures.Programs;
 
 /** The officers' screens of polls, from a draft to its letters. zbarimg reads the printed letters. */
 class TownPollsIT extends TownBrowser {

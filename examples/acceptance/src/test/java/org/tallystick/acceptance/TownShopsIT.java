@@ -27,6 +27,7 @@ import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Till;
 import org.tallystick.examples.municipality.paper.PaperOperations;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
+import org.tallystick.fixtures.Programs;
 
 /** The screens for shops and for paper. */
 class TownShopsIT extends TownBrowser {

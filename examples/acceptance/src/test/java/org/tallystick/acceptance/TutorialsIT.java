@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.fixtures.Programs;
 
 /** Runs every code block of the README and the three tutorials as it is written. {@link Walkthrough} has the conventions. */
 @Timeout(1800)

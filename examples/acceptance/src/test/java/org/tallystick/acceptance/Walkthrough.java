@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.fixtures.Programs;
 
 /**
  * Follows the code blocks of a tutorial as a reader does. Any block other than a diagram or one of these fails the test:

@@ -3,7 +3,6 @@ package org.tallystick.examples.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.examples.modules.MavenModule;
 import org.tallystick.examples.quickstart.BuilderExample;
 import org.tallystick.examples.quickstart.Quickstart;
+import org.tallystick.fixtures.Programs;
 
 /** The code that readers copy from the documents. */
 class DocumentsTest {
@@ -252,19 +252,14 @@ class DocumentsTest {
 
     /** Runs a class or a source file in a new JVM. */
     private String run(String program) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
+        return Programs.attempt(new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         program)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        process.waitFor();
-        return output;
+                .directory(directory.toFile())).output();
     }
 
     private static List<Path> files(Path directory, String ending) throws IOException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.Tallystick;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.node.cluster.LocalCluster;
 
 /** What an application's class path and Java runtime may lack, each tried in a JVM of its own. */
@@ -190,10 +190,7 @@ class HostEnvironmentIT {
                 List.of(java.resolve("bin").resolve("java").toString(), "-Xmx512m", "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of(options));
         command.addAll(List.of("-cp", classPath, main.getName(), home.toString()));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        process.waitFor();
-        return output;
+        return Programs.attempt(new ProcessBuilder(command)).output();
     }
 
     private static Optional<Path> javaThatCanDeny() throws IOException {

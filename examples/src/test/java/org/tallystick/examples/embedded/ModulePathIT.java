@@ -11,7 +11,6 @@ import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReference;
 import java.lang.module.ResolvedModule;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.fixtures.Programs;
 
 /** An application that is a named module, with the libraries and the test kit on the module path. */
 @Timeout(180)
@@ -222,7 +222,7 @@ class ModulePathIT {
 
     /** Returns what the program printed. */
     private String run(Path classes, String mainClass) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
+        return Programs.run(new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx512m",
                         "-XX:TieredStopAtLevel=1",
@@ -230,11 +230,6 @@ class ModulePathIT {
                         classes + File.pathSeparator + modulePath(),
                         "-m",
                         "example/" + QUICKSTART.replace('/', '.') + mainClass)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-        return output;
+                .directory(directory.toFile()));
     }
 }

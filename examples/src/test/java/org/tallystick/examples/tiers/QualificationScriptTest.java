@@ -3,7 +3,6 @@ package org.tallystick.examples.tiers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,13 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.fixtures.Programs;
 
 /** Runs {@code .ci/qualify} in a repository whose checks are stubs. */
 @Tag("slow")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no sh")
 class QualificationScriptTest {
-    private record Outcome(int status, String output) {}
-
     @TempDir
     private Path checkout;
 
@@ -39,15 +37,15 @@ class QualificationScriptTest {
                 """);
         stub("fuzz", "echo 'one finding'; exit 1");
         String first = commit();
-        Outcome failed = shell("sh .ci/qualify release fuzzing");
+        Programs.Ended failed = shell("sh .ci/qualify release fuzzing");
 
         stub("fuzz", "echo 'no findings'");
         String second = commit();
-        Outcome repeated = shell("sh .ci/qualify fuzzing");
+        Programs.Ended repeated = shell("sh .ci/qualify fuzzing");
 
-        assertThat(failed.status()).isEqualTo(1);
+        assertThat(failed.code()).isEqualTo(1);
         assertThat(failed.output()).contains(first + " | FAILED | one finding |");
-        assertThat(repeated.status()).isZero();
+        assertThat(repeated.code()).isZero();
         assertThat(repeated.output())
                 .contains(first + " | passed | 7 tests, 0 failed, 1 skipped |")
                 .contains(second + " | passed | no findings |")
@@ -76,12 +74,8 @@ class QualificationScriptTest {
                 .strip();
     }
 
-    private Outcome shell(String command) throws Exception {
-        Process process = new ProcessBuilder("sh", "-c", command)
-                .directory(checkout.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Outcome(process.waitFor(), output);
+    private Programs.Ended shell(String command) throws Exception {
+        return Programs.attempt(new ProcessBuilder("sh", "-c", command)
+                .directory(checkout.toFile()));
     }
 }

@@ -3,7 +3,6 @@ package org.tallystick.examples.tiers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.fixtures.Programs;
 
 /** Every test must be run by one of the tiers in {@code CONTRIBUTING.md}. */
 @Tag("architecture")
@@ -99,9 +99,7 @@ class TestTiersTest {
         List<String> command =
                 new ArrayList<>(List.of("sh", ROOT.resolve(".ci/acceptance").toString(), "--list"));
         command.addAll(List.of(selection));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
+        String output = Programs.run(new ProcessBuilder(command));
         assertThat(output).isNotBlank();
         return output.lines().toList();
     }

@@ -35,6 +35,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.gateway.bootstrap.HttpPort;
@@ -219,7 +220,7 @@ class RemoteAccessTest extends RemoteFixture {
         keytool.addAll(
                 List.of("-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -storepass secret".split(" ")));
         keytool.addAll(List.of("-keystore", file.toString()));
-        assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
+        Programs.run(new ProcessBuilder(keytool));
         first.tls(file, "secret".toCharArray());
         open(Town.node(directory));
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");

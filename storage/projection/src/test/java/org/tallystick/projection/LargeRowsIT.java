@@ -2,18 +2,17 @@ package org.tallystick.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Projection;
 import org.tallystick.api.Projection.RowPage;
 import org.tallystick.api.Projection.Selection;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.decoder.SchemaDecoder;
@@ -35,25 +34,15 @@ class LargeRowsIT {
             }
             sql.execute("alter table " + animals(sql).name() + " drop column chip"); // as before the release of cats
         }
-        Path output = directory.resolve("output");
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process reader = new ProcessBuilder(
+        Programs.run(new ProcessBuilder(
                         java,
                         "-Xmx64m",
                         "-XX:+UseSerialGC",
                         "-cp",
                         System.getProperty("java.class.path"),
                         LargeRowsIT.class.getName(),
-                        directory.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(reader.waitFor(2, TimeUnit.MINUTES)).isTrue();
-            assertThat(reader.exitValue()).as("%s", Files.readString(output)).isZero();
-        } finally {
-            reader.destroyForcibly();
-        }
+                        directory.toString()));
     }
 
     /** Adds the missing column, and reads an ordered page and one by key. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.benchmarks.Checkout;
 import org.tallystick.benchmarks.cluster.delay.Namespaces;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.testkit.LongRun;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -58,9 +59,7 @@ class PodScriptIT {
             Files.writeString(directory.resolve("hosts"), names);
             String check =
                     "ssh-keygen -q -t ed25519 -N '' -f $KEY_FILE && PATH=$PATH:/usr/sbin sshd -t -f /dev/null -h $KEY_FILE";
-            assumeThat(pod(network.hosts().get(0), 0, "sh -c " + HostShell.quote(check))
-                            .start()
-                            .waitFor())
+            assumeThat(Programs.exitCode(pod(network.hosts().get(0), 0, "sh -c " + HostShell.quote(check))))
                     .as("this user can make a pod, with ssh and sshd: %s", Files.readString(directory.resolve("log")))
                     .isZero();
             String script = "sh " + HostShell.quote(Checkout.root() + "/benchmarks/kubernetes/pod.sh")

@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.consensus.bft.BftTraceRecorder;
+import org.tallystick.fixtures.Programs;
 
 /** Checks simulator runs of {@code bft} against the rules of its formal model. Needs spin and gcc. */
 class TraceValidationIT {
@@ -100,17 +100,7 @@ class TraceValidationIT {
     private Verdicts check(List<?> traces) throws Exception {
         List<String> command = new ArrayList<>(List.of("sh", ROOT + "/consensus/model/check.sh", "trace"));
         traces.forEach(trace -> command.add(trace.toString()));
-        Path output = directory.resolve("output");
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(5, TimeUnit.MINUTES)).as("check.sh ends").isTrue();
-            return new Verdicts(process.exitValue(), Files.readAllLines(output));
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-        }
+        Programs.Ended ended = Programs.attempt(new ProcessBuilder(command));
+        return new Verdicts(ended.code(), ended.output().lines().toList());
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.certificates.contract.CertificateRecords.X509;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.model.Bytes;
 
 /** OpenSSL checks the chain that wallets get, and certifies a key from its request as a real authority would. */
@@ -51,11 +52,7 @@ class KeyDocumentsIT {
     }
 
     private int openssl(String arguments) throws Exception {
-        return new ProcessBuilder(("openssl " + arguments).split(" ", -1))
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("log").toFile())
-                .start()
-                .waitFor();
+        return Programs.exitCode(new ProcessBuilder(("openssl " + arguments).split(" ", -1))
+                .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(directory.resolve("log").toFile()));
     }
 }

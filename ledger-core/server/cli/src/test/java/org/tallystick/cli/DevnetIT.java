@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.fixtures.Programs;
 
 /** Runs {@code tallystick devnet} as a process, and uses it as the guide does. */
 @Timeout(1200)
@@ -240,13 +241,7 @@ class DevnetIT extends Terminal {
 
     /** Runs a line after the printed {@code cd}, as in another terminal, and returns its standard output. */
     private String shell(String line) throws Exception {
-        Path errors = directory.resolve("errors");
-        Process shell = new ProcessBuilder("sh", "-c", printed("  (cd .*)") + "\n" + line)
-                .redirectError(errors.toFile())
-                .start();
-        String text = String.join("\n", shell.inputReader().lines().toList());
-        int exit = shell.waitFor();
-        assertThat(exit).as("%s: %s%n%s", line, text, Files.readString(errors)).isZero();
-        return text;
+        String text = Programs.standardOutput(new ProcessBuilder("sh", "-c", printed("  (cd .*)") + "\n" + line));
+        return String.join("\n", text.lines().toList());
     }
 }

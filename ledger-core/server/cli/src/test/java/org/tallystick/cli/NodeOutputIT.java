@@ -21,6 +21,7 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.BuildInfo;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.internal.codec.JsonText;
 
 /** The log and the metrics of real node processes. */
@@ -112,7 +113,7 @@ class NodeOutputIT extends Terminal {
         String text = Files.readString(file, StandardCharsets.UTF_8);
         ONCE_PER_PROCESS.forEach(series -> assertThat(text).containsOnlyOnce("\n" + series));
         assertThat(text).contains("version=\"" + BuildInfo.current().version() + "\"} 1\n");
-        assertThat(ExternalPrograms.run(Map.of(), "sh", "-c", "promtool check metrics < \"$0\"", file.toString()))
+        assertThat(Programs.run(new ProcessBuilder("sh", "-c", "promtool check metrics < \"$0\"", file.toString())))
                 .isEmpty();
     }
 

@@ -1,6 +1,5 @@
 package org.tallystick.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.fixtures.Programs;
 
 /** The launchers of the CLI archive, and the code that depends on the platform. */
 class PortabilityTest {
@@ -77,13 +77,13 @@ class PortabilityTest {
                     java, "#!/bin/sh\necho 'openjdk full version \"" + javaVersion + "\"' >&2\nprintf '%s|' \"$@\"\n");
             FileModes.set(java, "rwx------");
         }
-        ProcessBuilder command = new ProcessBuilder("sh", absolute.toString(), "two words").redirectErrorStream(true);
+        ProcessBuilder command = new ProcessBuilder("sh", absolute.toString(), "two words");
         command.environment().put("JAVA_HOME", directory.resolve("my java").toString());
 
-        Process launcher = command.start();
+        Programs.Ended launcher = Programs.attempt(command);
 
-        assertThat(launcher.getInputStream()).asString(UTF_8).contains(output);
-        assertThat(launcher.waitFor()).isEqualTo(exitCode);
+        assertThat(launcher.output()).contains(output);
+        assertThat(launcher.code()).isEqualTo(exitCode);
     }
 
     @Test

@@ -3,7 +3,6 @@ package org.tallystick.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -11,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.tallystick.fixtures.Programs;
 
 /** The CLI behind its real launcher, as cron and systemd start it: no locale, no HOME, no terminal, and any umask. */
 @EnabledOnOs(OS.LINUX)
@@ -59,10 +59,9 @@ class ProcessEnvironmentIT extends Terminal {
     }
 
     private String run(String script, Exit expected) throws Exception {
-        Process process = shell(script).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as("%s: %s", script, output).isEqualTo(expected.ordinal());
-        return output;
+        Programs.Ended ended = Programs.attempt(shell(script));
+        assertThat(ended.code()).as("%s: %s", script, ended.output()).isEqualTo(expected.ordinal());
+        return ended.output();
     }
 
     @Test

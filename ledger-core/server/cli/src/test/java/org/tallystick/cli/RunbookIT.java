@@ -26,6 +26,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 import org.tallystick.api.Diagnosis.Cause;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.support.AtomicFiles;
 
@@ -272,10 +273,7 @@ class RunbookIT extends Terminal {
 
     private static boolean canMount() throws InterruptedException {
         try {
-            return new ProcessBuilder("unshare", "--map-root-user", "--mount", "true")
-                            .start()
-                            .waitFor()
-                    == 0;
+            return Programs.attempt(new ProcessBuilder("unshare", "--map-root-user", "--mount", "true")).code() == 0;
         } catch (IOException e) {
             return false;
         }

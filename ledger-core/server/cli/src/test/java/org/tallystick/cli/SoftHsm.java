@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.support.AtomicFiles;
 
 /** A real PKCS #11 token in a directory. This process uses the one that was made last. */
@@ -18,7 +19,7 @@ final class SoftHsm {
     private final Map<String, String> environment;
 
     SoftHsm(Path home, String... keys) throws IOException, InterruptedException {
-        assumeTrue(ExternalPrograms.has("pkcs11-tool") && Files.exists(Path.of(MODULE)), "needs softhsm2 and opensc");
+        assumeTrue(Programs.isInstalled("pkcs11-tool") && Files.exists(Path.of(MODULE)), "needs softhsm2 and opensc");
         this.home = home;
         Path tokens = Files.createDirectories(home.resolve("tokens"));
         String configuration = Files.writeString(
@@ -35,7 +36,9 @@ final class SoftHsm {
     }
 
     String run(String command) throws IOException, InterruptedException {
-        return ExternalPrograms.run(environment, command.split(" ", -1));
+        ProcessBuilder program = new ProcessBuilder(command.split(" ", -1));
+        program.environment().putAll(environment);
+        return Programs.run(program);
     }
 
     /** What another process needs to see the token. */

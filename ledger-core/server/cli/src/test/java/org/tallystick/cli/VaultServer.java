@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.regex.Pattern;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.support.AtomicFiles;
 
 /** A real Vault with TLS, a transit engine, and the policy of the guide. */
@@ -21,7 +21,7 @@ final class VaultServer {
     private final Process process;
 
     VaultServer(Path home) throws IOException {
-        assumeTrue(ExternalPrograms.has("vault"), "needs vault");
+        assumeTrue(Programs.isInstalled("vault"), "needs vault");
         this.home = home;
         process = new ProcessBuilder(
                         "vault",
@@ -50,9 +50,7 @@ final class VaultServer {
 
     /** Sends JSON with single quotes, as root. */
     String post(String path, String json) throws IOException, InterruptedException {
-        return ExternalPrograms.run(
-                Map.of(),
-                "curl",
+        return Programs.run(new ProcessBuilder("curl",
                 "-sS",
                 "--fail-with-body",
                 "--noproxy",
@@ -63,7 +61,7 @@ final class VaultServer {
                 "X-Vault-Token: test",
                 "-d",
                 json.replace('\'', '"'),
-                "https://" + listen + "/v1/" + path);
+                "https://" + listen + "/v1/" + path));
     }
 
     /** Writes a periodic token into a file, and returns it. */
@@ -86,7 +84,7 @@ final class VaultServer {
     }
 
     void signal(String name) throws IOException, InterruptedException {
-        ExternalPrograms.run(Map.of(), "sh", "-c", "kill -" + name + " " + process.pid());
+        Programs.run(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()));
     }
 
     static String find(String pattern, String text) {

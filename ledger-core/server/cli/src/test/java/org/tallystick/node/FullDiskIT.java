@@ -6,32 +6,31 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.fixtures.Programs;
 
 /** Runs {@link FullDiskScenario} in a process that has a small file system of its own. Needs Linux with user namespaces. */
 class FullDiskIT {
     @TempDir
     private Path directory;
 
-    private Process startWithSmallDisk(String... command) throws IOException {
+    private ProcessBuilder withSmallDisk(String... command) {
         List<String> words = new ArrayList<>(List.of("unshare", "--map-root-user", "--mount", "sh", "-c"));
         words.add("mount -t tmpfs -o size=160m tmpfs \"$0\" && exec \"$@\"");
         words.add(Files.createDirectories(directory.resolve("small")).toString());
         words.addAll(List.of(command));
-        ProcessBuilder builder = new ProcessBuilder(words)
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("output").toFile());
+        ProcessBuilder builder = new ProcessBuilder(words);
         builder.environment().put("LC_ALL", "C"); // for the system's messages
-        return builder.start();
+        return builder;
     }
 
     private boolean canMount() throws InterruptedException {
         try {
-            return startWithSmallDisk("true").waitFor() == 0;
+            return Programs.attempt(withSmallDisk("true")).code() == 0;
         } catch (IOException e) {
             return false;
         }
@@ -41,7 +40,7 @@ class FullDiskIT {
     void aHostOnAFullDiskLosesNothingCanDestroyATenantAndContinuesAutomatically() throws Exception {
         assumeTrue(canMount(), "needs unshare, and the right to mount in a namespace");
 
-        Process scenario = startWithSmallDisk(
+        ProcessBuilder scenario = withSmallDisk(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
@@ -51,13 +50,8 @@ class FullDiskIT {
                 FullDiskScenario.class.getName(),
                 directory.resolve("small").toString(),
                 directory.resolve("large").toString());
-        try {
-            boolean hasSucceeded = scenario.waitFor(10, TimeUnit.MINUTES) && scenario.exitValue() == 0;
-            assertThat(hasSucceeded)
-                    .withFailMessage("%s", Files.readString(directory.resolve("output")))
-                    .isTrue();
-        } finally {
-            scenario.destroyForcibly().waitFor();
-        }
+        Programs.Ended ended = Programs.attempt(scenario, Duration.ofMinutes(10));
+
+        assertThat(ended.code()).withFailMessage("%s", ended.output()).isZero();
     }
 }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.gateway.internal.routes.StaticFiles;
@@ -333,15 +334,13 @@ class GatewayApiTest extends GatewayFixture {
     void servesTlsAlsoToAnAddressWithoutBudget() throws Exception {
         String keytool =
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        new ProcessBuilder(Stream.concat(
+        Programs.run(new ProcessBuilder(Stream.concat(
                                 Stream.of(keytool),
                                 Stream.of(
                                         "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -keystore tls.p12 -storepass secret"
                                                 .split(" ")))
                         .toList())
-                .directory(directory.toFile())
-                .start()
-                .waitFor();
+                .directory(directory.toFile()));
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(KeyStore.getInstance(directory.resolve("tls.p12").toFile(), "secret".toCharArray()));
         SSLContext client = SSLContext.getInstance("TLS");

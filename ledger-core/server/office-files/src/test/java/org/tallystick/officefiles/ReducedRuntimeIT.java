@@ -2,7 +2,6 @@ package org.tallystick.officefiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Label;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Unit;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.officefiles.lists.ListSheet;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
@@ -40,19 +40,15 @@ class ReducedRuntimeIT {
 
     @Test
     void aDutchNumberKeepsItsCommaAndANameItsAccent() throws Exception {
-        Process process = new ProcessBuilder(
+        String output = Programs.run(new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "--limit-modules=java.base,java.logging,java.xml",
                         "-Dfile.encoding=UTF-8",
                         "-Dstdout.encoding=UTF-8",
                         "-cp",
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        ReducedRuntimeIT.class.getName())
-                .redirectErrorStream(true)
-                .start();
+                        ReducedRuntimeIT.class.getName()));
 
-        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .contains("verbruikt: 1,250 kWh", "Renée");
-        assertThat(process.waitFor()).isZero();
+        assertThat(output).contains("verbruikt: 1,250 kWh", "Renée");
     }
 }

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
@@ -105,16 +106,13 @@ class ClassDowngraderIT {
         return String.join(File.pathSeparator, entries);
     }
 
-    private static String run(String tool, String... arguments) throws IOException {
+    private static String run(String tool, String... arguments) throws Exception {
         String home = System.getenv("JAVA_25_HOME");
         assumeTrue(home != null, "JAVA_25_HOME names no JDK 25; .ci/acceptance finds or installs one");
         List<String> command =
                 new ArrayList<>(List.of(Path.of(home, "bin", tool).toString()));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.onExit().join().exitValue()).as(output).isZero();
-        return output;
+        return Programs.run(new ProcessBuilder(command));
     }
 
     private Bytes jar() throws IOException {

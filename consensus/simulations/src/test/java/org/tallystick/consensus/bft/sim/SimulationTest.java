@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.consensus.poa.PoaSimEngine;
 import org.tallystick.consensus.pow.PowSimEngine;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.SimCrypto;
@@ -229,10 +228,7 @@ class SimulationTest {
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 SimRuns.class.getName()));
         command.addAll(List.of(engine.name(), Integer.toString(runs)));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
-        assertThat(process.exitValue()).as("%s %s", java, output).isZero();
+        String output = Programs.run(new ProcessBuilder(command));
         for (long seed = 1; seed <= runs; seed++) {
             assertThat(output)
                     .as("%s %s", java, engine.name())

@@ -1,16 +1,15 @@
 package org.tallystick.anchor.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -51,29 +50,23 @@ class MlDsaOnJdk25IT {
             """;
 
     @Test
-    void eachAcceptsTheOthersSignature(@TempDir Path directory) throws IOException {
+    void eachAcceptsTheOthersSignature(@TempDir Path directory) throws Exception {
         String home = System.getenv("JAVA_25_HOME");
         assumeTrue(home != null, "JAVA_25_HOME names no JDK 25; .ci/acceptance finds or installs one");
         byte[] seed = Sha256.hash(Bytes.utf8("seed")).toArray();
         String ours =
                 MlDsaCosignature.sign(seed, "name", 1000, "origin", 7, ROOT).toHex();
         assertThat(ours).startsWith(TIME);
-        Path errors = directory.resolve("errors");
 
-        Process jdk = new ProcessBuilder(
+        List<String> lines = Programs.standardOutput(new ProcessBuilder(
                         Path.of(home, "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         Files.writeString(directory.resolve("Check.java"), PROGRAM)
                                 .toString(),
                         MlDsaCosignature.publicKey(seed).toHex(),
                         MESSAGE,
-                        ours.substring(TIME.length()))
-                .redirectError(errors.toFile())
-                .start();
-        List<String> lines =
-                new String(jdk.getInputStream().readAllBytes(), UTF_8).lines().toList();
+                        ours.substring(TIME.length()))).lines().toList();
 
-        assertThat(jdk.onExit().join().exitValue()).as(Files.readString(errors)).isZero();
         assertThat(lines).hasSize(4).startsWith("true", "false");
         Bytes theirs = Bytes.fromHex(TIME + lines.get(3));
         assertThat(MlDsaCosignature.verify(Bytes.fromHex(lines.get(2)), "name", "origin", 7, ROOT, theirs))

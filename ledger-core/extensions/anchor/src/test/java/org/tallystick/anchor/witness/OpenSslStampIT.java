@@ -1,9 +1,7 @@
 package org.tallystick.anchor.witness;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.anchor.witness.Witness.Progress;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -43,8 +42,6 @@ class OpenSslStampIT {
     @TempDir
     private Path directory;
 
-    private record Output(int exitCode, String text) {}
-
     @ParameterizedTest
     @CsvSource({
         P256 + ", sha256, sha256",
@@ -52,7 +49,7 @@ class OpenSslStampIT {
         "ec -pkeyopt ec_paramgen_curve:brainpoolP384r1, sha384, sha512"
     })
     void anAuthorityUnderAnIntermediateStampsAndBothSidesCheck(String key, String signedHash, String certificateHash)
-            throws IOException {
+            throws Exception {
         certify("root", P256 + AS_CA);
         certify("middle", P256 + AS_CA + " -CA root.pem -CAkey root.key");
         certify("tsa", key + STAMPING + " -CA middle.pem -CAkey middle.key");
@@ -64,17 +61,17 @@ class OpenSslStampIT {
         WitnessTrust trust = WitnessTrust.NONE.withAuthorities(read("root.pem"));
         assertThat(trust.check(WitnessTrust.RFC_3161, fixed.evidence(), DIGEST))
                 .isEqualTo(new WitnessTrust.Confirmed("tsa", fixed.time(), fixed.expires()));
-        assertThat(verify(fixed.evidence(), NOTE, "root.pem", fixed.time()).text())
+        assertThat(verify(fixed.evidence(), NOTE, "root.pem", fixed.time()).output())
                 .contains("Verification: OK");
         assertThat(verify(spoiled(fixed.evidence()), NOTE, "root.pem", fixed.time())
-                        .text())
+                        .output())
                 .contains("Verification: FAILED");
         assertThat(trust.check(WitnessTrust.RFC_3161, spoiled(fixed.evidence()), DIGEST))
                 .isInstanceOf(WitnessTrust.Refuted.class);
     }
 
     @Test
-    void aSelfSignedAuthorityCountsOnlyWhenItIsTrustedAndDoesNotUseSha1() throws IOException {
+    void aSelfSignedAuthorityCountsOnlyWhenItIsTrustedAndDoesNotUseSha1() throws Exception {
         certify("tsa", P256 + STAMPING);
         certify("root", P256 + AS_CA);
 
@@ -89,7 +86,7 @@ class OpenSslStampIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"rsa:1024", "ec -pkeyopt ec_paramgen_curve:P-224"})
-    void aWeakKeyOfTheAuthorityOrOfItsRootCountsForNothing(String weak) throws IOException {
+    void aWeakKeyOfTheAuthorityOrOfItsRootCountsForNothing(String weak) throws Exception {
         certify("tsa", weak + STAMPING);
         assertThat(((Progress.Failed) ask("signer_digest = sha256", read("tsa.pem"))).reason())
                 .contains("too weak");
@@ -101,21 +98,21 @@ class OpenSslStampIT {
     }
 
     @Test
-    void opensslAcceptsTheFakeAuthorityAsOfTheStampsTime() throws IOException {
+    void opensslAcceptsTheFakeAuthorityAsOfTheStampsTime() throws Exception {
         Instant time = Instant.parse("2061-05-06T07:08:09Z");
         FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Demo", "seed", () -> time, Duration.ofDays(730));
         Files.writeString(directory.resolve("root.pem"), authority.rootPem());
         Bytes stamp = authority.stamp(DIGEST);
 
-        assertThat(verify(stamp, NOTE, "root.pem", time).text()).contains("Verification: OK");
-        assertThat(verify(stamp, Bytes.utf8("another"), "root.pem", time).text())
+        assertThat(verify(stamp, NOTE, "root.pem", time).output()).contains("Verification: OK");
+        assertThat(verify(stamp, Bytes.utf8("another"), "root.pem", time).output())
                 .contains("imprint mismatch");
         assertThat(verify(stamp, NOTE, "root.pem", time.plus(Duration.ofDays(731)))
-                        .text())
+                        .output())
                 .contains("has expired");
     }
 
-    private Progress ask(String settings, String trusted) throws IOException {
+    private Progress ask(String settings, String trusted) throws Exception {
         Files.writeString(directory.resolve("tsa.cnf"), CONFIGURATION + settings + "\n");
         try (LoopbackServer server = LoopbackServer.start("application/timestamp-reply", this::reply)) {
             WitnessTrust trust = WitnessTrust.NONE.withAuthorities(trusted);
@@ -124,19 +121,19 @@ class OpenSslStampIT {
         }
     }
 
-    private byte[] reply(byte[] request) throws IOException {
+    private byte[] reply(byte[] request) throws Exception {
         Files.write(directory.resolve("query"), request);
         succeed("ts -reply -config tsa.cnf -queryfile query -out reply");
         return Files.readAllBytes(directory.resolve("reply"));
     }
 
-    private void certify(String name, String keyAndOptions) throws IOException {
+    private void certify(String name, String keyAndOptions) throws Exception {
         Files.writeString(directory.resolve("empty.cnf"), "[req]\ndistinguished_name = names\n[names]\n");
         succeed("req -config empty.cnf -x509 -nodes -subj /CN=" + name + " -keyout " + name + ".key -out " + name
                 + ".pem -newkey " + keyAndOptions);
     }
 
-    private Output verify(Bytes token, Bytes data, String root, Instant time) throws IOException {
+    private Programs.Ended verify(Bytes token, Bytes data, String root, Instant time) throws Exception {
         Files.write(directory.resolve("token"), token.toArray());
         Files.write(directory.resolve("data"), data.toArray());
         return openssl(
@@ -150,21 +147,17 @@ class OpenSslStampIT {
         return Bytes.wrap(bytes);
     }
 
-    private String read(String name) throws IOException {
+    private String read(String name) throws Exception {
         return Files.readString(directory.resolve(name));
     }
 
-    private void succeed(String arguments) throws IOException {
-        Output output = openssl(arguments);
-        assertThat(output.exitCode()).as(output.text()).isZero();
+    private void succeed(String arguments) throws Exception {
+        Programs.Ended output = openssl(arguments);
+        assertThat(output.code()).as(output.output()).isZero();
     }
 
-    private Output openssl(String arguments) throws IOException {
-        Process process = new ProcessBuilder(List.of(("openssl " + arguments).split(" ")))
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String text = new String(process.getInputStream().readAllBytes(), UTF_8);
-        return new Output(process.onExit().join().exitValue(), text);
+    private Programs.Ended openssl(String arguments) throws Exception {
+        return Programs.attempt(new ProcessBuilder(List.of(("openssl " + arguments).split(" ")))
+                .directory(directory.toFile()));
     }
 }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.model.Bytes;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 
@@ -76,16 +76,15 @@ class TenantRegistryTest {
         try (TenantRegistry register = open()) {
             assertThatThrownBy(this::open).hasMessageContaining("another host runs");
 
-            Process other = new ProcessBuilder(
+            Programs.Ended other = Programs.attempt(new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),
                             "-cp",
                             System.getProperty("java.class.path"),
                             OtherHost.class.getName(),
-                            directory.resolve("register").toString())
-                    .start();
-            assertThat(other.getErrorStream()).asString(StandardCharsets.UTF_8).contains("another host runs");
-            assertThat(other.waitFor()).isNotZero();
+                            directory.resolve("register").toString()));
+            assertThat(other.output()).contains("another host runs");
+            assertThat(other.code()).isNotZero();
             assertThat(register.problems()).isEmpty();
         }
     }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.examples.municipality.demo.DemoResident;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.node.cluster.ChildJvm;
 
 /** The demonstration's command in a process of its own. */
@@ -190,7 +191,7 @@ class TownCommandIT {
         bank.redirectOutput(new File("/dev/full"))
                 .redirectError(directory.resolve("errors").toFile());
 
-        assertThat(bank.start().waitFor()).isOne();
+        assertThat(Programs.exitCode(bank)).isOne();
         assertThat(errors()).contains("the output could not be written");
     }
 
