@@ -119,6 +119,7 @@ class ModulePathIT {
         return Stream.of(classPath.split(File.pathSeparator))
                 .map(Path::of)
                 .filter(entry -> !entry.startsWith(ownClasses))
+                .filter(entry -> !entry.getFileName().toString().startsWith("tallystick-fixtures")) // unpublished
                 .toList();
     }
 
