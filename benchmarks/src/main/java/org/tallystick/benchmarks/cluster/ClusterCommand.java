@@ -207,8 +207,8 @@ public final class ClusterCommand implements Callable<Integer> {
         int code;
         try {
             code = standalone.isSelected()
- ? standalone.run(options, directory.toAbsolutePath(), out, err)
- : run(options, directory.toAbsolutePath(), out, err);
+                    ? standalone.run(options, directory.toAbsolutePath(), out, err)
+                    : run(options, directory.toAbsolutePath(), out, err);
         } catch (ClusterException | IOException e) {
             err.println(e.getMessage() == null ? e.toString() : e.getMessage());
             code = ExitStatus.CANNOT_RUN;

@@ -192,7 +192,8 @@ record ClusterReport(
 
     static void verdictRows(List<String> lines, boolean passed, String whatPassed, List<String> problems) {
         problems.stream().limit(MAX_PROBLEMS).forEach(problem -> lines.add("  PROBLEM: " + problem));
-        lines.add(passed ? "PASSED: " + whatPassed : "FAILED: " + problems.size() + " problems; --json FILE lists them");
+        lines.add(
+                passed ? "PASSED: " + whatPassed : "FAILED: " + problems.size() + " problems; --json FILE lists them");
     }
 
     private List<String> transferLines(Measurement first) {

@@ -41,8 +41,9 @@ final class StandaloneMode {
 
     @Option(
             names = "--standalone",
-            description = "Run the nodes of `tallystick testnet` with `tallystick run`, and send transfers to their HTTP"
-                    + " gateways. JAVA_OPTS adds flags for the nodes.")
+            description =
+                    "Run the nodes of `tallystick testnet` with `tallystick run`, and send transfers to their HTTP"
+                            + " gateways. JAVA_OPTS adds flags for the nodes.")
     private boolean isSelected;
 
     @Option(
@@ -71,9 +72,15 @@ final class StandaloneMode {
                     SHARED_OPTIONS.contains(name) || OWN_OPTIONS.contains(name) == isSelected,
                     name + (isSelected ? " cannot be combined with" : " requires") + " --standalone");
         }
-        require(command, !isSelected || options.clients() <= MAX_CLIENTS, "--standalone takes at most " + MAX_CLIENTS + " clients");
+        require(
+                command,
+                !isSelected || options.clients() <= MAX_CLIENTS,
+                "--standalone takes at most " + MAX_CLIENTS + " clients");
         require(command, basePort >= 1 && basePort <= MAX_BASE_PORT, "--base-port must be from 1 to " + MAX_BASE_PORT);
-        require(command, cli == null || (Files.isRegularFile(cli) && Files.isExecutable(cli)), "--cli must be an executable file");
+        require(
+                command,
+                cli == null || (Files.isRegularFile(cli) && Files.isExecutable(cli)),
+                "--cli must be an executable file");
     }
 
     private static void require(CommandLine command, boolean condition, String message) {
@@ -92,7 +99,10 @@ final class StandaloneMode {
             long start = System.nanoTime();
             nodes.start(Map.of());
             try (RemoteClients clients = new RemoteClients(
-                    GenesisCodec.chainId(nodes.genesis()), options.engine().engine(), nodes.gateways(), options.clients())) {
+                    GenesisCodec.chainId(nodes.genesis()),
+                    options.engine().engine(),
+                    nodes.gateways(),
+                    options.clients())) {
                 long firstFinalMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
                 nodes.counters(); // the first request for metrics loads classes
                 clients.start();
@@ -109,18 +119,25 @@ final class StandaloneMode {
         List<String> options = new ArrayList<>(List.of("--engine=" + engine.name()));
         engine.jars().forEach(jar -> options.add("--engine-jar=" + jar));
         Path jar = jarOf(engine.engine().getClass());
-        if (!jar.equals(jarOf(BftEngine.class)) && Files.isRegularFile(jar) && !engine.jars().contains(jar)) {
+        if (!jar.equals(jarOf(BftEngine.class))
+                && Files.isRegularFile(jar)
+                && !engine.jars().contains(jar)) {
             options.add("--engine-jar=" + jar);
         }
         return options;
     }
 
     private static Path jarOf(Class<?> type) {
-        return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
+        return Path.of(URI.create(
+                type.getProtectionDomain().getCodeSource().getLocation().toString()));
     }
 
     private static int measure(
-            ClusterOptions options, StandaloneNodes nodes, RemoteClients clients, long firstFinalMillis, PrintWriter out)
+            ClusterOptions options,
+            StandaloneNodes nodes,
+            RemoteClients clients,
+            long firstFinalMillis,
+            PrintWriter out)
             throws IOException, InterruptedException {
         List<NodeCounters> before = nodes.counters();
         Duration cpuBefore = ProcessUsage.cpu(ProcessHandle.current());
@@ -138,12 +155,14 @@ final class StandaloneMode {
         double clientMillis = cpu.toNanos() / 1e6 / Math.max(1, latencies.getTotalCount());
         DoubleUnaryOperator millis = percentile -> latencies.getValueAtPercentile(percentile) / 1000.0;
         List<String> lines = new ArrayList<>();
-        lines.add(options.nodes() + " standalone nodes, " + options.clients() + " remote clients, " + Math.round(seconds) + " s");
+        lines.add(options.nodes() + " standalone nodes, " + options.clients() + " remote clients, "
+                + Math.round(seconds) + " s");
         ClusterReport.row(lines, "throughput", "%,.0f transfers/s", throughput);
         ClusterReport.latencyRow(lines, "finality", millis);
         ClusterReport.row(lines, "clients", "%.2f ms of CPU time per transfer", clientMillis);
         lines.addAll(costs.lines());
-        double meanResident = resident.stream().mapToLong(Long::longValue).average().orElse(0);
+        double meanResident =
+                resident.stream().mapToLong(Long::longValue).average().orElse(0);
         ClusterReport.row(lines, "memory", "%,.0f MB per node at the end", meanResident);
         ClusterReport.row(lines, "start", "first call final after %.1f s", firstFinalMillis / 1000.0);
         ClusterReport.verdictRows(
@@ -157,7 +176,15 @@ final class StandaloneMode {
             fields.put("warmup_s", options.warmup().toMillis() / 1000.0);
             fields.put("duration_s", Measurement.round(seconds, 3));
             fields.put("throughput_tps", Measurement.round(throughput, 1));
-            fields.put("finality_ms", Map.of("p50", millis.applyAsDouble(50), "p99", millis.applyAsDouble(99), "max", millis.applyAsDouble(100)));
+            fields.put(
+                    "finality_ms",
+                    Map.of(
+                            "p50",
+                            millis.applyAsDouble(50),
+                            "p99",
+                            millis.applyAsDouble(99),
+                            "max",
+                            millis.applyAsDouble(100)));
             fields.put("client_cpu_ms_per_tx", Measurement.round(clientMillis, 3));
             fields.put("rss_mb_per_node", resident);
             fields.put("first_final_ms", firstFinalMillis);

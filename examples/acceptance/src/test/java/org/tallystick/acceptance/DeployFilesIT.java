@@ -166,7 +166,8 @@ class DeployFilesIT {
         String unit = Files.readString(DEPLOY.resolve("tallystick.service"))
                 .replace("/usr/local/bin/tallystick", "/bin/true");
         Path file = Files.writeString(directory.resolve("tallystick.service"), unit);
-        assertThat(Programs.run(new ProcessBuilder("systemd-analyze", "verify", file.toString()))).doesNotContain("tallystick");
+        assertThat(Programs.run(new ProcessBuilder("systemd-analyze", "verify", file.toString())))
+                .doesNotContain("tallystick");
         assertThat(unit.lines())
                 .as("a node ends with 0 after any SIGTERM, and with 143 while Java starts")
                 .contains("Restart=always", "SuccessExitStatus=143");

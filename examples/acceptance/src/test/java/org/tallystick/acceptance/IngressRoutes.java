@@ -16,7 +16,8 @@ final class IngressRoutes {
             if (object.get("kind").asText().equals("Service")) {
                 podsByService.put(
                         object.at("/metadata/name").asText(),
-                        object.at("/spec/selector/statefulset.kubernetes.io~1pod-name").asText());
+                        object.at("/spec/selector/statefulset.kubernetes.io~1pod-name")
+                                .asText());
             }
             for (JsonNode rule : object.at("/spec/rules")) {
                 for (JsonNode path : rule.at("/http/paths")) {

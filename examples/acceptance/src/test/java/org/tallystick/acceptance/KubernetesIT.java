@@ -161,7 +161,8 @@ class KubernetesIT {
     }
 
     private void shrink() throws Exception {
-        assertThatThrownBy(() -> cluster.shell(directory, "helm upgrade hosts $CHART --reuse-values --set tenants.replicas=2"))
+        assertThatThrownBy(() ->
+                        cluster.shell(directory, "helm upgrade hosts $CHART --reuse-values --set tenants.replicas=2"))
                 .hasMessageContaining("tenants.hosts.pair is 2; raise tenants.replicas, or move that tenant");
         typeThrough("tenants.replicas=2");
         podsByTenant.put("pair", "hosts-0");
@@ -215,12 +216,12 @@ class KubernetesIT {
     private String fetch(String pod, String host, String path) throws Exception {
         return cluster.shell(
                 directory.resolve("assen"),
-                "curl -sS --cacert certificate.pem --noproxy '*' --connect-to ::" + pods.ipOf(pod) + ":8443 https://" + host + path);
+                "curl -sS --cacert certificate.pem --noproxy '*' --connect-to ::" + pods.ipOf(pod) + ":8443 https://"
+                        + host + path);
     }
 
     private void destroy(Postgres lists) throws Exception {
-        assertThat(schemas(lists))
-                .containsExactlyInAnyOrder("ledger_pair", "ledger_delft");
+        assertThat(schemas(lists)).containsExactlyInAnyOrder("ledger_pair", "ledger_delft");
         ok(
                 pods.volumeOf("hosts-0"),
                 "tenant destroy pair " + lastStatus.get("pair").get("id").asText());

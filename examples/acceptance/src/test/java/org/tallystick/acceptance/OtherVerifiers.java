@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.acceptance.Programs.Ended;
 import org.tallystick.fixtures.Programs;
+import org.tallystick.fixtures.Programs.Ended;
 
 /** The programs of other authors. Each takes a record that is named {@code UUID.bel}, and is alone in its directory. */
 final class OtherVerifiers {

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.acceptance.Programs.Ended;
 import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.QuestionResult;
 import org.tallystick.ballot.contract.internal.Election;
@@ -29,7 +28,7 @@ import org.tallystick.contract.group.Group;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
-import org.tallystick.fixtures.Programs;
+import org.tallystick.fixtures.Programs.Ended;
 import org.tallystick.model.Bytes;
 
 /** A poll of the town, with a replaced code and ballots of the page and of {@code belenios-tool}, before the verifiers of three authors. */

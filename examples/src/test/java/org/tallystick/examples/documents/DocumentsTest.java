@@ -253,13 +253,15 @@ class DocumentsTest {
     /** Runs a class or a source file in a new JVM. */
     private String run(String program) throws IOException, InterruptedException {
         return Programs.attempt(new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx256m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        program)
-                .directory(directory.toFile())).output();
+                                Path.of(System.getProperty("java.home"), "bin", "java")
+                                        .toString(),
+                                "-Xmx256m",
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                program)
+                        .directory(directory.toFile()))
+                .output();
     }
 
     private static List<Path> files(Path directory, String ending) throws IOException {

@@ -75,7 +75,6 @@ class QualificationScriptTest {
     }
 
     private Programs.Ended shell(String command) throws Exception {
-        return Programs.attempt(new ProcessBuilder("sh", "-c", command)
-                .directory(checkout.toFile()));
+        return Programs.attempt(new ProcessBuilder("sh", "-c", command).directory(checkout.toFile()));
     }
 }

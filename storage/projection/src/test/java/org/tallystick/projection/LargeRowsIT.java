@@ -36,13 +36,13 @@ class LargeRowsIT {
         }
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Programs.run(new ProcessBuilder(
-                        java,
-                        "-Xmx64m",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        LargeRowsIT.class.getName(),
-                        directory.toString()));
+                java,
+                "-Xmx64m",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                LargeRowsIT.class.getName(),
+                directory.toString()));
     }
 
     /** Adds the missing column, and reads an ordered page and one by key. */

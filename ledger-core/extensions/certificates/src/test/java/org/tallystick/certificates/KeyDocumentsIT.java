@@ -53,6 +53,8 @@ class KeyDocumentsIT {
 
     private int openssl(String arguments) throws Exception {
         return Programs.exitCode(new ProcessBuilder(("openssl " + arguments).split(" ", -1))
-                .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(directory.resolve("log").toFile()));
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile()));
     }
 }

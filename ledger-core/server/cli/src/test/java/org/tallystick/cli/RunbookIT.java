@@ -273,7 +273,9 @@ class RunbookIT extends Terminal {
 
     private static boolean canMount() throws InterruptedException {
         try {
-            return Programs.attempt(new ProcessBuilder("unshare", "--map-root-user", "--mount", "true")).code() == 0;
+            return Programs.attempt(new ProcessBuilder("unshare", "--map-root-user", "--mount", "true"))
+                            .code()
+                    == 0;
         } catch (IOException e) {
             return false;
         }

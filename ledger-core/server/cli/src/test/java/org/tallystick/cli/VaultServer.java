@@ -50,7 +50,8 @@ final class VaultServer {
 
     /** Sends JSON with single quotes, as root. */
     String post(String path, String json) throws IOException, InterruptedException {
-        return Programs.run(new ProcessBuilder("curl",
+        return Programs.run(new ProcessBuilder(
+                "curl",
                 "-sS",
                 "--fail-with-body",
                 "--noproxy",

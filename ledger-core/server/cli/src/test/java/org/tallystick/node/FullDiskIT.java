@@ -18,7 +18,7 @@ class FullDiskIT {
     @TempDir
     private Path directory;
 
-    private ProcessBuilder withSmallDisk(String... command) {
+    private ProcessBuilder withSmallDisk(String... command) throws IOException {
         List<String> words = new ArrayList<>(List.of("unshare", "--map-root-user", "--mount", "sh", "-c"));
         words.add("mount -t tmpfs -o size=160m tmpfs \"$0\" && exec \"$@\"");
         words.add(Files.createDirectories(directory.resolve("small")).toString());

@@ -40,8 +40,7 @@ final class TenantReconciler {
     private volatile boolean hasStarted;
     private long rounds; // confined to the reconciliation thread
 
-    TenantReconciler(
-            Tenants tenants, TenantMigrationSender migrationSender, HostExecutors threads) {
+    TenantReconciler(Tenants tenants, TenantMigrationSender migrationSender, HostExecutors threads) {
         this.tenants = tenants;
         this.migrationSender = migrationSender;
         this.threads = threads;

@@ -41,13 +41,13 @@ class ReducedRuntimeIT {
     @Test
     void aDutchNumberKeepsItsCommaAndANameItsAccent() throws Exception {
         String output = Programs.run(new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "--limit-modules=java.base,java.logging,java.xml",
-                        "-Dfile.encoding=UTF-8",
-                        "-Dstdout.encoding=UTF-8",
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        ReducedRuntimeIT.class.getName()));
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--limit-modules=java.base,java.logging,java.xml",
+                "-Dfile.encoding=UTF-8",
+                "-Dstdout.encoding=UTF-8",
+                "-cp",
+                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                ReducedRuntimeIT.class.getName()));
 
         assertThat(output).contains("verbruikt: 1,250 kWh", "Renée");
     }

@@ -22,8 +22,9 @@ class ExitingListenerIT {
                 .filter(entry -> !new File(entry).getName().matches(OPTIONAL))
                 .collect(Collectors.joining(File.pathSeparator));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        
-        Programs.Ended ended = Programs.attempt(new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", classPath, Quitter.class.getName()));
+
+        Programs.Ended ended = Programs.attempt(
+                new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", classPath, Quitter.class.getName()));
 
         assertThat(ended.output()).contains("closed: true");
         assertThat(ended.code()).isEqualTo(Quitter.STATUS);

@@ -65,7 +65,9 @@ class MlDsaOnJdk25IT {
                                 .toString(),
                         MlDsaCosignature.publicKey(seed).toHex(),
                         MESSAGE,
-                        ours.substring(TIME.length()))).lines().toList();
+                        ours.substring(TIME.length())))
+                .lines()
+                .toList();
 
         assertThat(lines).hasSize(4).startsWith("true", "false");
         Bytes theirs = Bytes.fromHex(TIME + lines.get(3));

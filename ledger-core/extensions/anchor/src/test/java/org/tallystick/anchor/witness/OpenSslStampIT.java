@@ -2,12 +2,13 @@ package org.tallystick.anchor.witness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +50,7 @@ class OpenSslStampIT {
         "ec -pkeyopt ec_paramgen_curve:brainpoolP384r1, sha384, sha512"
     })
     void anAuthorityUnderAnIntermediateStampsAndBothSidesCheck(String key, String signedHash, String certificateHash)
-            throws Exception {
+            throws IOException {
         certify("root", P256 + AS_CA);
         certify("middle", P256 + AS_CA + " -CA root.pem -CAkey root.key");
         certify("tsa", key + STAMPING + " -CA middle.pem -CAkey middle.key");
@@ -71,7 +72,7 @@ class OpenSslStampIT {
     }
 
     @Test
-    void aSelfSignedAuthorityCountsOnlyWhenItIsTrustedAndDoesNotUseSha1() throws Exception {
+    void aSelfSignedAuthorityCountsOnlyWhenItIsTrustedAndDoesNotUseSha1() throws IOException {
         certify("tsa", P256 + STAMPING);
         certify("root", P256 + AS_CA);
 
@@ -86,7 +87,7 @@ class OpenSslStampIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"rsa:1024", "ec -pkeyopt ec_paramgen_curve:P-224"})
-    void aWeakKeyOfTheAuthorityOrOfItsRootCountsForNothing(String weak) throws Exception {
+    void aWeakKeyOfTheAuthorityOrOfItsRootCountsForNothing(String weak) throws IOException {
         certify("tsa", weak + STAMPING);
         assertThat(((Progress.Failed) ask("signer_digest = sha256", read("tsa.pem"))).reason())
                 .contains("too weak");
@@ -98,7 +99,7 @@ class OpenSslStampIT {
     }
 
     @Test
-    void opensslAcceptsTheFakeAuthorityAsOfTheStampsTime() throws Exception {
+    void opensslAcceptsTheFakeAuthorityAsOfTheStampsTime() throws IOException {
         Instant time = Instant.parse("2061-05-06T07:08:09Z");
         FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Demo", "seed", () -> time, Duration.ofDays(730));
         Files.writeString(directory.resolve("root.pem"), authority.rootPem());
@@ -112,7 +113,7 @@ class OpenSslStampIT {
                 .contains("has expired");
     }
 
-    private Progress ask(String settings, String trusted) throws Exception {
+    private Progress ask(String settings, String trusted) throws IOException {
         Files.writeString(directory.resolve("tsa.cnf"), CONFIGURATION + settings + "\n");
         try (LoopbackServer server = LoopbackServer.start("application/timestamp-reply", this::reply)) {
             WitnessTrust trust = WitnessTrust.NONE.withAuthorities(trusted);
@@ -121,19 +122,19 @@ class OpenSslStampIT {
         }
     }
 
-    private byte[] reply(byte[] request) throws Exception {
+    private byte[] reply(byte[] request) throws IOException {
         Files.write(directory.resolve("query"), request);
         succeed("ts -reply -config tsa.cnf -queryfile query -out reply");
         return Files.readAllBytes(directory.resolve("reply"));
     }
 
-    private void certify(String name, String keyAndOptions) throws Exception {
+    private void certify(String name, String keyAndOptions) throws IOException {
         Files.writeString(directory.resolve("empty.cnf"), "[req]\ndistinguished_name = names\n[names]\n");
         succeed("req -config empty.cnf -x509 -nodes -subj /CN=" + name + " -keyout " + name + ".key -out " + name
                 + ".pem -newkey " + keyAndOptions);
     }
 
-    private Programs.Ended verify(Bytes token, Bytes data, String root, Instant time) throws Exception {
+    private Programs.Ended verify(Bytes token, Bytes data, String root, Instant time) throws IOException {
         Files.write(directory.resolve("token"), token.toArray());
         Files.write(directory.resolve("data"), data.toArray());
         return openssl(
@@ -147,17 +148,22 @@ class OpenSslStampIT {
         return Bytes.wrap(bytes);
     }
 
-    private String read(String name) throws Exception {
+    private String read(String name) throws IOException {
         return Files.readString(directory.resolve(name));
     }
 
-    private void succeed(String arguments) throws Exception {
-        Programs.Ended output = openssl(arguments);
-        assertThat(output.code()).as(output.output()).isZero();
+    private void succeed(String arguments) throws IOException {
+        Programs.Ended ended = openssl(arguments);
+        assertThat(ended.code()).as(ended.output()).isZero();
     }
 
-    private Programs.Ended openssl(String arguments) throws Exception {
-        return Programs.attempt(new ProcessBuilder(List.of(("openssl " + arguments).split(" ")))
-                .directory(directory.toFile()));
+    private Programs.Ended openssl(String arguments) throws IOException {
+        try {
+            return Programs.attempt(
+                    new ProcessBuilder(("openssl " + arguments).split(" ")).directory(directory.toFile()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
     }
 }

@@ -103,9 +103,7 @@ public final class HiddenLedgerFilter {
      * @param ledger empty if the requested ledger is not in this process
      */
     public CompletableFuture<Boolean> authenticate(
-            GatewayRequest head,
-            RequestProgress progress,
-            Optional<? extends HiddenLedger> ledger) {
+            GatewayRequest head, RequestProgress progress, Optional<? extends HiddenLedger> ledger) {
         if (ledger.isPresent() && ledger.get().hasSession(head)) {
             return CompletableFuture.completedFuture(true);
         }

@@ -62,8 +62,8 @@ class HiddenLedgerFilterTest {
     }
 
     private CompletableFuture<Boolean> screenAt(Hash signedFor, Optional<FakeHiddenLedger> ledger) {
-        CompletableFuture<Boolean> isKnown = screening.authenticate(
-                signed(signedFor, 60), new RequestProgress(TestRequests.CLIENT), ledger);
+        CompletableFuture<Boolean> isKnown =
+                screening.authenticate(signed(signedFor, 60), new RequestProgress(TestRequests.CLIENT), ledger);
         assertThat(runtime.waitingExecutors())
                 .as("the signature is checked in every case")
                 .containsExactly("sign-ins");

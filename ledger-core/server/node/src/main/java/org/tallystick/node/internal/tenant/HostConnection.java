@@ -155,10 +155,7 @@ public final class HostConnection implements AutoCloseable {
 
     Request readRequest() throws IOException {
         try {
-            return new Request(
-                    Kind.valueOf(in.readUTF()),
-                    TenantRecord.parse(in.readUTF()),
-                    in.readLong());
+            return new Request(Kind.valueOf(in.readUTF()), TenantRecord.parse(in.readUTF()), in.readLong());
         } catch (MalformedException | IllegalArgumentException e) {
             throw new IOException("the other host's request is malformed", e);
         }

@@ -77,12 +77,11 @@ class TenantRegistryTest {
             assertThatThrownBy(this::open).hasMessageContaining("another host runs");
 
             Programs.Ended other = Programs.attempt(new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            OtherHost.class.getName(),
-                            directory.resolve("register").toString()));
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    OtherHost.class.getName(),
+                    directory.resolve("register").toString()));
             assertThat(other.output()).contains("another host runs");
             assertThat(other.code()).isNotZero();
             assertThat(register.problems()).isEmpty();
