@@ -56,7 +56,10 @@ shared_archive=
 node_flags=
 log_level=off
 
-case "${1:-} ${2:-}" in
+command="${1:-} ${2:-}"
+case " $* " in *' --standalone '*) command=standalone ;; esac
+
+case $command in
 'cluster --help' | 'cluster -h' | 'poll --help' | 'poll -h') flags=-Xmx256m ;; # needs no archive and no other program
 'cluster '*)
     prepare_fast_start
@@ -67,7 +70,7 @@ case "${1:-} ${2:-}" in
     flags="-Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=error:stderr $compiler"
     log_level=warn
     ;;
-'testnet '* | 'soak mixed') flags="-Xmx512m -XX:+UseSerialGC $compiler" log_level=warn ;; # for the clients; the CLI's launcher starts the nodes
+standalone | 'soak mixed') flags="-Xmx512m -XX:+UseSerialGC $compiler" log_level=warn ;; # for the clients; the CLI's launcher starts the nodes
 # One run is one thread, which is faster when its young objects stay in the processor's caches.
 'lab simulate') flags="-Xmx2g -Xmn24m -XX:+UseSerialGC $huge_pages" ;;
 'lab simplex') flags="-Xms2g -Xmx3g -XX:+UseParallelGC $huge_pages" ;; # 300 nodes wait mostly for memory
@@ -76,7 +79,6 @@ case "${1:-} ${2:-}" in
 'soak age') flags="-Xmx1g -Xmn64m -XX:+UseSerialGC $huge_pages" ;;
 'soak '*) flags="-Xmx2g -XX:+UseParallelGC $huge_pages" ;;
 'gateway '* | 'flood '*) flags='-Xms2g -Xmx2g -XX:+UseParallelGC' log_level=error ;;
-'state '*) flags='-Xms300m -Xmx300m -XX:+UseParallelGC' log_level=warn ;;
 'growth '*) flags='-Xms1100m -Xmx1100m -XX:+UseSerialGC' log_level=warn ;; # large enough for caches of full size
 'poll '*)
     . "$root/.ci/tools.sh"
@@ -84,7 +86,6 @@ case "${1:-} ${2:-}" in
     flags=-Xmx64m
     ;;
 'tenants '*) flags='-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1' log_level=error ;;
-'start '*) flags='-Xmx128m -XX:+UseSerialGC' ;;
 *) flags=-Xmx256m log_level=warn ;; # JMH hands its own flags to its forks, so no collector is chosen here
 esac
 

@@ -9,17 +9,13 @@ import org.tallystick.benchmarks.CommandRunner;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.cluster.ClusterCommand;
 import org.tallystick.benchmarks.cold.ColdCommand;
-import org.tallystick.benchmarks.cold.WarmCommand;
 import org.tallystick.benchmarks.jmh.CompareCommitsCommand;
 import org.tallystick.benchmarks.jmh.JmhCommand;
 import org.tallystick.benchmarks.lab.Lab;
 import org.tallystick.benchmarks.lab.MutantsCommand;
 import org.tallystick.benchmarks.poll.PollBenchCommand;
 import org.tallystick.benchmarks.prices.PricesCommand;
-import org.tallystick.benchmarks.start.StartCommand;
 import org.tallystick.benchmarks.state.GrowthCommand;
-import org.tallystick.benchmarks.state.StateCommitCommand;
-import org.tallystick.benchmarks.testnet.TestnetBenchCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,16 +33,12 @@ import picocli.CommandLine.ScopeType;
         description = "Benchmarks Tallystick, and tests it under load, faults and attacks.",
         subcommands = {
             ClusterCommand.class,
-            TestnetBenchCommand.class,
             ColdCommand.class,
-            WarmCommand.class,
             JmhCommand.class,
             CompareCommitsCommand.class,
             Lab.class,
             MutantsCommand.class,
-            StateCommitCommand.class,
             GrowthCommand.class,
-            StartCommand.class,
             PollBenchCommand.class,
             PricesCommand.class
         },
@@ -66,7 +58,7 @@ import picocli.CommandLine.ScopeType;
             "",
             "The variable BENCH_JVM replaces the flags with which the script starts Java.",
             "Cluster nodes then run without JIT tuning.",
-            "Results are in ledger-core/docs/reference/performance.md."
+            "Results are in ledger-core/docs/reference/results.md."
         })
 public final class Bench {
     @Option(

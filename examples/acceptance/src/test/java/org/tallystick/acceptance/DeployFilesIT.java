@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.codec.JsonText;
@@ -117,9 +117,29 @@ class DeployFilesIT {
             assertThat(ended.code()).as(wrong.getKey()).isNotZero();
             assertThat(ended.output()).contains(wrong.getValue());
         }
-        assertThat(Programs.attempt(helm("template", TENANTS, "--set", "tenants.activePods=3"))
+        assertThat(Programs.attempt(helm("template", TENANTS, "--set", "tenants.replicas=1"))
                         .output())
-                .contains("raise tenants.replicas");
+                .contains("tenants.hosts.delft is 1; raise tenants.replicas");
+    }
+
+    @Test
+    void theIngressRoutesEachTenantToItsHostAndOtherNamesToTheFirst() throws Exception {
+        String changes = "tenants.replicas=3,tenants.hosts.ede=2,gateway.addresses={https://assen.example/town/}";
+        List<JsonNode> objects = new ArrayList<>();
+        for (String document : documentsOf(helm("template", TENANTS, "--set", changes))) {
+            objects.add(new YAMLMapper().readTree(document));
+        }
+
+        assertThat(IngressRoutes.podsByRoute(objects))
+                .isEqualTo(Map.of(
+                        "assen.example/town", "release-name-0",
+                        "assen.example/town/ledgers/pair", "release-name-0",
+                        "assen.example/town/ledgers/delft", "release-name-1",
+                        "assen.example/town/ledgers/ede", "release-name-2",
+                        "*.ledgers.assen.example/", "release-name-0",
+                        "pair.ledgers.assen.example/", "release-name-0",
+                        "delft.ledgers.assen.example/", "release-name-1",
+                        "ede.ledgers.assen.example/", "release-name-2"));
     }
 
     @Test
@@ -146,11 +166,8 @@ class DeployFilesIT {
         String unit = Files.readString(DEPLOY.resolve("tallystick.service"))
                 .replace("/usr/local/bin/tallystick", "/bin/true");
         Path file = Files.writeString(directory.resolve("tallystick.service"), unit);
-        Process check = new ProcessBuilder("systemd-analyze", "verify", file.toString())
-                .redirectErrorStream(true)
-                .start();
-        assertThat(check.inputReader(StandardCharsets.UTF_8).lines()).noneMatch(line -> line.contains("tallystick"));
-        assertThat(check.waitFor()).isZero();
+        assertThat(Programs.run(new ProcessBuilder("systemd-analyze", "verify", file.toString())))
+                .doesNotContain("tallystick");
         assertThat(unit.lines())
                 .as("a node ends with 0 after any SIGTERM, and with 143 while Java starts")
                 .contains("Restart=always", "SuccessExitStatus=143");

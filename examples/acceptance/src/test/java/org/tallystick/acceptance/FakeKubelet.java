@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.tallystick.fixtures.Programs;
 
 /**
  * Fake kubelet and DNS: runs each node pod of the Helm chart as a process, by its specification in the API
@@ -77,7 +78,7 @@ final class FakeKubelet implements AutoCloseable {
             String shortName = specifications.get(pod).at("/spec/subdomain").asText();
             String service = shortName + "." + ControlPlane.NAMESPACE + ".svc";
             names.append(ipOf(pod) + " " + shortName + "\n");
-            names.append(ipOf(pod) + " " + pod + "." + service + "\n" + ipOf(pod) + " " + service + "\n");
+            names.append(ipOf(pod) + " " + pod + "." + shortName + "\n" + ipOf(pod) + " " + service + "\n");
         }
         replace(directory.resolve("dns"), names.toString());
         for (String pod : List.copyOf(running.keySet())) {
@@ -212,11 +213,7 @@ final class FakeKubelet implements AutoCloseable {
             String field = variable.at("/valueFrom/fieldRef/fieldPath").asText();
             String value = field.equals("status.podIP")
                     ? ipOf(pod)
-                    : variable.path("value")
-                            .asText(specifications
-                                    .get(pod)
-                                    .at("/" + field.replace('.', '/'))
-                                    .asText());
+                    : variable.path("value").asText();
             for (Map.Entry<String, String> earlier : variables.entrySet()) {
                 value = value.replace("$(" + earlier.getKey() + ")", earlier.getValue());
             }

@@ -55,7 +55,7 @@ class BenchTest {
     void helpWorksAtEveryDepthAndNeedsNoRequiredOption() {
         assertThat(bench("--help")).isZero();
         assertThat(out.toString())
-                .contains("cluster", "jmh", "compare", "lab", "mutants", "soak", "state", "start", "gateway", "poll");
+                .contains("cluster", "jmh", "compare", "lab", "mutants", "soak", "growth", "gateway", "poll");
         assertThat(bench("soak", "kills", "--help")).isZero();
         assertThat(out.toString()).contains("Usage: bench.sh soak kills", "--dir=DIR", "Default: 100.");
     }
@@ -114,8 +114,7 @@ class BenchTest {
         List<String> commands = new ArrayList<>();
         for (String document : List.of(
                 "CONTRIBUTING.md",
-                "ledger-core/docs/reference/performance.md",
-                "ledger-core/docs/reference/trials.md",
+                "ledger-core/docs/reference/results.md",
                 "ledger-core/docs/extend/workloads.md",
                 "ledger-core/docs/extend/costs.md",
                 "ledger-core/docs/extend/real-networks.md",

@@ -1,15 +1,14 @@
 package org.tallystick.anchor.witness;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.anchor.witness.Witness.Progress;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -43,8 +43,6 @@ class OpenSslStampIT {
     @TempDir
     private Path directory;
 
-    private record Output(int exitCode, String text) {}
-
     @ParameterizedTest
     @CsvSource({
         P256 + ", sha256, sha256",
@@ -64,10 +62,10 @@ class OpenSslStampIT {
         WitnessTrust trust = WitnessTrust.NONE.withAuthorities(read("root.pem"));
         assertThat(trust.check(WitnessTrust.RFC_3161, fixed.evidence(), DIGEST))
                 .isEqualTo(new WitnessTrust.Confirmed("tsa", fixed.time(), fixed.expires()));
-        assertThat(verify(fixed.evidence(), NOTE, "root.pem", fixed.time()).text())
+        assertThat(verify(fixed.evidence(), NOTE, "root.pem", fixed.time()).output())
                 .contains("Verification: OK");
         assertThat(verify(spoiled(fixed.evidence()), NOTE, "root.pem", fixed.time())
-                        .text())
+                        .output())
                 .contains("Verification: FAILED");
         assertThat(trust.check(WitnessTrust.RFC_3161, spoiled(fixed.evidence()), DIGEST))
                 .isInstanceOf(WitnessTrust.Refuted.class);
@@ -107,11 +105,11 @@ class OpenSslStampIT {
         Files.writeString(directory.resolve("root.pem"), authority.rootPem());
         Bytes stamp = authority.stamp(DIGEST);
 
-        assertThat(verify(stamp, NOTE, "root.pem", time).text()).contains("Verification: OK");
-        assertThat(verify(stamp, Bytes.utf8("another"), "root.pem", time).text())
+        assertThat(verify(stamp, NOTE, "root.pem", time).output()).contains("Verification: OK");
+        assertThat(verify(stamp, Bytes.utf8("another"), "root.pem", time).output())
                 .contains("imprint mismatch");
         assertThat(verify(stamp, NOTE, "root.pem", time.plus(Duration.ofDays(731)))
-                        .text())
+                        .output())
                 .contains("has expired");
     }
 
@@ -136,7 +134,7 @@ class OpenSslStampIT {
                 + ".pem -newkey " + keyAndOptions);
     }
 
-    private Output verify(Bytes token, Bytes data, String root, Instant time) throws IOException {
+    private Programs.Ended verify(Bytes token, Bytes data, String root, Instant time) throws IOException {
         Files.write(directory.resolve("token"), token.toArray());
         Files.write(directory.resolve("data"), data.toArray());
         return openssl(
@@ -155,16 +153,17 @@ class OpenSslStampIT {
     }
 
     private void succeed(String arguments) throws IOException {
-        Output output = openssl(arguments);
-        assertThat(output.exitCode()).as(output.text()).isZero();
+        Programs.Ended ended = openssl(arguments);
+        assertThat(ended.code()).as(ended.output()).isZero();
     }
 
-    private Output openssl(String arguments) throws IOException {
-        Process process = new ProcessBuilder(List.of(("openssl " + arguments).split(" ")))
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String text = new String(process.getInputStream().readAllBytes(), UTF_8);
-        return new Output(process.onExit().join().exitValue(), text);
+    private Programs.Ended openssl(String arguments) throws IOException {
+        try {
+            return Programs.attempt(
+                    new ProcessBuilder(("openssl " + arguments).split(" ")).directory(directory.toFile()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
     }
 }
