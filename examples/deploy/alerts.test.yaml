@@ -7,13 +7,14 @@ tests:
       - {series: 'tallystick_quorum', values: '2+0x9 2+0x10'}
       - {series: 'tallystick_validator_online{validator="assen"}', values: '1+0x9 1+0x10'}
       - {series: 'tallystick_validator_online{validator="breda"}', values: '1+0x9 0+0x10'}
-      - {series: 'tallystick_unreproduced_blocks', values: '0+0x9 1+0x10'}
+      - {series: 'tallystick_findings{cause="UNREPRODUCED_BLOCK"}', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_quarantined_transactions_total', values: '0+0x9 1+0x10'}
-      - {series: 'tallystick_forked', values: '0+0x9 1+0x10'}
+      - {series: 'tallystick_findings{cause="FORKED"}', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_ready', values: '1+0x9 0+0x10'}
-      - {series: 'tallystick_health{state="StorageUnavailable"}', values: '_x10 1+0x10'}
-      - {series: 'tallystick_store_damaged_records', values: '0+0x9 3+0x10'}
-      - {series: 'tallystick_versions_missing', values: '0+0x9 1+0x10'}
+      - {series: 'tallystick_findings{cause="DISK_FULL"}', values: '0+0x9 1+0x10'}
+      - {series: 'tallystick_findings{cause="DISK_FULL",peer="breda"}', values: '1+0x20'}
+      - {series: 'tallystick_findings{cause="STORE_CORRUPT"}', values: '0+0x9 3+0x10'}
+      - {series: 'tallystick_findings{cause="AWAITING_CONSENT"}', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_clock_ahead_seconds', values: '0+0x9 -600+0x10'}
       - {series: 'tallystick_gateway_certificate_warnings', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_projection_lag_seconds', values: '1+0x9 90+0x10'}

@@ -290,7 +290,7 @@ test('a hidden ledger needs its id, and tells its time and its health only in an
   await assert.rejects(connect(URL_OF_GATEWAY, options), { reason: 'CHAIN_ID_NEEDED' });
   const client = await connect(URL_OF_GATEWAY, { ...options, chainId: CHAIN_ID });
   assert.equal(client.now(), GATEWAY_TIME);
-  assert.deepEqual(await client.health(), { chainId: CHAIN_ID });
+  assert.equal(client.chainId, CHAIN_ID);
 });
 
 test('a gateway cannot set the clock of a client that has not allowed it', async (context) => {

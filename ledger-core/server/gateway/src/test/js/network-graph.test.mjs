@@ -2,16 +2,17 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { MAX_DRAWN, MAX_NAMED, allLinks, linkState, linksOf, ringPositions } from '#gateway/js/page/network-graph.js';
 
-/** @import { ValidatorState } from '#gateway/js/client/client.js' */
+/** @import { ValidatorStatus } from '#gateway/js/client/client.js' */
 
 /**
  * @param {string} name
- * @param {ValidatorState['connection']} connection
+ * @param {ValidatorStatus['connection']} connection
  * @param {string[]} [connectedTo]
- * @returns {ValidatorState}
+ * @returns {ValidatorStatus}
  */
 function validator(name, connection, connectedTo) {
-  return { name, node: name, connection, voting: true, connectedTo };
+  const counts = { power: '1', proposed: '0', signed: '0' };
+  return { name, node: name, connection, online: true, leads: false, connectedTo, ...counts };
 }
 
 test('this node knows its own links, whatever a peer reports', () => {

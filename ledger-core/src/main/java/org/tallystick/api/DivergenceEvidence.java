@@ -7,7 +7,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
 
 /**
- * This node's own result of a final block that it {@linkplain Health.UnreproducedBlock could not reproduce}. Immutable.
+ * This node's own result of a final block that it {@linkplain Health.Cause#UNREPRODUCED_BLOCK could not reproduce}. Immutable.
  *
  * @param summary how the result differs, or the error that ended the execution
  * @param certified the block's header, with the roots that a quorum has certified
@@ -16,7 +16,16 @@ import org.tallystick.model.Receipt;
  *     off once a node's unacknowledged evidence has 32 MiB.
  */
 public record DivergenceEvidence(
-        Health.UnreproducedBlock summary, BlockHeader certified, Optional<Hash> stateRoot, List<Receipt> receipts) {
+        Summary summary, BlockHeader certified, Optional<Hash> stateRoot, List<Receipt> receipts) {
+    /**
+     * The divergence in words.
+     *
+     * @param height the block height
+     * @param difference how the local execution differed
+     * @param suspects names the transactions and contracts that may be the cause
+     */
+    public record Summary(long height, String difference, String suspects) {}
+
     /** Copies the list. */
     public DivergenceEvidence {
         receipts = List.copyOf(receipts);

@@ -129,11 +129,11 @@ public interface Ledger extends LedgerClient {
     /** Returns the operator API: metrics, peers, backup and repair. */
     LedgerOperations operations();
 
-    /** The health of this node, with the reason for any problem. */
+    /** Returns this node's state, and the cause and remedy of each problem. Does not block. */
     Health health();
 
     /**
-     * Completes as soon as {@link #health()} is {@link Health.Running}, so that a call can become final. Fails with
+     * Completes as soon as {@link #health()} is {@link Health.State#RUNNING}, so that a call can become final. Fails with
      * {@link LedgerException} when the node fails. Has no time limit.
      */
     CompletableFuture<Void> ready();

@@ -13,13 +13,13 @@ import org.tallystick.model.SignedTransaction;
 public interface LedgerChain {
     /**
      * Returns the lowest height from which this node has every block. Pruning raises it. Snapshot sync raises it until the
-     * {@linkplain Health.HistoryGap gap} is filled; the blocks below the gap remain readable.
+     * {@linkplain Health.Cause#HISTORY_GAP gap} is filled; the blocks below the gap remain readable.
      */
     long firstRetained();
 
     /**
      * Returns the first height at or above the given one that a consumer need not skip. The node has that block, is fetching it
-     * to fill a {@linkplain Health.HistoryGap gap}, or has yet to reach it. A subscription can start there.
+     * to fill a {@linkplain Health.Cause#HISTORY_GAP gap}, or has yet to reach it. A subscription can start there.
      */
     long nextAvailable(long height);
 

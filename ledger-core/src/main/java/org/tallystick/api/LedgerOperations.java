@@ -58,14 +58,14 @@ public interface LedgerOperations {
     /**
      * Sets the position of a {@linkplain #registerConsumer consumer}, and registers it if necessary. Call it after the consumer
      * has stored its own position, at least every 128 blocks. Passing blocks that this node lacks is reported as
-     * {@link Health.ConsumerGap}. May block for one write to disk; if that fails, the old position stays.
+     * {@link Health.Cause#CONSUMER_GAP}. May block for one write to disk; if that fails, the old position stays.
      *
      * @param nextHeight the first block that the consumer would read after a restart, at least 0
      */
     void advanceConsumer(String name, long nextHeight);
 
     /**
-     * Ends a consumer's {@link Health.ConsumerGap} warning, and stops retaining blocks for it until it advances again. A running
+     * Ends a consumer's {@link Health.Cause#CONSUMER_GAP} finding, and stops retaining blocks for it until it advances again. A running
      * projection keeps its blocks. Blocks until that is on disk.
      *
      * @return false if there is no such consumer
@@ -86,8 +86,7 @@ public interface LedgerOperations {
     /** Returns this node's current metrics. May block while reading the store's size. */
     Metrics metrics();
 
-    /** Returns the state of each validator, and the cause and remedy of each problem. Does not block. */
-    Diagnosis diagnosis();
+    
 
     /** Returns the currently connected peers. */
     Collection<PeerInfo> peers();
@@ -111,12 +110,12 @@ public interface LedgerOperations {
     }
 
     /**
-     * Returns the collector whose warnings appear in this node's {@link Health.Running health}. Pass it to
+     * Returns the collector whose warnings appear in this node's {@linkplain Health health}. Pass it to
      * {@link BackgroundTask.Builder#reportTo}, unless a {@link LedgerService#warnings() service} reports the task itself.
      */
     TaskWarnings taskWarnings();
 
-    /** Returns the evidence of the {@linkplain Health.Forked fork} that this node reports. It survives a restart. Does not block. */
+    /** Returns the evidence of the {@linkplain Health.Cause#FORKED fork} that this node reports. It survives a restart. Does not block. */
     Optional<ForkEvidence> forkEvidence();
 
     /**
@@ -129,13 +128,13 @@ public interface LedgerOperations {
     CompletableFuture<Void> acknowledgeFork();
 
     /**
-     * Reads this node's own results of the final blocks that it {@linkplain Health.UnreproducedBlock could not reproduce},
+     * Reads this node's own results of the final blocks that it {@linkplain Health.Cause#UNREPRODUCED_BLOCK could not reproduce},
      * lowest block first. They survive restarts until they are acknowledged, but not a restore.
      */
     CompletableFuture<List<DivergenceEvidence>> divergenceEvidence();
 
     /**
-     * Ends the {@link Health.UnreproducedBlock} warnings up to and including a height, and deletes their evidence. Does
+     * Ends the {@link Health.Cause#UNREPRODUCED_BLOCK} findings up to and including a height, and deletes their evidence. Does
      * nothing without any. Fails on a failed node.
      *
      * @return completes when the acknowledgement is on disk

@@ -13,12 +13,12 @@ public interface LedgerService extends AutoCloseable {
      * the node and the services that have started, and reaches the caller of {@link org.tallystick.api.bootstrap.LedgerBuilder#open()}.
      *
      * <p>{@link Ledger#attachments()} is available only once all services have started. Until then a node with attachments is not
-     * {@link Health.Running}, so do not wait for that here.
+     * {@link Health.State#RUNNING}, so do not wait for that here.
      */
     void start(Ledger ledger);
 
     /**
-     * Returns current warnings for {@link Health.Running}, each in English with its remedy. Called frequently from any
+     * Returns current warnings in English, each with its remedy, for {@link Health.Cause#NOTICE} findings. Called frequently from any
      * thread, even before {@link #start}. Must not block or query the node's health. An exception is
      * reported as a warning in place of the result.
      */

@@ -18,26 +18,13 @@ public interface Projection extends LedgerService {
     /**
      * The projection's lag behind the node.
      *
-     * <p>Remedy: Repair the database; see {@code ledger-core/docs/run/operating.md#the-database-is-behind}.
-     *
      * @param blocks final blocks whose rows or events are missing, or whose erased attachments still have derived rows; a
      *     projected block counts only if the node has a block with the same hash
      * @param time how long the first of these blocks has been missing, or the projection has been failing
      * @param problem the last error, if the last attempt failed
      * @param skippedBlocks blocks whose events are missing because the node does not retain them
      */
-    record Lag(long blocks, Duration time, Optional<String> problem, long skippedBlocks) implements Health.Warning {
-        @Override
-        public String suggestion() {
-            if (problem.isPresent()) { // the database may even be ahead, and its speed is not the cause
-                return "The database has been out of date for " + time.toSeconds() + " s, with " + blocks
-                        + " blocks to check or write. Last error: " + problem.get()
-                        + ". The ledger is unaffected, and the projection retries automatically.";
-            }
-            return "The database is " + blocks + " blocks and " + time.toSeconds() + " s behind. "
-                    + "The ledger is unaffected, and the projection catches up once the database is fast enough.";
-        }
-    }
+    record Lag(long blocks, Duration time, Optional<String> problem, long skippedBlocks) {}
 
     /**
      * The projection's erasure progress.

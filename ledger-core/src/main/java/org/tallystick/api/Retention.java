@@ -14,7 +14,7 @@ import org.tallystick.model.ContractId;
  * retained.
  *
  * <p>Pruning waits for the node's {@link Projection} and other {@linkplain LedgerOperations#registerConsumer consumers}, up to
- * {@code consumerGrace} blocks. Health reports a consumer that is further behind as {@link Health.ConsumerGap}.
+ * {@code consumerGrace} blocks. Health reports a consumer that is further behind as {@link Health.Cause#CONSUMER_GAP}.
  *
  * <p>A node cannot serve pruned blocks to peers: unless one node retains all blocks, new nodes must use snapshot sync.
  *

@@ -6,12 +6,10 @@ import java.util.List;
  * Known, unrepaired corruption in a running node's store, such as a block that no connected peer retains. Covers only data
  * read since the node was opened; {@link LedgerOperations#repair} scans everything.
  *
- * <p>Remedy: Check the disk, connect a peer that has the data, and run {@code tallystick repair}.
- *
  * @param left the corrupt items, at most {@link StoreReport#MAX_FINDINGS}
  * @param more a lower bound on the number of further corrupt items
  */
-public record StoreCorruption(List<StoreReport.Finding> left, long more) implements Health.Warning {
+public record StoreCorruption(List<StoreReport.Finding> left, long more) {
     /** No known corruption. */
     public static final StoreCorruption NONE = new StoreCorruption(List.of(), 0);
 
@@ -30,8 +28,5 @@ public record StoreCorruption(List<StoreReport.Finding> left, long more) impleme
         return left.size() + more;
     }
 
-    @Override
-    public String suggestion() {
-        return "The store has " + count() + " corrupt records. Check the disk, and repair the store.";
-    }
+    
 }

@@ -8,7 +8,7 @@ public interface Subscription extends AutoCloseable {
      * Returns a future that completes when the subscription terminates: normally after {@link #close()}, otherwise
      * exceptionally with the listener's exception, {@link BlocksPrunedException}, {@link HistoryMismatchException},
      * {@link LedgerClosedException}, or a storage error. A listener's exception and a history mismatch are also a
-     * {@link Health.Notice} until the subscription is closed.
+     * {@link Health.Cause#NOTICE} until the subscription is closed.
      */
     CompletableFuture<Void> ended();
 

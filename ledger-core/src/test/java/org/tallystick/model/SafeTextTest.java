@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.tallystick.api.Health;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.RevertedException;
 import org.tallystick.codec.MalformedException;
@@ -19,6 +18,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
@@ -79,7 +79,7 @@ class SafeTextTest {
                         new RevertedException("code", hostile).text(Locale.ENGLISH),
                         new Rejection(Rejection.Reason.BAD_CALL, hostile).message(),
                         new VerificationResult.Rejected(VerificationResult.Reason.UNREADABLE, hostile).message(),
-                        new Health.Failed(new Health.Failure.ContractError(hostile)).describe()))
+                        Findings.contractError(hostile).describe()))
                 .allSatisfy(message -> assertThat(message).contains("\\u001b[2J\\u000aValid"));
     }
 

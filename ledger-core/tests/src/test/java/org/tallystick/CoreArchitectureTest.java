@@ -93,6 +93,7 @@ class CoreArchitectureTest extends ArchitectureContract {
     @ParameterizedTest
     @CsvSource({
         "index,     ''",
+        "health,    ''",
         "state,     ''",
         "trie,      state",
         "execution, state trie",
@@ -115,7 +116,7 @@ class CoreArchitectureTest extends ArchitectureContract {
     })
     void partOfTheNodeDependsOnlyOnThoseBelowIt(String name, String below) {
         String published =
-                "model internal.files codec crypto schema contract spi proof api bridge internal.limiter internal.index internal."
+                "model internal.files codec crypto schema contract spi proof api bridge internal.limiter internal.index internal.health internal."
                         + name;
         String parts = below.isEmpty() ? "" : " internal." + below.replace(" ", " internal.");
         packageDependsOnlyOnThoseBelowIt("internal." + name, published + parts);

@@ -43,7 +43,7 @@ final class ReadyNode {
                 .transport(NettyTransport.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
                 .engine(new BftEngine())
                 .open()) {
-            while (!(ledger.health() instanceof Health.Running)) {
+            while (ledger.health().state() != Health.State.RUNNING) {
                 TimeUnit.MILLISECONDS.sleep(1);
             }
             System.out.println(StartCommand.READY);

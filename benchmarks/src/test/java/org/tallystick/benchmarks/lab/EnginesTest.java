@@ -40,16 +40,10 @@ class EnginesTest {
 
         IntStream.range(quorum, validators).forEach(cluster::crash);
         cluster.run(SETTLE_NANOS);
-        assertThat(cluster.machine(0).ledger().health()).isInstanceOf(Health.Running.class);
+        assertThat(cluster.machine(0).ledger().health().state()).isEqualTo(Health.State.RUNNING);
 
         cluster.crash(quorum - 1);
         cluster.run(SETTLE_NANOS);
-        assertThat(cluster.machine(0).ledger().health())
-                .isInstanceOfSatisfying(
-                        Health.Stalled.class,
-                        stalled -> assertThat(stalled.report())
-                                .isInstanceOfSatisfying(
-                                        Health.StallReport.NoQuorum.class,
-                                        report -> assertThat(report.needed()).isEqualTo(quorum)));
+        assertThat(cluster.machine(0).ledger().health().findings(Health.Cause.NO_QUORUM)).singleElement().satisfies(finding -> assertThat(finding.details()).containsEntry("needed", "" + quorum));
     }
 }

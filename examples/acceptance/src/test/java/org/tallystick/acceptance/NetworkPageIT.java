@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.api.Diagnosis;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
@@ -24,24 +24,24 @@ import org.tallystick.node.cluster.LocalCluster;
 /** The explorer's live view of the network, and its activity chart. */
 class NetworkPageIT extends InBrowser {
 
-    /** Replaces the validators in the gateway's responses. The last ones have one cause each; v1 is the leader. */
+    /** Replaces the validators in the gateway's status. The last ones have one cause each; v1 is the leader. */
     private static final String SIMULATE_NETWORK = """
         async ([count, causes]) => {
           const { session } = await import('./parts.js');
           const names = Array.from({ length: count }, (_, index) => index === 2 ? 'Súdwest-Fryslân Noord' : `v${index}`);
           const findings = causes.map((cause, index) =>
-            ({ validator: names[count - 1 - index], cause, evidence: '<img src=x>', remedy: 'Run `tallystick status`.' }));
-          const down = findings.filter(({ cause }) => cause === 'UNREACHABLE').map(({ validator }) => validator);
+            ({ peer: names[count - 1 - index], cause, needsAttention: true, text: '<img src=x>', remedy: 'Run `tallystick status`.' }));
+          const down = findings.filter(({ cause }) => cause === 'UNREACHABLE').map(({ peer }) => peer);
           const connectedTo = names.filter(name => !down.includes(name));
           const validators = names.map((name, index) => down.includes(name)
             ? { name, connection: 'NONE' }
             : { name, connection: index === 0 ? 'SELF' : 'INBOUND', height: '1234567', lag: '0', connectedTo });
-          findings.filter(({ cause }) => cause === 'BEHIND').forEach(({ validator }) =>
-            Object.assign(validators[names.indexOf(validator)], { height: '1234000', lag: '567' }));
-          const participation = names.map(name =>
-            ({ name, online: !down.includes(name), proposed: '1', signed: '1', power: '1' }));
-          session.status = { ...session.status, validators: participation, quorum: Math.floor(2 * count / 3) + 1 };
-          return JSON.stringify({ leader: names[1 % count], validators, findings });
+          findings.filter(({ cause }) => cause === 'BEHIND').forEach(({ peer }) =>
+            Object.assign(validators[names.indexOf(peer)], { height: '1234000', lag: '567' }));
+          validators.forEach((validator, index) => Object.assign(validator,
+            { online: !down.includes(validator.name), leads: index === 1 % count, proposed: '1', signed: '1', power: '1' }));
+          const health = { ...session.status.health, findings };
+          session.status = { ...session.status, health, validators, quorum: Math.floor(2 * count / 3) + 1 };
         }""";
 
     private static final String OVERLAPPING_VERTICES = """
@@ -84,7 +84,7 @@ class NetworkPageIT extends InBrowser {
             go(page, "nodes");
             see(page, "delft: Unreachable");
             see(page, "All except delft");
-            String remedy = node.operations().diagnosis().findings().get(0).remedy();
+            String remedy = node.health().findings().stream().filter(finding -> finding.peer().isPresent()).findFirst().orElseThrow().remedy();
             see(page, remedy.replace("`", ""));
             inspect(page, "network-nodes-stopped");
 
@@ -97,7 +97,7 @@ class NetworkPageIT extends InBrowser {
     @Test
     void networksOfAnySizeAreReadableOnAPhoneAndEachCauseHasATitle() throws IOException {
         List<String> causes =
-                List.of(Diagnosis.Cause.values()).stream().map(Enum::name).toList();
+                List.of(Health.Cause.values()).stream().map(Enum::name).toList();
         Map<Integer, List<String>> networks = Map.of(
                 1, List.of(),
                 4, List.of("BEHIND"),
@@ -126,8 +126,8 @@ class NetworkPageIT extends InBrowser {
     private Page simulate(String language, int count, List<String> causes) {
         Page page = visitor(language, 360, gateway.uri() + "#/blocks");
         page.click("footer button"); // pauses live updates, which would restore the real status
-        String diagnosis = (String) page.evaluate(SIMULATE_NETWORK, List.of(count, causes));
-        page.route("**/v1/diagnosis", route -> route.fulfill(new Route.FulfillOptions().setBody(diagnosis)));
+        page.evaluate(SIMULATE_NETWORK, List.of(count, causes));
+        
         go(page, "nodes");
         return page;
     }

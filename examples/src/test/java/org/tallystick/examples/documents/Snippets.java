@@ -162,10 +162,8 @@ abstract class Snippets {
 
     LedgerBuilder watch(LedgerBuilder builder) {
         return builder.onHealthChange(health -> {
-            if (health instanceof Health.Failed failed) {
-                alarm(failed.failure().suggestion());
-            } else if (health instanceof Health.Stalled stalled) {
-                alarm(stalled.report().suggestion());
+            if (!health.isLive() || health.has(Health.Cause.FORKED)) {
+                alarm(health.describe());
             }
         });
     }

@@ -8,6 +8,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.Diagnosis;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -86,13 +86,10 @@ class EmbeddedClusterIT {
 
     @Test
     void validatorsThatFailWhileTheirProcessLivesAreNamedAndTheLedgerIsReadyWhenTheyContinue() throws Exception {
-        Predicate<Health> isExpected = health -> health instanceof Health.Stalled stalled
-                && stalled.report() instanceof Health.StallReport.NoQuorum report
-                && report.equals(new Health.StallReport.NoQuorum(2, 3, List.of("node-2", "node-3"), report.findings()))
-                && report.findings().stream()
-                        .map(Diagnosis.Finding::cause)
-                        .toList()
-                        .equals(List.of(Diagnosis.Cause.DISK_FULL, Diagnosis.Cause.DISK_FULL));
+        Predicate<Health> isExpected = health -> health.isBlockedBy(Health.Cause.NO_QUORUM)
+                && health.findings().get(0).details().equals(Map.of("present", "2", "needed", "3", "validators", "node-2, node-3"))
+                && health.findings().stream().filter(finding -> finding.peer().isPresent() && finding.needsAttention()).map(Health.Finding::cause).toList()
+                        .equals(List.of(Health.Cause.DISK_FULL, Health.Cause.DISK_FULL));
         List<Health> reported = new CopyOnWriteArrayList<>();
         InMemoryStorage disk = new InMemoryStorage();
         InMemoryStorage other = new InMemoryStorage();
@@ -149,10 +146,7 @@ class EmbeddedClusterIT {
             cluster.stop(2);
             cluster.stop(3);
             await().atMost(Duration.ofSeconds(20))
-                    .until(() -> cluster.node(0).health() instanceof Health.Stalled stalled
-                            && stalled.report() instanceof Health.StallReport.NoQuorum report
-                            && report.present() == 2
-                            && report.needed() == 3);
+                    .until(() -> cluster.node(0).health().findings(Health.Cause.NO_QUORUM).stream().map(Health.Finding::details).anyMatch(quorum -> quorum.get("present").equals("2") && quorum.get("needed").equals("3")));
             CompletableFuture<SubmitResult> waiting =
                     issuer.call(TokenContract.ID, TokenCalls.issue("EUR", issuer.id(), 2));
             cluster.start(2);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.RecoveryResult;
@@ -172,7 +173,7 @@ class FormerAuthorityIT {
                     Ledger consenting =
                             fresh(cluster, 4, branch).acceptRecovery(id).open()) {
                 for (Ledger node : List.of(byBlocks, bySnapshot)) {
-                    until(() -> node.health().code().equals("RecoveryPending"));
+                    until(() -> node.health().isBlockedBy(Health.Cause.RECOVERY_PENDING));
                     assertThat(node.head().height()).isZero();
                     node.governance().acceptRecovery(id);
                 }

@@ -229,8 +229,8 @@ class GovernedLedgerIT {
                 .get();
         cluster.decide(release.from(height).withGracePeriod(Duration.ZERO));
         await().atMost(TIMEOUT)
-                .until(() -> late.health().warningsOf(Health.MissingVersion.class).stream()
-                        .map(Health.Warning::suggestion)
+                .until(() -> late.health().findings(Health.Cause.AWAITING_CONSENT).stream()
+                        .map(Health.Finding::text)
                         .anyMatch(text -> text.startsWith("Version 2 of visits is needed from block " + height)));
         await().atMost(TIMEOUT)
                 .until(() -> ledger.query(new RegistryContract.ProgressOf("visits"))
@@ -244,7 +244,7 @@ class GovernedLedgerIT {
         }
         call(alice, new VisitsV2.GroupVisit(1, Amount.of(9)));
 
-        await().atMost(TIMEOUT).until(() -> late.health().code().equals("VersionNeeded"));
+        await().atMost(TIMEOUT).until(() -> late.health().isBlockedBy(Health.Cause.AWAITING_CONSENT));
         assertThat(late.health().describe()).contains(second.hash().toHex(), "acceptCode");
         assertThat(late.head().height()).isLessThan(height);
         assertThat(late.query(new Visits.VisitorsOf(1)).get()).isEqualTo(1);
@@ -299,7 +299,7 @@ class GovernedLedgerIT {
         call(alice, new Visits.Visit(1));
 
         Ledger late = cluster.start(3, builder -> builder.contract(new Visits()));
-        await().atMost(TIMEOUT).until(() -> late.health().code().equals("VersionNeeded"));
+        await().atMost(TIMEOUT).until(() -> late.health().isBlockedBy(Health.Cause.AWAITING_CONSENT));
         assertThat(late.governance().code(second.hash()).get()).contains(second);
         Hash proposal = late.query(new RegistryContract.ProposalOfCode(second.hash()))
                 .get()
@@ -340,8 +340,8 @@ class GovernedLedgerIT {
         call(
                 ledger.account(cluster.identity(0).validatorKey().orElseThrow()),
                 new RegistryContract.Announce(unknown, true));
-        await().atMost(TIMEOUT).until(() -> ledger.health() instanceof Health.Failed);
-        assertThat(((Health.Failed) daysLater(0).health()).failure().suggestion())
+        await().atMost(TIMEOUT).until(() -> ledger.health().state() == Health.State.FAILED);
+        assertThat(daysLater(0).health()).matches(health -> health.state() == Health.State.FAILED).extracting(Health::describe).asString()
                 .contains("the protocol", "a newer Tallystick");
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.Diagnosis;
+import org.tallystick.api.Health;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.node.FileWatermarkStore;
@@ -45,9 +45,9 @@ class HungDiskIT {
                 await().atMost(Duration.ofSeconds(90)).until(() -> issue(account) && hung.isDone());
                 await().atMost(Duration.ofSeconds(30))
                         .untilAsserted(() -> assertThat(
-                                        cluster.node(0).operations().diagnosis().findings())
-                                .filteredOn(finding -> finding.validator().equals(Optional.of(cluster.name(3))))
-                                .extracting(Diagnosis.Finding::evidence)
+                                        cluster.node(0).health().findings())
+                                .filteredOn(finding -> finding.peer().equals(Optional.of(cluster.name(3))))
+                                .extracting(Health.Finding::text)
                                 .anyMatch(evidence -> evidence.contains("blocked")));
             } finally {
                 repaired.complete(null);

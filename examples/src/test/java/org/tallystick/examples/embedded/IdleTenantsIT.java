@@ -53,7 +53,6 @@ class IdleTenantsIT {
     }
 
     private static boolean seesAll(Ledger node) {
-        return node.health() instanceof Health.Running running
-                && running.warningsOf(Health.ValidatorsOffline.class).isEmpty();
+        return node.health().isRunning() && !node.health().has(Health.Cause.VALIDATORS_OFFLINE);
     }
 }

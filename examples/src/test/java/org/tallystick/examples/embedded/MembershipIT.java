@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Metrics;
 import org.tallystick.api.RecoveryResult;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.RecoveryCertificate;
@@ -107,7 +108,7 @@ class MembershipIT {
                     via, new Change.RemoveValidator(cluster.validator(0).key()));
             awaitEpoch(2, cluster.nodes().stream());
             await().atMost(Duration.ofSeconds(20))
-                    .until(() -> cluster.node(0).health().toString().contains("OBSERVER"));
+                    .until(() -> cluster.node(0).health().isRunning() && cluster.node(0).operations().metrics().validators().stream().noneMatch(validator -> validator.connection() == Metrics.Connection.SELF));
             cluster.stop(2); // of four one may be missing, if the newcomer votes
             int before = results.size();
             await().atMost(Duration.ofSeconds(30)).until(() -> results.size() > before + 50);

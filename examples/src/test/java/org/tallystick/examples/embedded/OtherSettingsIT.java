@@ -70,15 +70,14 @@ class OtherSettingsIT {
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> !cluster.node(2)
                             .health()
-                            .warningsOf(Health.MissingVersion.class)
+                            .findings(Health.Cause.AWAITING_CONSENT)
                             .isEmpty());
             assertThat(cluster.nodes()).map(OtherSettingsIT::sell).containsOnly(1L);
 
             Ledger ledger = cluster.node(2);
             Hash hash = ledger.health()
-                    .warningsOf(Health.MissingVersion.class)
-                    .get(0)
-                    .code()
+                    .findings(Health.Cause.AWAITING_CONSENT)
+                    .get(0).detail("code").map(Hash::fromHex)
                     .orElseThrow();
             ContractCode own = LedgerGovernance.codeOf(fee(2, 999));
             List<String> differences = ledger.governance().compare(hash, own).get();

@@ -33,6 +33,7 @@ import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.NodeConfig;
@@ -66,8 +67,8 @@ class RecoveryEvidenceIT {
         }
     }
 
-    private static <W extends Health.Warning> List<W> warnings(Ledger node, Class<W> kind) {
-        return await().atMost(TIMEOUT).until(node::health, Health::isRunning).warningsOf(kind);
+    private static List<Health.Finding> findings(Ledger node, Health.Cause cause) {
+return await().atMost(TIMEOUT).until(node::health, Health::isRunning).findings(cause);
     }
 
     private static Map<Path, Bytes> contents(Path root) throws IOException {
@@ -108,11 +109,11 @@ class RecoveryEvidenceIT {
             cluster.awaitSameHead(0, 1);
             cluster.stop(1);
             Ledger node = cluster.start(1);
-            Predicate<Health.Notice> isOfLog = notice -> notice.suggestion().contains("logs.damaged");
-            assertThat(warnings(node, Health.Notice.class)).anyMatch(isOfLog);
+            Predicate<Health.Finding> isOfLog = notice -> notice.text().contains("logs.damaged");
+            assertThat(findings(node, Health.Cause.NOTICE)).anyMatch(isOfLog);
             assertThat(contents(store.resolve("logs.damaged"))).containsValue(Bytes.wrap(log));
             AtomicFiles.deleteTree(store.resolve("logs.damaged"));
-            assertThat(warnings(node, Health.Notice.class)).noneMatch(isOfLog);
+            assertThat(findings(node, Health.Cause.NOTICE)).noneMatch(isOfLog);
         }
     }
 
@@ -139,24 +140,24 @@ class RecoveryEvidenceIT {
             grow(node, 290);
             assertThat(node.operations().prune().join().obstacle()).contains(PruneResult.Obstacle.CONSUMER);
             assertThat(node.chain().block(1).join()).isPresent();
-            assertThat(warnings(node, Health.ConsumerGap.class)).isEmpty();
+            assertThat(findings(node, Health.Cause.CONSUMER_GAP)).isEmpty();
 
             grow(node, 330);
             long first = node.chain().firstRetained();
             assertThat(first).isEqualTo(node.head().height() - 255 - 50);
-            Health.ConsumerGap gap = new Health.ConsumerGap("projection", first - 1);
-            assertThat(warnings(node, Health.ConsumerGap.class)).containsExactly(gap);
+            Health.Finding gap = Findings.consumerGap("projection", first - 1);
+            assertThat(findings(node, Health.Cause.CONSUMER_GAP)).containsExactly(gap);
 
-            assertThat(awaitProjection(restart(cluster, true)).skippedBlocks()).isEqualTo(gap.blocks());
+            assertThat(awaitProjection(restart(cluster, true)).skippedBlocks()).isEqualTo(first - 1);
             node = restart(cluster, true);
             awaitProjection(node);
             node.operations().prune().join();
-            assertThat(warnings(node, Health.ConsumerGap.class)).containsExactly(gap);
+            assertThat(findings(node, Health.Cause.CONSUMER_GAP)).containsExactly(gap);
 
             assertThat(node.operations().releaseConsumer("projection")).isTrue();
             node = restart(cluster, true);
             awaitProjection(node);
-            assertThat(warnings(node, Health.ConsumerGap.class)).isEmpty();
+            assertThat(findings(node, Health.Cause.CONSUMER_GAP)).isEmpty();
         }
     }
 
@@ -178,14 +179,14 @@ class RecoveryEvidenceIT {
 
             Ledger observer = cluster.start(1, builder -> builder.retention(shortest));
             long resumed = await().atMost(TIMEOUT).until(() -> observer.chain().nextAvailable(next), at -> at > next);
-            Health.ConsumerGap gap = new Health.ConsumerGap("export", resumed - next);
-            assertThat(warnings(observer, Health.ConsumerGap.class)).containsExactly(gap);
+            Health.Finding gap = Findings.consumerGap("export", resumed - next);
+            assertThat(findings(observer, Health.Cause.CONSUMER_GAP)).containsExactly(gap);
 
             observer.operations().advanceConsumer("export", observer.head().height() + 1);
             grow(validator, 530);
             cluster.awaitSameHead(0, 1);
-            assertThat(warnings(observer, Health.HistoryGap.class)).isEmpty();
-            assertThat(warnings(observer, Health.ConsumerGap.class)).containsExactly(gap);
+            assertThat(findings(observer, Health.Cause.HISTORY_GAP)).isEmpty();
+            assertThat(findings(observer, Health.Cause.CONSUMER_GAP)).containsExactly(gap);
         }
     }
 
@@ -267,8 +268,8 @@ class RecoveryEvidenceIT {
             Receipt offender = cluster.call("aaab");
             Ledger node = cluster.restart(3);
 
-            assertThat(warnings(node, Health.UnreproducedBlock.class))
-                    .extracting(Health.UnreproducedBlock::height)
+            assertThat(findings(node, Health.Cause.UNREPRODUCED_BLOCK))
+                    .extracting(finding -> Long.valueOf(finding.details().get("height")))
                     .containsExactly(offender.height());
             DivergenceEvidence evidence =
                     node.operations().divergenceEvidence().join().get(0);
@@ -282,7 +283,7 @@ class RecoveryEvidenceIT {
 
             node.operations().acknowledgeDivergence(offender.height()).join();
             node = cluster.restart(3);
-            assertThat(warnings(node, Health.UnreproducedBlock.class)).isEmpty();
+            assertThat(findings(node, Health.Cause.UNREPRODUCED_BLOCK)).isEmpty();
             assertThat(node.operations().divergenceEvidence().join()).isEmpty();
         }
     }

@@ -21,6 +21,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Metrics;
 import org.tallystick.api.StoreReport;
 import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.consensus.bft.BftEngine;
@@ -176,8 +177,7 @@ class RestoredValidatorIT {
             long height = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(30)).until(() -> rolledBack.head().height() >= height);
             await().atMost(Duration.ofSeconds(30))
-                    .until(() -> rolledBack.health() instanceof Health.Stalled stalled
-                            && stalled.report() instanceof Health.StallReport.VotingSuspended);
+                    .until(() -> rolledBack.health().isBlockedBy(Health.Cause.SUSPENDED));
         }
     }
 
@@ -199,8 +199,7 @@ class RestoredValidatorIT {
             long height = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(30)).until(() -> repaired.head().height() >= height);
             await().atMost(Duration.ofSeconds(30))
-                    .until(() -> repaired.health() instanceof Health.Running running
-                            && running.role() == Health.Role.VALIDATOR);
+                    .until(() -> repaired.health().isRunning() && repaired.operations().metrics().validators().stream().anyMatch(validator -> validator.connection() == Metrics.Connection.SELF && validator.online()));
             assertThat(cluster.storage(3).directory().resolve("db.damaged")).isDirectory();
             cluster.stop(3);
             StoreReport report = TokenLedger.verifyStore(cluster, 3);

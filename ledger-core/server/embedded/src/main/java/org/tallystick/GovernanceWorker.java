@@ -120,7 +120,7 @@ final class GovernanceWorker implements AutoCloseable {
 
     /** Closing the node also fails a vote that is in flight; the caller sees one exception for all such cases. */
     private void fail(CompletableFuture<Void> result, Throwable cause) {
-        Throwable reported = ledger.health() instanceof Health.Closed ? new LedgerClosedException() : cause;
+        Throwable reported = ledger.health().state() == Health.State.CLOSED ? new LedgerClosedException() : cause;
         finish(result, () -> result.completeExceptionally(reported));
     }
 

@@ -330,9 +330,7 @@ public final class TallystickBuilder {
         }
         for (long left = READY_TIMEOUT.dividedBy(READY_POLL_INTERVAL); left > 0; left--) {
             Health health = ledger.health();
-            if (health instanceof Health.Stalled stalled
-                    && stalled.report() instanceof Health.StallReport.VotingSuspended suspended
-                    && suspended.lossCode().isPresent()) {
+            if (health.reason().flatMap(reason -> reason.detail("lossCode")).isPresent()) {
                 if (hasNetwork) {
                     return false;
                 }

@@ -151,7 +151,7 @@ class GrowthIT {
         partner.release(next).join();
         proposed.join();
         assertThat(count(first, edited)).isEqualTo(13);
-        assertThat(partner.health().warningsOf(Health.MissingVersion.class)).isEmpty();
+        assertThat(partner.health().findings(Health.Cause.AWAITING_CONSENT)).isEmpty();
 
         assertThatThrownBy(() -> node("partner", edited).peers("127.0.0.1:1").join(otherGenesis()))
                 .hasMessageContaining("another process");

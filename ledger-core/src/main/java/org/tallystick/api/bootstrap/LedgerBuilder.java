@@ -110,7 +110,7 @@ public final class LedgerBuilder {
     /**
      * Adds a voting key for rotation without downtime; it is used as soon as the ledger lists it for this node. The signer must
      * return or throw within seconds, since consensus waits for it. After three consecutive failures, for example of an
-     * unreachable HSM, the node is {@linkplain Health.StallReport.KeyUnavailable stalled} until the key signs again.
+     * unreachable HSM, the node is {@linkplain Health.Cause#KEY_UNAVAILABLE stalled} until the key signs again.
      */
     public LedgerBuilder additionalValidatorKey(Signer value) {
         additionalKeys.add(Objects.requireNonNull(value, "key"));
@@ -257,7 +257,7 @@ public final class LedgerBuilder {
      *
      * <p>A code that health gives for derived data declares that this data is deleted. The node then only stops waiting for it.
      *
-     * <p>The code of {@link Health.StallReport.VotingSuspended} declares that no node has a block which this validator signed
+     * <p>The code of {@link Health.Cause#SUSPENDED} declares that no node has a block which this validator signed
      * and cannot fetch now. The validator then votes without its earlier votes, which can fork the ledger if such a block exists.
      *
      * @param code from the message of {@link #open()} or of the node's health; for a successor that has neither attachments
@@ -331,7 +331,7 @@ public final class LedgerBuilder {
     /**
      * Adds a listener for store corruption that cannot be repaired. It is called on each change, and with
      * {@link StoreCorruption#NONE} once the corruption is gone. Calls are sequential, on a node thread. Corruption is also reported
-     * as a warning of {@link Health.Running}.
+     * as {@link Health.Cause#STORE_CORRUPT}.
      */
     public LedgerBuilder onStoreCorruption(Consumer<StoreCorruption> listener) {
         onStoreCorruption.add(Objects.requireNonNull(listener, "listener"));
@@ -362,7 +362,7 @@ public final class LedgerBuilder {
 
     /**
      * Sets whether a {@code bft} validator that cannot reproduce a final block with application contract calls rejoins from a
-     * certified snapshot, and reports {@link Health.UnreproducedBlock}. Defaults to true; has no effect if
+     * certified snapshot, and reports {@link Health.Cause#UNREPRODUCED_BLOCK}. Defaults to true; has no effect if
      * {@link #snapshotSyncAbove} disables snapshot sync. If false, the node fails, as an observer does: it does not adopt a result
      * that a quorum may have forged, but counts as a faulty validator until it is given a {@link #checkpoint}.
      */
@@ -404,7 +404,7 @@ public final class LedgerBuilder {
      * Opens the node in standby, for an application whose start can still fail after it has opened the node. The node serves
      * reads from its store, and its services run. Until {@link org.tallystick.api.LedgerOperations#activate} it has no peers,
      * signs nothing, and rejects transactions as {@code NOT_RUNNING}, which an {@link AccountClient} retries until the call
-     * expires. Its health is {@link Health.Starting}, so do not wait for {@link Ledger#ready()} before activating it.
+     * expires. Its health is {@link Health.State#STARTING}, so do not wait for {@link Ledger#ready()} before activating it.
      */
     public LedgerBuilder standby() {
         inStandby = true;

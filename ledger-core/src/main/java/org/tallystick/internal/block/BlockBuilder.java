@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import org.tallystick.api.Health.QuarantinedCall;
+import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.block.BlockSpaceScheduler.Resources;
 import org.tallystick.internal.codec.BlockCodec;

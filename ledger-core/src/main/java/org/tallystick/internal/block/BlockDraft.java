@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
-import org.tallystick.api.Health.QuarantinedCall;
+import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.internal.block.BlockSpaceScheduler.Resources;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockUsage;

@@ -7,8 +7,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.api.Health;
-import org.tallystick.api.Health.Failure;
-import org.tallystick.api.Health.StallReport.DivergedResults;
 import org.tallystick.internal.block.BlockCheck.Attestation;
 import org.tallystick.internal.block.BlockValidator.Structure;
 import org.tallystick.internal.block.BlockValidator.Verdict;
@@ -16,6 +14,7 @@ import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ExecutionTrace;
+import org.tallystick.internal.execution.MissingVersion;
 import org.tallystick.internal.lifecycle.DurationMeter;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
@@ -66,7 +65,7 @@ public final class BlockProcessor {
     private final ExecutionFailureHandler failureHandler;
     private final DurationMeter executions;
     private final PreparedBlockCache prepared = new PreparedBlockCache(MAX_PREPARED_BYTES);
-    private volatile Optional<Health.MissingVersion> missingVersion = Optional.empty();
+    private volatile Optional<MissingVersion> missingVersion = Optional.empty();
     private volatile long nextDryRunMillis = Long.MIN_VALUE;
 
     public BlockProcessor(
@@ -305,7 +304,7 @@ public final class BlockProcessor {
     // Contract versions
 
     private boolean hasVersionsAfter(BlockState block) {
-        Optional<Health.MissingVersion> missing = validator.contracts().missingAfter(block);
+        Optional<MissingVersion> missing = validator.contracts().missingAfter(block);
         if (missing.isPresent()) {
             missingVersion = missing;
         }
@@ -322,13 +321,13 @@ public final class BlockProcessor {
         validator
                 .contracts()
                 .missingAfter(block)
-                .ifPresent(missing -> lifecycle.fail(new Failure.VersionMissing(missing)));
+                .ifPresent(missing -> lifecycle.fail(missing.finding()));
     }
 
     // Health
 
     /** Returns the last missing version that prevented building or validating a block. It may be from an earlier height. */
-    public Optional<Health.MissingVersion> missingVersion() {
+    public Optional<MissingVersion> missingVersion() {
         return missingVersion;
     }
 
@@ -337,9 +336,9 @@ public final class BlockProcessor {
         return failureHandler.diverged();
     }
 
-    /** Returns the health warnings about quarantined and disputed transactions, and suspended contracts. */
-    public List<Health.Warning> warnings() {
-        return failureHandler.warnings();
+    /** Returns the findings about quarantined and disputed transactions, and suspended contracts. */
+    public List<Health.Finding> findings() {
+ return failureHandler.findings();
     }
 
     public DisputeResolver disputes() {

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.api.Health.QuarantinedCall;
+import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.SignatureVerifier;

@@ -6,11 +6,12 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.tallystick.api.Health.Failure;
+import org.tallystick.api.Health.Finding;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.sync.BlockImporter;
 import org.tallystick.internal.trie.TriePrefix;
@@ -25,7 +26,7 @@ import org.tallystick.spi.consensus.ProposedBlock;
  */
 public final class CertifiedBlockImporter implements BlockImporter {
     private final FinalChain chain;
-    private final Consumer<Failure> onFork;
+    private final Consumer<Finding> onFork;
     private final BlockProcessor processor;
     private final BlockCommitter committer;
     private final GovernanceRecovery recoverer;
@@ -48,7 +49,7 @@ public final class CertifiedBlockImporter implements BlockImporter {
     /** @param onFork fails the node when a certified block conflicts with a final one */
     public CertifiedBlockImporter(
             FinalChain chain,
-            Consumer<Failure> onFork,
+            Consumer<Finding> onFork,
             BlockProcessor processor,
             LedgerThread thread,
             BlockCommitter committer,
@@ -71,7 +72,7 @@ public final class CertifiedBlockImporter implements BlockImporter {
     }
 
     @Override
-    public void onFork(Failure failure) {
+    public void onFork(Finding failure) {
         processor.onLedgerThread(() -> onFork.accept(failure));
     }
 
@@ -90,7 +91,7 @@ public final class CertifiedBlockImporter implements BlockImporter {
                         .filter(ancestor -> !ancestor.equals(head.hash()))
                         .ifPresentOrElse(
                                 ancestor -> onFork.accept(
-                                        new Failure.Diverged(head.height(), "history", ancestor, head.hash())),
+                                        Findings.diverged(head.height(), "history", ancestor, head.hash())),
                                 () -> committer.install(snapshot, prefixes));
             }
             done.accept(new Result.Done());
@@ -130,7 +131,7 @@ public final class CertifiedBlockImporter implements BlockImporter {
             execute(part, index + 1);
         } else if (block.header().height() == head.height() + 1
                 && !block.header().parent().equals(head.hash())) {
-            onFork.accept(new Failure.Diverged(
+            onFork.accept(Findings.diverged(
                     head.height(), "final block", block.header().parent(), head.hash()));
             complete(part, new Result.Invalid("a different block is final on this node"));
         } else if (index > 0 && processor.lacksVersionAfter(block.header().parent())) {

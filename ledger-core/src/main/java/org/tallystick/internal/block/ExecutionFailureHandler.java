@@ -9,12 +9,12 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Health;
-import org.tallystick.api.Health.Failure;
-import org.tallystick.api.Health.StallReport.DivergedResults;
+import org.tallystick.api.Health.Finding;
 import org.tallystick.internal.block.BlockValidator.Verdict;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ExecutionTrace;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
@@ -37,7 +37,7 @@ public final class ExecutionFailureHandler {
      * attempt may take. Each attempt has twice the time, so a block that is merely slow is executed in the end.
      */
     private record TimedOutBlock(DivergenceEvidence evidence, Duration nextLimit, long timedOutAtMillis) {
-        Health.UnreproducedBlock warning() {
+        DivergenceEvidence.Summary warning() {
             return evidence.summary();
         }
 
@@ -118,7 +118,7 @@ public final class ExecutionFailureHandler {
             rejectMismatch(check, parent, mismatch);
         } else if (verdict instanceof Verdict.ContractError error) {
             if (check.isCertified()) { // otherwise the proposer could halt every node with this block
-                lifecycle.fail(new Failure.ContractError(error.reason()));
+                lifecycle.fail(Findings.contractError(error.reason()));
             }
             check.complete(new CheckResult.Invalid(error.reason()));
         } else {
@@ -166,7 +166,7 @@ public final class ExecutionFailureHandler {
     private static DivergenceEvidence evidence(
             BlockCheck check, ExecutionTrace trace, Verdict verdict, String suspects) {
         return new DivergenceEvidence(
-                new Health.UnreproducedBlock(check.height(), difference(verdict), suspects),
+                new DivergenceEvidence.Summary(check.height(), difference(verdict), suspects),
                 check.block().header(),
                 verdict instanceof Verdict.ResultMismatch mismatch
                         ? Optional.of(mismatch.stateRoot())
@@ -181,7 +181,7 @@ public final class ExecutionFailureHandler {
 
     private void failAsDiverged(BlockCheck check, ExecutionTrace trace, Verdict.ResultMismatch mismatch) {
         diagnose(check, trace, suspects -> {
-            lifecycle.fail(new Failure.Diverged(
+            lifecycle.fail(Findings.diverged(
                     check.height(), mismatch.what(), mismatch.stated(), mismatch.computed(), suspects));
             check.complete(new CheckResult.Invalid("this node has diverged"));
         });
@@ -205,7 +205,7 @@ public final class ExecutionFailureHandler {
     /** Rejects a block whose transactions match its header. If a quorum has accepted them, this node has diverged. */
     void rejectInvalid(BlockCheck check, Hash parentStateRoot, String reason) {
         if (check.isCertified()) {
-            lifecycle.fail(new Failure.Diverged(
+            lifecycle.fail(Findings.diverged(
                     check.height(),
                     "validity (" + reason + "); state root",
                     check.block().header().stateRoot(),
@@ -229,20 +229,21 @@ public final class ExecutionFailureHandler {
                 .or(() -> diverged);
     }
 
-    /** See {@link BlockProcessor#warnings}. */
-    List<Health.Warning> warnings() {
-        List<Health.Warning> warnings = new ArrayList<>(disputes.quarantine().warnings());
+    /** See {@link BlockProcessor#findings}. */
+ List<Health.Finding> findings() {
+ List<Health.Finding> warnings = new ArrayList<>();
+ disputes.quarantine().warnings().forEach(call -> warnings.add(call.finding()));
         disputes.openDisputes()
-                .forEach(open -> open.dispute().map(Health.Notice::new).ifPresent(warnings::add));
+                .forEach(open -> open.dispute().map(Findings::notice).ifPresent(warnings::add));
         for (ContractId contract : watchdog.suspended()) {
             warnings.add(
-                    new Health.Notice("Contract " + contract + " is suspended on this node until its abandoned calls"
+                    Findings.notice("Contract " + contract + " is suspended on this node until its abandoned calls"
                             + " return. Pause the contract, then restart the node's process."));
         }
         pruneTimedOutBlocks();
         for (TimedOutBlock timedOut : timedOutBlocks.values()) {
             warnings.add(
-                    new Health.Notice("Certified block " + timedOut.warning().height() + " timed out on this node, at "
+                    Findings.notice("Certified block " + timedOut.warning().height() + " timed out on this node, at "
                             + timedOut.warning().suspects()
                             + ". The node will skip it by snapshot sync, or execute it with more time."));
         }

@@ -11,6 +11,7 @@ import org.tallystick.api.Retention;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.ColumnFamily;
@@ -143,8 +144,8 @@ public final class ConsumerCursors {
      *
      * @param skippedByProjection the projection's current count, if it is known
      */
-    public List<Health.ConsumerGap> gaps(OptionalLong skippedByProjection, BlockRanges unavailable) {
-        List<Health.ConsumerGap> gaps = new ArrayList<>();
+    public List<Health.Finding> gaps(OptionalLong skippedByProjection, BlockRanges unavailable) {
+        List<Health.Finding> gaps = new ArrayList<>();
         cursors.forEach((name, cursor) -> {
             long lacked = lacked(cursor, Long.MAX_VALUE, unavailable);
             // The projection's position is polled, so its count may include the blocks that it seems to need.
@@ -152,7 +153,7 @@ public final class ConsumerCursors {
                     ? Math.max(lacked, skippedByProjection.orElse(cursor.missed()) - cursor.acknowledged())
                     : lacked + cursor.missed();
             if (blocks > 0) {
-                gaps.add(new Health.ConsumerGap(name, blocks));
+                gaps.add(Findings.consumerGap(name, blocks));
             }
         });
         return gaps;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.DivergenceEvidence;
-import org.tallystick.api.Health.UnreproducedBlock;
+import org.tallystick.api.DivergenceEvidence.Summary;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.HeaderCodec;
@@ -37,7 +37,7 @@ public final class DivergenceStore {
 
     private final LedgerStore store;
     private long storedBytes; // guarded by this
-    private volatile List<UnreproducedBlock> warnings = List.of();
+    private volatile List<Summary> warnings = List.of();
 
     public DivergenceStore(LedgerStore store) {
         this.store = store;
@@ -45,7 +45,7 @@ public final class DivergenceStore {
     }
 
     private synchronized void load() {
-        List<UnreproducedBlock> found = new ArrayList<>();
+        List<Summary> found = new ArrayList<>();
         storedBytes = 0;
         scan(Long.MAX_VALUE, (key, row) -> {
             count(found, decode(row).summary(), row);
@@ -54,7 +54,7 @@ public final class DivergenceStore {
         warnings = List.copyOf(found);
     }
 
-    private void count(List<UnreproducedBlock> listed, UnreproducedBlock block, byte[] row) {
+    private void count(List<Summary> listed, Summary block, byte[] row) {
         storedBytes += row.length;
         listed.add(block);
         if (listed.size() > MAX_WARNINGS) {
@@ -63,7 +63,7 @@ public final class DivergenceStore {
     }
 
     /** Returns the first block and the latest three. Never blocks. */
-    public List<UnreproducedBlock> warnings() {
+    public List<Summary> warnings() {
         return warnings;
     }
 
@@ -73,7 +73,7 @@ public final class DivergenceStore {
         if (store.get(ColumnFamily.META, key) == null) {
             byte[] row = encode(evidence, MAX_BYTES - storedBytes);
             store.commit(new WriteBatch().put(ColumnFamily.META, key, row));
-            List<UnreproducedBlock> listed = new ArrayList<>(warnings);
+            List<Summary> listed = new ArrayList<>(warnings);
             count(listed, decode(row).summary(), row);
             warnings = List.copyOf(listed);
         }
@@ -148,7 +148,7 @@ public final class DivergenceStore {
                 receipts.add(ReceiptCodec.decode(in.bytes32("receipt", row.length)));
             }
             return new DivergenceEvidence(
-                    new UnreproducedBlock(header.height(), difference, suspects), header, stateRoot, receipts);
+                    new Summary(header.height(), difference, suspects), header, stateRoot, receipts);
         } catch (MalformedException e) {
             throw ChainReader.corrupt("evidence of a divergence", e);
         }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import org.tallystick.api.Diagnosis.Connection;
+import org.tallystick.api.Metrics.Connection;
 import org.tallystick.internal.diagnosis.Observations.ObservedValidator;
 import org.tallystick.internal.lifecycle.LedgerClock;
 
@@ -50,8 +50,5 @@ record ClockComparison(long referenceMillis) {
                 : Optional.of(STEP.multipliedBy(Math.round(ahead / (double) STEP.toMillis())));
     }
 
-    /** Returns a phrase such as "600 s ahead of". */
-    static String describe(Duration ahead) {
-        return ahead.abs().toSeconds() + " s " + (ahead.isNegative() ? "behind" : "ahead of");
-    }
+    
 }

@@ -2,105 +2,117 @@ package org.tallystick.internal.diagnosis;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.tallystick.api.Diagnosis;
-import org.tallystick.api.Diagnosis.Cause;
-import org.tallystick.api.Diagnosis.Connection;
-import org.tallystick.api.Diagnosis.Finding;
-import org.tallystick.api.Diagnosis.ValidatorState;
 import org.tallystick.api.Health;
-import org.tallystick.api.Health.StallReport;
+import org.tallystick.api.Health.Cause;
+import org.tallystick.api.Health.Finding;
+import org.tallystick.api.Metrics.Connection;
+import org.tallystick.api.Metrics.ValidatorStatus;
 import org.tallystick.internal.diagnosis.Observations.ObservedValidator;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
 import org.tallystick.spi.transport.ConnectionProblem;
 import org.tallystick.spi.transport.ConnectionProblem.Kind;
 
-/** Derives the diagnosis from observations, and the part of it that explains the node's health. A pure function. */
-public final class Diagnostician {
-    /** Health repeats at most this many findings. */
-    private static final int MAX_FINDINGS_IN_HEALTH = 8;
+/** Derives a node's complete health, and the status of each validator, from observations. A pure function. */
+public record Diagnostician(Observations observed) {
+    /** Other causes matter only if a validator does not vote. A one-way link or a relay, for example, may be intended. */
+    private static final Set<Cause> ALWAYS_RELEVANT =
+            Set.of(Cause.DUPLICATE_KEY, Cause.UNCONFIRMED_CLAIM, Cause.CLOCK_SKEW, Cause.SATURATED_LINK);
 
-    private final Observations observed;
-    private final ClockComparison clocks;
-    private final Optional<Finding> ownDuplicateKey;
-    private final List<Finding> ownFindings;
-    private final List<Finding> peerFindings = new ArrayList<>();
+    private record Status(
+            String name,
+            NodeId node,
+            long power,
+            Connection connection,
+            boolean online,
+            boolean leads,
+            Optional<Long> height,
+            Optional<Long> lag,
+            Optional<List<String>> connectedTo,
+            long proposed,
+            long signed)
+            implements ValidatorStatus {}
 
-    public Diagnostician(Observations observed) {
-        this.observed = observed;
-        this.clocks = ClockComparison.of(observed);
-        this.ownFindings = new SelfClassifier(observed, clocks).findings();
-        this.ownDuplicateKey = ownFinding(Cause.DUPLICATE_KEY);
+    /** Returns the observed health with all findings. A finding never changes the state. */
+    public Health health() {
+        ClockComparison clocks = ClockComparison.of(observed);
+        Health own = Health.of(observed.health().state(), new SelfClassifier(observed, clocks).findings());
+        // If its peers reject it, it cannot tell which of them run.
+        boolean isRejected = observed.isDisplaced() || own.has(Cause.NOT_ADMITTED);
+        Stream<Finding> ofPeers = peerFindings(clocks).stream()
+                .filter(finding -> !(isRejected && finding.cause() == Cause.UNREACHABLE))
+                .map(finding -> needsAttention(finding) ? finding : Findings.informational(finding));
+        List<Finding> all = Stream.concat(own.findings().stream(), ofPeers)
+                .sorted(Comparator.comparing(finding -> finding.peer().isPresent()))
+                .toList();
+        return Health.of(own.state(), all);
+    }
+
+    private List<Finding> peerFindings(ClockComparison clocks) {
+        List<Finding> findings = new ArrayList<>();
         if (observed.isOnNetwork()) {
+            boolean isKeyDuplicated = observed.isKeyDuplicated();
             observed.validators().stream()
                     .filter(validator -> validator.connection() != Connection.SELF)
-                    .forEach(validator -> peerFindings.addAll(
-                            new PeerClassifier(observed, clocks, ownDuplicateKey.isPresent(), validator).findings()));
-            observed.problems().forEach(problem -> ofOtherNode(problem).ifPresent(peerFindings::add));
+                    .forEach(validator -> findings.addAll(new PeerClassifier(observed, clocks, isKeyDuplicated, validator).findings()));
+            observed.problems().forEach(problem -> ofOtherNode(problem).ifPresent(findings::add));
         }
-        if (isDisplaced() || ownFinding(Cause.NOT_ADMITTED).isPresent()) {
-            // Its peers reject it, so it cannot tell which of them run.
-            peerFindings.removeIf(finding -> finding.cause() == Cause.UNREACHABLE);
-        }
-    }
-
-    private Optional<Finding> ownFinding(Cause cause) {
-        return ownFindings.stream().filter(finding -> finding.cause() == cause).findFirst();
-    }
-
-    private boolean isDisplaced() {
-        return ownDuplicateKey.isPresent() && observed.validators().stream().noneMatch(ObservedValidator::isConnected);
+        return findings;
     }
 
     /** Classifies a problem of an observer, or of a configured address. */
     private Optional<Finding> ofOtherNode(ConnectionProblem problem) {
         if (problem.node().isEmpty() && problem.kind() == Kind.OTHER_VERSION) {
-            return Optional.of(new Finding(
-                    Optional.empty(),
-                    Cause.OTHER_VERSION,
-                    "The handshake fails with the configured peer " + PeerClassifier.describe(problem) + ".",
-                    Remedies.alignVersions("that peer")));
+            String text = "The handshake fails with the configured peer " + PeerClassifier.describe(problem) + ".";
+            return Optional.of(Findings.ofPeer("an unidentified node", Cause.OTHER_VERSION, text));
         }
         return problem.node()
                 .filter(node -> problem.kind() == Kind.DUPLICATE_KEY && !node.equals(observed.self()))
-                .filter(node -> validatorOf(node).isEmpty())
-                .map(node -> new Finding(
-                        Optional.empty(),
+                .filter(node -> observed.validators().stream().map(ObservedValidator::node).noneMatch(node::equals))
+                .map(node -> Findings.ofPeer(
+                        "observer " + node.shortHex(),
                         Cause.DUPLICATE_KEY,
-                        "Two running processes have proven the key of observer " + node.shortHex()
-                                + ". This node rejects the one at " + PeerClassifier.hostOf(problem) + ".",
-                        Remedies.stopDuplicate("observer " + node.shortHex())));
+                        "Two running processes have proven its node key. This node rejects the one at "
+                                + PeerClassifier.hostOf(problem) + "."));
     }
 
-    private Optional<ObservedValidator> validatorOf(NodeId node) {
+    private boolean needsAttention(Finding finding) {
+        Health health = observed.health();
+        if (health.isBlockedBy(Cause.NO_QUORUM)) {
+            // A validator that only waits for absent ones is not a cause.
+            return finding.cause() != Cause.SUSPENDED || observed.validators().stream().noneMatch(Diagnostician::isAbsent);
+        }
+        boolean isOffline = health.has(Cause.VALIDATORS_OFFLINE)
+                && observed.validators().stream()
+                        .anyMatch(validator -> !validator.isVoting() && finding.peer().equals(Optional.of(validator.name())));
+        return isOffline
+                || ALWAYS_RELEVANT.contains(finding.cause())
+                || health.isBlockedBy(Cause.NO_PEERS)
+                || health.isBlockedBy(Cause.CONSENSUS_DELAYED);
+    }
+
+    private static boolean isAbsent(ObservedValidator validator) {
+        return !validator.isVoting()
+                && validator.connection() != Connection.SELF
+                && !(validator.isConnected() && validator.isHeard());
+    }
+
+    /** Returns the status of each validator, given the numbers of blocks that each key has proposed and signed. */
+    public List<ValidatorStatus> validators(Map<PublicKey, Long> proposed, Map<PublicKey, Long> signed) {
         return observed.validators().stream()
-                .filter(validator -> validator.node().equals(node))
-                .findFirst();
+                .map(validator -> statusOf(validator, proposed.getOrDefault(validator.key(), 0L), signed.getOrDefault(validator.key(), 0L)))
+                .toList();
     }
 
-    /** Returns the complete diagnosis, with this node's findings first. */
-    public Diagnosis diagnosis() {
-        return new Diagnosis(
-                observed.leader()
-                        .flatMap(this::validatorOf)
-                        .filter(ObservedValidator::isVoting)
-                        .map(ObservedValidator::name),
-                observed.validators().stream().map(this::stateOf).toList(),
-                findings());
-    }
-
-    /** Returns the findings of the {@link #diagnosis}. */
-    public List<Finding> findings() {
-        return Stream.concat(ownFindings.stream(), peerFindings.stream()).toList();
-    }
-
-    private ValidatorState stateOf(ObservedValidator validator) {
+    private ValidatorStatus statusOf(ObservedValidator validator, long proposed, long signed) {
         Optional<Long> height;
         Optional<Long> lag;
         Optional<List<String>> connectedTo;
@@ -122,14 +134,18 @@ public final class Diagnostician {
                     .filter(report -> report.epoch() == observed.epoch())
                     .map(report -> namesOf(report.heard()));
         }
-        return new ValidatorState(
+        return new Status(
                 validator.name(),
                 validator.node(),
+                validator.power(),
                 validator.connection(),
                 validator.isVoting(),
+                validator.isVoting() && observed.leader().equals(Optional.of(validator.node())),
                 height,
                 lag,
-                connectedTo);
+                connectedTo,
+                proposed,
+                signed);
     }
 
     private List<String> namesOf(BitSet indexes) {
@@ -137,75 +153,5 @@ public final class Diagnostician {
                 .filter(indexes::get)
                 .mapToObj(index -> observed.validators().get(index).name())
                 .toList();
-    }
-
-    /** Returns the observed health with the findings that explain it. A finding never changes whether the node is running. */
-    public Health health() {
-        if (observed.health() instanceof Health.Running running) {
-            return withWarnings(running);
-        }
-        return observed.health() instanceof Health.Stalled stalled
-                ? new Health.Stalled(explain(stalled.report()))
-                : observed.health();
-    }
-
-    private Health withWarnings(Health.Running running) {
-        List<Health.Warning> warnings = new ArrayList<>(running.warnings());
-        if (running.warningsOf(Health.ClockDifference.class).isEmpty()) {
-            clocks.ownSkew().map(Health.ClockDifference::new).ifPresent(warnings::add);
-        }
-        // Other causes matter only if a validator does not vote. A one-way link or a relay, for example, may be
-        // intended.
-        Set<Cause> alwaysRelevant =
-                Set.of(Cause.DUPLICATE_KEY, Cause.UNCONFIRMED_CLAIM, Cause.CLOCK_SKEW, Cause.SATURATED_LINK);
-        int offline = running.warningsOf(Health.ValidatorsOffline.class).size();
-        Set<Optional<String>> notVoting = names(validator -> offline > 0 && !validator.isVoting());
-        warnings.addAll(
-                running.warningsOf(Health.Forked.class).size() + offline,
-                select(finding -> alwaysRelevant.contains(finding.cause()) || notVoting.contains(finding.validator())));
-        return new Health.Running(running.role(), warnings);
-    }
-
-    private StallReport explain(StallReport report) {
-        if (ownDuplicateKey.isPresent() && isExplainedByDuplicate(report)) {
-            return new StallReport.DuplicateKey(ownDuplicateKey.get());
-        } else if (report instanceof StallReport.NoPeers noPeers) {
-            // The attempts describe unreachable validators. Findings replace them, so they must then name those too.
-            boolean isSpecific = peerFindings.stream().anyMatch(finding -> finding.cause() != Cause.UNREACHABLE);
-            return new StallReport.NoPeers(noPeers.attempts(), select(finding -> isSpecific));
-        } else if (report instanceof StallReport.NoQuorum noQuorum) {
-            // A validator that only waits for absent ones is not a cause.
-            Set<Optional<String>> absent = names(validator -> !validator.isVoting()
-                    && validator.connection() != Connection.SELF
-                    && !(validator.isConnected() && validator.isHeard()));
-            List<Finding> findings = select(finding -> absent.isEmpty() || finding.cause() != Cause.SUSPENDED);
-            return new StallReport.NoQuorum(noQuorum.present(), noQuorum.needed(), noQuorum.missing(), findings);
-        } else if (report instanceof StallReport.ConsensusDelayed delayed) {
-            return new StallReport.ConsensusDelayed(delayed.silent(), delayed.detail(), select(finding -> true));
-        }
-        return report;
-    }
-
-    /** The duplicate also replaces a suspension, whose remedy would let a second process vote. */
-    private boolean isExplainedByDuplicate(StallReport report) {
-        boolean lacksPeers = report instanceof StallReport.NoPeers || report instanceof StallReport.NoQuorum;
-        boolean isRejected = observed.validators().stream().anyMatch(observed::isRejectedBy);
-        return report instanceof StallReport.VotingSuspended || (lacksPeers && (isDisplaced() || isRejected));
-    }
-
-    /** This node's other findings are derived from its health, which therefore need not repeat them. */
-    private List<Finding> select(Predicate<Finding> isRelevant) {
-        return Stream.concat(
-                        ownDuplicateKey.or(() -> ownFinding(Cause.NOT_ADMITTED)).stream(),
-                        peerFindings.stream().filter(isRelevant))
-                .limit(MAX_FINDINGS_IN_HEALTH)
-                .toList();
-    }
-
-    private Set<Optional<String>> names(Predicate<ObservedValidator> which) {
-        return observed.validators().stream()
-                .filter(which)
-                .map(validator -> Optional.of(validator.name()))
-                .collect(Collectors.toSet());
     }
 }

@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import org.tallystick.api.Diagnosis.Connection;
 import org.tallystick.api.Health;
+import org.tallystick.api.Metrics.Connection;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
 import org.tallystick.spi.transport.ConnectionProblem;
 import org.tallystick.spi.transport.ConnectionProblem.Kind;
 
@@ -14,7 +15,7 @@ import org.tallystick.spi.transport.ConnectionProblem.Kind;
  * Everything from which a diagnosis is derived, at one moment.
  *
  * @param self this node
- * @param health its health, without findings
+ * @param health its health, with the findings that need no knowledge of peers and clocks
  * @param suspension why it does not vote, if it is a suspended validator
  * @param epoch its epoch
  * @param height its last final block
@@ -22,6 +23,7 @@ import org.tallystick.spi.transport.ConnectionProblem.Kind;
  * @param leader the node of the current leader, if the engine has one
  * @param isOnNetwork whether it is connecting to peers; false once it has failed, and while it is reopened
  * @param isAdmitted whether the ledger lets it connect, as of its last final block
+ * @param hasMembers whether the ledger has the {@code members} contract
  * @param validators the validators of the epoch, in their order
  * @param maxFaulty the voting power that may be dishonest
  * @param problems the transport's problems
@@ -29,13 +31,13 @@ import org.tallystick.spi.transport.ConnectionProblem.Kind;
 public record Observations(
         NodeId self,
         Health health,
-        Optional<Health.StallReport.VotingSuspended> suspension,
+        Optional<Health.Finding> suspension,
         long epoch,
         long height,
         long target,
         Optional<NodeId> leader,
         boolean isOnNetwork,
-        boolean isAdmitted,
+        boolean isAdmitted, boolean hasMembers,
         List<ObservedValidator> validators,
         long maxFaulty,
         List<ConnectionProblem> problems) {
@@ -62,6 +64,11 @@ public record Observations(
         return problem(Kind.DUPLICATE_KEY, self).isPresent() || isConfirmedBy(this::claimsDuplicateKey);
     }
 
+    /** Whether all validators are connected to another process with this node's key, or to none. */
+    boolean isDisplaced() {
+        return isKeyDuplicated() && validators.stream().noneMatch(ObservedValidator::isConnected);
+    }
+
     Optional<ConnectionProblem> problem(Kind kind, NodeId node) {
         return problems.stream()
                 .filter(problem -> problem.kind() == kind && problem.node().equals(Optional.of(node)))
@@ -78,8 +85,7 @@ public record Observations(
      */
     public record ObservedValidator(
             String name,
-            NodeId node,
-            long power,
+            NodeId node, PublicKey key, long power,
             Connection connection,
             boolean isHeard,
             boolean isVoting,

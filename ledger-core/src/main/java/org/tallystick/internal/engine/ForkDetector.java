@@ -22,6 +22,7 @@ import org.tallystick.internal.engine.ForkDetectorMessage.Probe;
 import org.tallystick.internal.engine.ForkDetectorMessage.Report;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Genesis;
@@ -133,14 +134,14 @@ public final class ForkDetector {
     }
 
     /** Handles a certified block that does not continue the local chain: exchanges evidence with all peers, then fails the node. */
-    public void onConflictingBlock(Health.Failure cause, Consumer<Health.Failure> fail) {
+    public void onConflictingBlock(Health.Finding cause, Consumer<Health.Finding> fail) {
         if (!hasFinality) {
             fail.accept(cause);
             return;
         }
         BlockState head = chain.head();
         peers.peers().forEach(peer -> startSearch(peer.id()));
-        pool.forks().beforeFailing(() -> fail.accept(new Health.Forked(epochOf(head), head.height())));
+        pool.forks().beforeFailing(() -> fail.accept(Findings.forked(epochOf(head), head.height())));
     }
 
     public void connected(NodeId peer) {
@@ -240,7 +241,7 @@ public final class ForkDetector {
             return;
         }
         reportStore.report(fork);
-        LOG.error("{}", new Health.Forked(fork.epoch(), fork.height()).suggestion());
+        LOG.error("{}", Findings.forked(fork.epoch(), fork.height()).describe());
         peers.peers().forEach(other -> send(other.id(), new Report(fork)));
     }
 

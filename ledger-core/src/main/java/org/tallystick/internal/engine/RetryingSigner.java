@@ -3,8 +3,8 @@ package org.tallystick.internal.engine;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.api.Health.Failure;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
@@ -30,7 +30,7 @@ public record RetryingSigner(Signer key, NodeLifecycle lifecycle) implements Sig
                 return key.sign(message);
             } catch (RuntimeException e) {
                 if (attempt == MAX_ATTEMPTS) {
-                    lifecycle.fail(new Failure.KeyFailed(publicKey(), Objects.toString(e.getMessage(), e.toString())));
+                    lifecycle.fail(Findings.keyUnavailable(publicKey(), Objects.toString(e.getMessage(), e.toString())));
                     throw e;
                 }
                 backOff(e);

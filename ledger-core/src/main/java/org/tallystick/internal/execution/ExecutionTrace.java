@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.tallystick.api.Health.QuarantinedCall;
+import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.ReceiptCodec;

@@ -10,6 +10,8 @@ import org.tallystick.api.Metrics;
 
 /** Latency histogram for one kind of operation. Thread-safe. */
 public final class DurationMeter {
+    private record Histogram(List<Long> counts, double seconds) implements Metrics.Durations {}
+
     private static final int SMOOTHING = 8;
     private static final double[] BOUND_SECONDS =
             Metrics.Durations.BOUNDS.stream().mapToDouble(Double::doubleValue).toArray();
@@ -62,6 +64,6 @@ public final class DurationMeter {
             sum += buckets.get(i);
             counts.add(sum);
         }
-        return new Metrics.Durations(List.copyOf(counts), nanos.get() / 1e9);
+        return new Histogram(List.copyOf(counts), nanos.get() / 1e9);
     }
 }

@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.tallystick.api.Health.Failure;
+import org.tallystick.api.Health.Cause;
+import org.tallystick.api.Health.Finding;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.support.ThrottledLogger;
@@ -23,7 +25,7 @@ public final class NodeLifecycle {
         record Running() implements Phase {}
 
         /** Stopped permanently by a failure; still serves reads. */
-        record Failed(Failure failure) implements Phase {}
+        record Failed(Finding failure) implements Phase {}
 
         /** Closed. */
         record Closed() implements Phase {}
@@ -31,7 +33,7 @@ public final class NodeLifecycle {
 
     private final String name;
     private final AtomicReference<Phase> phase = new AtomicReference<>(new Phase.Starting());
-    private final List<Consumer<Failure>> onFailure = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Finding>> onFailure = new CopyOnWriteArrayList<>();
 
     public NodeLifecycle(String name) {
         this.name = name;
@@ -56,12 +58,12 @@ public final class NodeLifecycle {
     }
 
     /** Adds a failure listener, which must not throw. */
-    public void onFailure(Consumer<Failure> action) {
+    public void onFailure(Consumer<Finding> action) {
         onFailure.add(action);
     }
 
     /** Fails the node. Only the first failure is recorded. */
-    public void fail(Failure failure) {
+    public void fail(Finding failure) {
         Phase now = phase.get();
         while (now instanceof Phase.Running || now instanceof Phase.Starting) {
             if (phase.compareAndSet(now, new Phase.Failed(failure))) {
@@ -81,23 +83,22 @@ public final class NodeLifecycle {
     }
 
     /** Withholding consent is an operator's choice, not an error. */
-    private static boolean awaitsConsent(Failure failure) {
-        return failure instanceof Failure.VersionMissing stopped
-                && stopped.missing().awaitsConsent();
+    private static boolean awaitsConsent(Finding failure) {
+        return failure.cause() == Cause.AWAITING_CONSENT;
     }
 
-    String logLine(Failure failure) {
-        if (failure instanceof Failure.KeyFailed) {
-            return "node " + name + " waits for its key: " + SafeText.line(failure.suggestion());
+    String logLine(Finding failure) {
+        if (failure.cause() == Cause.KEY_UNAVAILABLE) {
+            return "node " + name + " waits for its key: " + failure.describe();
         }
         String what =
                 awaitsConsent(failure) ? " waits for its operator's consent: " : " has FAILED and left the network: ";
-        return "node " + name + what + SafeText.line(failure.suggestion());
+        return "node " + name + what + failure.describe();
     }
 
     /** Fails the node because of an exception. */
     public void fail(Throwable thrown) {
-        if (failure().filter(Failure.KeyFailed.class::isInstance).isPresent()) {
+        if (failure().filter(failure -> failure.cause() == Cause.KEY_UNAVAILABLE).isPresent()) {
             return; // the signing exception only served to unwind the engine
         }
         try {
@@ -114,10 +115,10 @@ public final class NodeLifecycle {
             }
             fail(
                     storage.kind() == StorageException.Kind.CORRUPT
-                            ? new Failure.StoreDamaged(storage.getMessage())
-                            : new Failure.StorageFailed(storage.getMessage()));
+                            ? Findings.storeCorrupt(storage.getMessage())
+                            : Findings.diskFull(storage.getMessage()));
         } else {
-            fail(new Failure.Internal(HostEnvironment.explain(thrown).orElseGet(thrown::toString)));
+            fail(Findings.internalError(HostEnvironment.explain(thrown).orElseGet(thrown::toString)));
         }
     }
 
@@ -127,7 +128,7 @@ public final class NodeLifecycle {
     }
 
     /** Returns the failure, if the node has failed. */
-    public Optional<Failure> failure() {
+    public Optional<Finding> failure() {
         return phase.get() instanceof Phase.Failed failed ? Optional.of(failed.failure()) : Optional.empty();
     }
 }

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.api.Health.Failure;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.internal.chain.AncestryVerifier;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.model.Genesis;
@@ -99,7 +99,7 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
     void finalized(List<BlockState> blocks) {
         for (BlockState block : blocks) {
             if (block.height() == trusted.height() && !block.hash().equals(trusted.block())) {
-                lifecycle.fail(new Failure.Diverged(block.height(), "checkpoint", trusted.block(), block.hash()));
+                lifecycle.fail(Findings.diverged(block.height(), "checkpoint", trusted.block(), block.hash()));
             }
         }
     }

@@ -6,27 +6,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.api.Diagnosis.Connection;
+import org.tallystick.api.Metrics.Connection;
 import org.tallystick.api.Health;
 import org.tallystick.internal.diagnosis.Diagnostician;
 import org.tallystick.internal.diagnosis.Observations;
 import org.tallystick.internal.diagnosis.Observations.ObservedValidator;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.sync.ValidatorLiveness;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /** Collects the {@link Observations} of a node, which may have failed or be closed. Thread-safe; never blocks. */
-record DiagnosisCollector(HealthMonitor monitor, NodePermissioning permissioning) {
-    /** Diagnoses the node, given its health without findings. */
+record DiagnosisCollector(NodeParts parts) {
+    /** Diagnoses the node, given the health that its own components report. */
     Diagnostician diagnose(Health health) {
-        BlockState head = monitor.chain().head();
+        HealthMonitor monitor = parts.health();
+ BlockState head = parts.chain().head();
         ValidatorSet validators = head.epochInfo().config().validators();
-        boolean isOnNetwork = monitor.lifecycle().isAlive() && monitor.driver().hasStarted();
+        boolean isOnNetwork = parts.lifecycle().isAlive() && monitor.driver().hasStarted();
         return new Diagnostician(new Observations(
-                monitor.self(),
+                parts.self(),
                 health,
                 isOnNetwork ? monitor.suspension() : Optional.empty(),
                 validators.epoch(),
@@ -34,18 +34,19 @@ record DiagnosisCollector(HealthMonitor monitor, NodePermissioning permissioning
                 monitor.synchronizer().target(),
                 isOnNetwork ? monitor.driver().leader() : Optional.empty(),
                 isOnNetwork,
-                permissioning.admits(monitor.self()),
+                parts.permissioning().admits(parts.self()), parts.permissioning().hasMembers(),
                 observe(validators, isOnNetwork ? monitor.present(validators) : new BitSet()),
                 validators.maxFaulty(),
-                isOnNetwork ? monitor.peerNetwork().problems() : List.of()));
+                isOnNetwork ? parts.peerNetwork().problems() : List.of()));
     }
 
     private List<ObservedValidator> observe(ValidatorSet validators, BitSet voting) {
-        Map<NodeId, Connection> connections = new HashMap<>();
-        monitor.peerNetwork()
+        HealthMonitor monitor = parts.health();
+ Map<NodeId, Connection> connections = new HashMap<>();
+        parts.peerNetwork()
                 .peers()
                 .forEach(peer -> connections.put(peer.id(), peer.inbound() ? Connection.INBOUND : Connection.OUTBOUND));
-        connections.put(monitor.self(), Connection.SELF);
+        connections.put(parts.self(), Connection.SELF);
         ValidatorLiveness liveness = monitor.synchronizer().liveness();
         List<String> names = uniqueNames(validators);
         List<ObservedValidator> observed = new ArrayList<>();
@@ -53,8 +54,7 @@ record DiagnosisCollector(HealthMonitor monitor, NodePermissioning permissioning
             NodeId node = validators.get(i).node();
             observed.add(new ObservedValidator(
                     names.get(i),
-                    node,
-                    validators.power(i),
+                    node, validators.get(i).key(), validators.power(i),
                     connections.getOrDefault(node, Connection.NONE),
                     liveness.isAlive(node),
                     voting.get(i),
@@ -65,7 +65,7 @@ record DiagnosisCollector(HealthMonitor monitor, NodePermissioning permissioning
     }
 
     /** Returns the validators' names, each followed by a key prefix if it is not unique. */
-    static List<String> uniqueNames(ValidatorSet validators) {
+    private static List<String> uniqueNames(ValidatorSet validators) {
         Map<String, Integer> counts = new HashMap<>();
         validators.validators().forEach(validator -> counts.merge(validator.name(), 1, Integer::sum));
         return validators.validators().stream()

@@ -12,12 +12,13 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.tallystick.api.BlockRange;
 import org.tallystick.api.Health;
-import org.tallystick.api.Health.StallReport;
-import org.tallystick.api.StoreCorruption;
+import org.tallystick.api.Health.Cause;
+import org.tallystick.api.Health.Finding;
+import org.tallystick.api.Health.State;
 import org.tallystick.internal.block.BlockProcessor;
+import org.tallystick.internal.block.DivergedResults;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.diagnosis.NodeCondition;
@@ -26,6 +27,8 @@ import org.tallystick.internal.diagnosis.ReportExchange;
 import org.tallystick.internal.engine.ConsensusDriver;
 import org.tallystick.internal.engine.ForkDetector;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.MissingVersion;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.peers.PeerNetwork;
@@ -35,7 +38,6 @@ import org.tallystick.internal.sync.SnapshotProgress;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
-import org.tallystick.model.SafeText;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -45,35 +47,10 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.support.TaskWarnings;
 
 /**
- * Derives a node's health from its components, and sends its status and report to peers. The health has no findings yet:
- * {@link DiagnosisCollector} adds them. Thread-safe; never blocks.
- *
- * @param stakeWarnings the latest warnings about this validator's stake
- * @param taskWarnings the warnings of background tasks that end with this node, not with its supervisor
- * @param healthCondition the condition that the health showed in the last round
- * @param lastSentStatus the last status sent to peers
+ * Derives a node's health from its components, and sends its status and report to peers. The findings about peers are
+ * added by {@link DiagnosisCollector}. Thread-safe; never blocks.
  */
-record HealthMonitor(
-        NodeLifecycle lifecycle,
-        NodeId self,
-        ConsensusEngine engine,
-        ConsensusDriver driver,
-        WatermarkTracker watermarkTracker,
-        FinalChain chain,
-        ChainSynchronizer synchronizer,
-        BlockProcessor processor,
-        LedgerClock clock,
-        PeerNetwork peerNetwork,
-        StoreCorruptionTracker corruption,
-        RecoveryConsent recoveries,
-        ForkDetector forkDetector,
-        ReleaseWatch releases,
-        ReportExchange reports,
-        ChainProgress blocks,
-        AtomicReference<List<Health.Warning>> stakeWarnings,
-        TaskWarnings taskWarnings,
-        AtomicReference<Optional<NodeCondition>> healthCondition,
-        AtomicReference<byte[]> lastSentStatus) {
+final class HealthMonitor {
     private static final long ROUND_MS = 500;
 
     /** Clock skew is rounded to this step, so that jitter does not change the health status. */
@@ -86,6 +63,76 @@ record HealthMonitor(
     private static final long STUCK_NANOS = 1_000_000_000;
     private static final int BLOCKS_BEHIND = 8;
     private static final int MAX_GAPS = 8;
+
+    private final NodeLifecycle lifecycle;
+    private final NodeId self;
+    private final ConsensusEngine engine;
+    private final ConsensusDriver driver;
+    private final WatermarkTracker watermarkTracker;
+    private final FinalChain chain;
+    private final ChainSynchronizer synchronizer;
+    private final BlockProcessor processor;
+    private final LedgerClock clock;
+    private final PeerNetwork peerNetwork;
+    private final StoreCorruptionTracker corruption;
+    private final RecoveryConsent recoveries;
+    private final ForkDetector forkDetector;
+    private final ReleaseWatch releases;
+    private final ReportExchange reports;
+    private final ChainProgress blocks;
+    private final TaskWarnings taskWarnings = new TaskWarnings();
+    private final AtomicReference<byte[]> lastSentStatus = new AtomicReference<>(new byte[0]);
+    private volatile List<Finding> stakeFindings = List.of();
+    private volatile Optional<NodeCondition> healthCondition = Optional.empty(); // as of the last round
+
+    HealthMonitor(NodeLifecycle lifecycle, NodeId self, ConsensusEngine engine, ConsensusDriver driver, WatermarkTracker watermarkTracker, FinalChain chain, ChainSynchronizer synchronizer, BlockProcessor processor, LedgerClock clock, PeerNetwork peerNetwork, StoreCorruptionTracker corruption, RecoveryConsent recoveries, ForkDetector forkDetector, ReleaseWatch releases, ReportExchange reports) {
+this.lifecycle = lifecycle;
+this.self = self;
+this.engine = engine;
+this.driver = driver;
+this.watermarkTracker = watermarkTracker;
+this.chain = chain;
+this.synchronizer = synchronizer;
+this.processor = processor;
+this.clock = clock;
+this.peerNetwork = peerNetwork;
+this.corruption = corruption;
+this.recoveries = recoveries;
+this.forkDetector = forkDetector;
+this.releases = releases;
+this.reports = reports;
+this.blocks = new ChainProgress(chain.head().height());
+    }
+
+    ConsensusDriver driver() {
+        return driver;
+    }
+
+    ChainSynchronizer synchronizer() {
+        return synchronizer;
+    }
+
+    ForkDetector forkDetector() {
+        return forkDetector;
+    }
+
+    ReportExchange reports() {
+        return reports;
+    }
+
+    FinalChain chain() {
+        return chain;
+    }
+
+    /** Returns the warnings of background tasks that end with this node, not with its supervisor. */
+    TaskWarnings taskWarnings() {
+        return taskWarnings;
+    }
+
+    /** Replaces the findings about this validator's stake. */
+    void setStakeFindings(List<Finding> findings) {
+        stakeFindings = findings;
+    }
 
     /**
      * Called twice per second, and rarely while the ledger is idle. Sends status changes to peers, and a validator's heartbeat
@@ -107,7 +154,7 @@ record HealthMonitor(
         if (areBlocksStale()) {
             clock.forgetBlocks();
         }
-        healthCondition.set(NodeCondition.of(health()));
+        healthCondition = health().reason().flatMap(NodeCondition::of);
         reports.round(ownState(), isIdle);
     }
 
@@ -122,10 +169,10 @@ record HealthMonitor(
     }
 
     private ReportExchange.OwnState ownState() {
-        Optional<Health.Failure> failure = lifecycle.failure();
+        Optional<Finding> failure = lifecycle.failure();
         ValidatorSet validators = chain.head().epochInfo().config().validators();
         return new ReportExchange.OwnState(
-                failure.map(NodeCondition::of).or(healthCondition::get).orElseGet(() -> condition(validators)),
+                failure.flatMap(NodeCondition::of).or(() -> healthCondition).orElseGet(() -> condition(validators)),
                 failure.isPresent(),
                 validators,
                 synchronizer.liveness()::isAlive);
@@ -149,20 +196,20 @@ record HealthMonitor(
             case VALIDATOR ->
                 releases.missingVersions().stream()
                         .findFirst()
-                        .map(missing -> NodeCondition.of(new Health.Failure.VersionMissing(missing)))
+                        .flatMap(missing -> NodeCondition.of(missing.finding()))
                         .orElse(NodeCondition.NORMAL);
         };
     }
 
     /** Returns why this validator does not vote, if it is suspended. The short wait after every start does not count. */
-    Optional<StallReport.VotingSuspended> suspension() {
+    Optional<Finding> suspension() {
         EngineStatus status = driver.status();
         return switch (status.role()) {
             case VALIDATOR, OBSERVER -> Optional.empty();
             case CONFIRMING ->
                 Optional.of(suspension(status))
                         .filter(suspended ->
-                                !blocks.isStarting() || !suspended.remedy().isEmpty());
+                                !blocks.isStarting() || suspended.needsAttention());
             case LOST_JOURNAL, BELOW_WATERMARK -> Optional.of(suspension(status));
         };
     }
@@ -207,13 +254,13 @@ record HealthMonitor(
         Optional<String> suspension = Optional.of(driver.status())
                 .filter(status ->
                         status.canDeclareLoss() && (status.role() == Role.BELOW_WATERMARK || isQuorumOnline()))
-                .map(status -> SafeText.line(suspension(status).suggestion()));
+                .map(status -> suspension(status).describe());
         watermarkTracker.logSuspension(
                 suspension, chain.head().epochInfo().config().validators().size() == 1);
         return suspension;
     }
 
-    private StallReport.VotingSuspended suspension(EngineStatus status) {
+    private Finding suspension(EngineStatus status) {
         LedgerConfig config = chain.head().epochInfo().config();
         ValidatorSet validators = config.validators();
         BitSet voting = present(validators);
@@ -289,36 +336,32 @@ record HealthMonitor(
         return driver.status().votesNext();
     }
 
+    /** Returns the state with its reason. It omits {@link #otherFindings}, which cost more. */
     Health health() {
         NodeLifecycle.Phase phase = lifecycle.phase();
         if (phase instanceof NodeLifecycle.Phase.Failed failed) {
-            return new Health.Failed(failed.failure());
+            return Health.of(State.FAILED, failed.failure());
         } else if (phase instanceof NodeLifecycle.Phase.Closed) {
-            return new Health.Closed();
+            return Health.of(State.CLOSED);
         } else if (phase instanceof NodeLifecycle.Phase.Starting || !driver.hasStarted()) {
-            return new Health.Starting();
+            return Health.of(State.STARTING);
         }
-        Health own = withFork(progress());
+        Health own = progress();
         return recoveries
                 .pending(chain.head())
                 .filter(recovery -> !own.isRunning() || !hasQuorumAtHead())
-                .<Health>map(recovery -> new Health.Stalled(new StallReport.RecoveryPending(recovery)))
+                .map(recovery -> Findings.of(Cause.RECOVERY_PENDING, "A peer offers the " + recovery.describe() + ".", "id", recovery.id().toHex()))
+                .or(() -> fork().filter(fork -> !own.isRunning())) // the likely cause of the stall
+                .map(HealthMonitor::stalled)
                 .orElse(own);
     }
 
-    /** A fork is the first warning of a running node. Otherwise it takes precedence, because it is the likely cause of the stall. */
-    private Health withFork(Health health) {
-        Optional<Health.Forked> fork =
-                forkDetector.evidence().map(found -> new Health.Forked(found.epoch(), found.height()));
-        if (fork.isEmpty()) {
-            return health;
-        }
-        return health instanceof Health.Running running
-                ? new Health.Running(
-                        running.role(),
-                        Stream.<Health.Warning>concat(fork.stream(), running.warnings().stream())
-                                .toList())
-                : new Health.Stalled(fork.get());
+    private static Health stalled(Finding reason) {
+        return Health.of(State.STALLED, reason);
+    }
+
+    private Optional<Finding> fork() {
+        return forkDetector.evidence().map(found -> Findings.forked(found.epoch(), found.height()));
     }
 
     /** Excludes peers that have applied a recovery, since they report on the new validator set. */
@@ -355,37 +398,48 @@ record HealthMonitor(
         long height = chain.head().height();
         Optional<String> snapshotProblem = synchronizer.snapshotProblem();
         if (snapshotProblem.isPresent()) {
-            return new Health.Stalled(
-                    peerNetwork.peers().isEmpty()
-                            ? new StallReport.NoPeers(peerNetwork.attempts(), List.of())
-                            : new StallReport.SnapshotUnavailable(SafeText.line(snapshotProblem.get())));
+            return stalled(peerNetwork.peers().isEmpty()
+                            ? noPeers()
+                            : Findings.of(Cause.CANNOT_SYNC, "This node cannot join: " + snapshotProblem.get() + "."));
         }
         Optional<SnapshotProgress> snapshot = synchronizer.snapshot();
         if (snapshot.isPresent()) {
             int percent = (int) (100 * snapshot.get().share());
-            return new Health.SnapshotSync(
-                    snapshot.get().height(), percent, snapshot.get().bytes());
+            return catchingUp("The node is downloading a snapshot: " + percent + " % so far.", "snapshot", snapshot.get().height(), "percent", percent);
         }
         if (synchronizer.blocksRemoved()) {
-            return new Health.Stalled(new StallReport.BlocksPrunedByPeers(height, synchronizer.target()));
+            return stalled(Findings.of(Cause.CANNOT_SYNC, "No peer has block " + (height + 1) + " any more."));
         }
         if (synchronizer.isBelowCheckpoint() && peerNetwork.peers().isEmpty()) {
-            return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts(), List.of()));
+            return stalled(noPeers());
         }
         if (isBehind()) {
-            return new Health.CatchingUp(height, synchronizer.target());
+            long target = synchronizer.target();
+            return catchingUp("The node is catching up: block " + height + " of " + target + ".", "height", height, "target", target);
         }
         return healthWhenSynced(driver.status(), chain.head().epochInfo().config());
+    }
+
+    private static Health catchingUp(String text, Object... details) {
+        return Health.of(State.CATCHING_UP, Findings.of(Cause.BEHIND, text, details));
+    }
+
+    private Finding noPeers() {
+        List<String> attempts = peerNetwork.attempts();
+        String text = attempts.isEmpty()
+                ? "No peer is connected, and no bootstrap address is configured."
+                : "No peer is connected. Last attempts: " + String.join("; ", attempts) + ".";
+        return Findings.of(Cause.NO_PEERS, text);
     }
 
     private Health healthWhenSynced(EngineStatus status, LedgerConfig config) {
         ValidatorSet validators = config.validators();
         boolean alone = validators.powerOf(i -> validators.get(i).node().equals(self)) >= validators.quorum();
         if (peerNetwork.peers().isEmpty() && !alone) {
-            return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts(), List.of()));
+            return stalled(noPeers());
         }
         if (status.role() == Role.BELOW_WATERMARK) {
-            return new Health.Stalled(suspension(status));
+            return stalled(suspension(status));
         }
         BitSet present = present(validators);
         List<String> missing = names(validators, i -> !present.get(i));
@@ -394,16 +448,16 @@ record HealthMonitor(
         boolean onlySelfMissing = suspended && missing.size() == 1;
         long height = chain.head().height();
         if (status.role() == Role.CONFIRMING && blocks.hasJustStarted(height)) {
-            return new Health.Starting(); // the responses that confirmed the others are in flight to this node too
+            return Health.of(State.STARTING); // the responses that confirmed the others are in flight to this node too
         }
         boolean tooFew = present.cardinality() < needed && !onlySelfMissing;
         if ((tooFew || status.role() == Role.CONFIRMING) && isBootstrapping(validators, height)) {
             blocks.restartWaiting();
-            return new Health.Starting();
+            return Health.of(State.STARTING);
         }
         if (status.canDeclareLoss() && isQuorumOnline()) {
             blocks.restartWaiting();
-            return new Health.Stalled(suspension(status));
+            return stalled(suspension(status));
         }
         if (tooFew && blocks.isRecent(height) && !synchronizer.liveness().hasLostPeerRecently()) {
             // The block proves a quorum that the validators' status messages do not show yet.
@@ -413,55 +467,70 @@ record HealthMonitor(
             List<String> gone = names(
                     validators,
                     i -> !present.get(i) && isOffline(validators.get(i).node()));
-            return new Health.Stalled(new StallReport.NoQuorum(
-                    present.cardinality(), needed, gone.isEmpty() ? missing : gone, List.of()));
+            String names = String.join(", ", gone.isEmpty() ? missing : gone);
+            String text = "No quorum of validators: " + needed + " must vote. Missing: " + names + ".";
+            return stalled(Findings.of(Cause.NO_QUORUM, text, "present", present.cardinality(), "needed", needed, "validators", names));
         }
         if (suspended) {
-            return new Health.Stalled(suspension(status));
+            return stalled(suspension(status));
         }
         if (blocks.roundsWaited(height) * ROUND_MS > stallTimeout(config.parameters())) {
-            return new Health.Stalled(processor
-                    .diverged()
-                    .filter(other -> other.height() > chain.head().height())
-                    .<StallReport>map(other -> other)
-                    .or(() -> processor
-                            .missingVersion()
-                            .filter(version -> version.height() > chain.head().height())
-                            .map(StallReport.VersionNeeded::new))
-                    .orElseGet(() -> new StallReport.ConsensusDelayed(status.silent(), status.detail(), List.of())));
+            return delayed(status, height);
         }
-        Health.Role role = status.role() == Role.VALIDATOR ? Health.Role.VALIDATOR : Health.Role.OBSERVER;
-        return new Health.Running(role, warnings(missing));
+        String offline = String.join(", ", missing);
+        return missing.isEmpty()
+                ? Health.of(State.RUNNING)
+                : Health.of(State.RUNNING, Findings.of(Cause.VALIDATORS_OFFLINE, "Validators are not voting: " + offline + ".", "validators", offline));
     }
 
-    private List<Health.Warning> warnings(List<String> offline) {
-        List<Health.Warning> warnings = new ArrayList<>();
-        if (!offline.isEmpty()) {
-            warnings.add(new Health.ValidatorsOffline(offline));
+    /** Calls are pending and a quorum is participating, but no new block becomes final. */
+    private Health delayed(EngineStatus status, long height) {
+        Optional<Finding> divergence = processor.diverged().filter(other -> other.height() > height).map(DivergedResults::finding);
+        Optional<MissingVersion> missing = processor.missingVersion().filter(version -> version.height() > height);
+        if (divergence.isEmpty() && missing.isPresent()) {
+            return stalled(missing.get().finding());
         }
-        StoreCorruption knownCorruption = corruption.now();
-        if (!knownCorruption.isNone()) {
-            warnings.add(knownCorruption);
+        String silent = status.silent().isEmpty() ? "" : " No vote yet from: " + String.join(", ", status.silent()) + ".";
+        Finding delay = Findings.of(Cause.CONSENSUS_DELAYED, "Calls are pending, but no new block is final (" + status.detail() + ")." + silent);
+        return divergence.map(other -> Health.of(State.STALLED, delay, other)).orElse(stalled(delay));
+    }
+
+    /** Returns the findings of this node's components that a result of {@link #health} does not have yet. */
+    List<Finding> otherFindings(Health health) {
+        List<Finding> findings = new ArrayList<>();
+        fork().filter(fork -> !health.has(Cause.FORKED)).ifPresent(findings::add);
+        long corrupt = corruption.now().count();
+        if (corrupt > 0) {
+            findings.add(Findings.of(Cause.STORE_CORRUPT, "The store has " + corrupt + " corrupt records.", "records", corrupt));
         }
         List<BlockRange> gaps = chain.gaps();
-        gaps.stream()
-                .skip(Math.max(0, gaps.size() - MAX_GAPS))
-                .forEach(gap -> warnings.add(new Health.HistoryGap(gap.from(), gap.to())));
-        long steps = Math.round(clock.skewMillis() / (double) CLOCK_STEP.toMillis());
-        if (steps < 0 || (steps > 0 && !areBlocksStale())) {
-            warnings.add(new Health.ClockDifference(CLOCK_STEP.multipliedBy(steps)));
+        for (BlockRange gap : gaps.subList(Math.max(0, gaps.size() - MAX_GAPS), gaps.size())) {
+            String text = "This node lacks the transactions and receipts of " + gap + ", which it skipped with a snapshot.";
+            findings.add(Findings.of(Cause.HISTORY_GAP, text, "from", gap.from(), "to", gap.to()));
         }
-        warnings.addAll(releases.missingVersions());
-        warnings.addAll(releases.pendingReleases());
-        warnings.addAll(stakeWarnings.get());
-        warnings.addAll(processor.warnings());
-        taskWarnings.list().forEach(text -> warnings.add(new Health.Notice(text)));
-        peerNetwork.warnings().forEach(text -> warnings.add(new Health.Notice(text)));
+        if (health.reason().flatMap(NodeCondition::of).isEmpty() && health.state() != State.STARTING) {
+            findings.addAll(findingsAtHead(health)); // otherwise the last block may be long outdated
+        }
+        findings.addAll(processor.findings());
+        findings.addAll(Findings.notices(taskWarnings.list()));
+        findings.addAll(Findings.notices(peerNetwork.warnings()));
+        return findings;
+    }
+
+    private List<Finding> findingsAtHead(Health health) {
+        List<Finding> findings = new ArrayList<>();
+        long steps = Math.round(clock.skewMillis() / (double) CLOCK_STEP.toMillis());
+        if (steps < 0 || (steps > 0 && health.isRunning() && !areBlocksStale())) {
+            findings.add(Findings.clockSkew(CLOCK_STEP.multipliedBy(steps), "the ledger's time"));
+        }
+        releases.missingVersions().forEach(missing -> findings.add(missing.finding()));
+        findings.addAll(releases.pendingReleases());
+        findings.addAll(stakeFindings);
         recoveries
                 .pending(chain.head())
-                .ifPresent(recovery -> warnings.add(new Health.Notice("A quorum is active, but a peer has followed the "
+                .ifPresent(recovery -> findings.add(Findings.notice("A quorum is active, but a peer has followed the "
                         + recovery.describe() + ". This node does not follow. Notify the governors.")));
-        return warnings;
+        return findings;
     }
 
     /** Before the first block, validators vote only once they have confirmed one another's empty journals. */

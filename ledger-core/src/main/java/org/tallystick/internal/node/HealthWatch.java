@@ -66,9 +66,9 @@ record HealthWatch(
         Health now = health.get();
         if (now.isRunning()) {
             ready.complete(null);
-        } else if (now instanceof Health.Failed failed) {
-            ready.completeExceptionally(new LedgerException(failed.failure().suggestion()));
-        } else if (now instanceof Health.Closed) {
+        } else if (now.state() == Health.State.FAILED) {
+            ready.completeExceptionally(new LedgerException(now.describe()));
+        } else if (now.state() == Health.State.CLOSED) {
             ready.completeExceptionally(new LedgerClosedException());
         } else if (!ready.isDone()) { // otherwise the caller has cancelled it
             retryDelays

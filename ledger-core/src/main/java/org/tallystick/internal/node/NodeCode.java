@@ -2,8 +2,8 @@ package org.tallystick.internal.node;
 
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.api.Health.Failure;
-import org.tallystick.api.Health.MissingVersion;
+import org.tallystick.api.Health.Cause;
+import org.tallystick.api.Health.Finding;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
@@ -19,6 +19,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractLog;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.LoadedVersions;
+import org.tallystick.internal.execution.MissingVersion;
 import org.tallystick.internal.execution.Violation;
 import org.tallystick.internal.mempool.TransactionValidator;
 import org.tallystick.internal.state.StateReads;
@@ -42,7 +43,7 @@ final class NodeCode {
     private final ClientCodecs clientCodecs;
     private final OperatorConsent consent;
     private final SnapshotFallback snapshotFallback;
-    private volatile Optional<MissingVersion> resumingFrom = Optional.empty();
+    private volatile Optional<Finding> resumingFrom = Optional.empty();
 
     NodeCode(NodeConfig config) {
         this.config = config;
@@ -94,15 +95,17 @@ final class NodeCode {
         }
     }
 
-    private static Optional<MissingVersion> stoppedFor(NodeParts node) {
-        return node.lifecycle().failure().orElse(null) instanceof Failure.VersionMissing stopped
-                ? Optional.of(stopped.missing())
-                : Optional.empty();
+    static boolean isMissingVersion(Finding failure) {
+        return failure.cause() == Cause.AWAITING_CONSENT || failure.cause() == Cause.OTHER_VERSION;
+    }
+
+    private static Optional<Finding> stoppedFor(NodeParts node) {
+        return node.lifecycle().failure().filter(NodeCode::isMissingVersion);
     }
 
     /** Returns the version for which a stopped node awaits consent. */
-    Optional<MissingVersion> awaitedBy(NodeParts node) {
-        return stoppedFor(node).or(() -> resumingFrom).filter(MissingVersion::awaitsConsent);
+    Optional<Finding> awaitedBy(NodeParts node) {
+        return stoppedFor(node).or(() -> resumingFrom).filter(failure -> failure.cause() == Cause.AWAITING_CONSENT);
     }
 
     /**
@@ -154,7 +157,7 @@ final class NodeCode {
     /** Returns whether a node has stopped for a missing version, and a restarted node could make progress. */
     boolean shouldReplace(NodeParts node) {
         boolean isAccepted = awaitedBy(node)
-                .flatMap(MissingVersion::code)
+                .flatMap(failure -> failure.detail("code")).map(Hash::fromHex)
                 .filter(consent::hasAccepted)
                 .isPresent();
         return isAccepted || (stoppedFor(node).isPresent() && snapshotFallback.shouldTryAfterStop(node));

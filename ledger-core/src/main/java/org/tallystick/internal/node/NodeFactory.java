@@ -5,14 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.tallystick.api.DivergenceEvidence;
-import org.tallystick.api.Health.Failure;
+import org.tallystick.api.Health.Finding;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
@@ -101,7 +100,6 @@ import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
-import org.tallystick.support.TaskWarnings;
 
 /** Creates and starts a node. On failure, closes all resources opened so far. */
 public final class NodeFactory {
@@ -403,7 +401,7 @@ public final class NodeFactory {
                 clock,
                 () -> Math.max(known.get(), driver.status().finalHeight()),
                 supervisor.recoveries());
-        Consumer<Failure> forked = failure -> forkDetector.onConflictingBlock(failure, lifecycle::fail);
+        Consumer<Finding> forked = failure -> forkDetector.onConflictingBlock(failure, lifecycle::fail);
         synchronizer = new ChainSynchronizer(new ChainSynchronizer.Dependencies(
                 runtime,
                 chain,
@@ -492,12 +490,7 @@ public final class NodeFactory {
                 forkDetector,
                 new ReleaseWatch(
                         contracts, chain, clock, config.validatorKeys(), admission, runtime.callbacks("releases")),
-                new ReportExchange(self, peers, runtime::wallClockMillis, clock::monotonicMillis),
-                new ChainProgress(chain.head().height()),
-                new AtomicReference<>(List.of()),
-                new TaskWarnings(),
-                new AtomicReference<>(Optional.empty()),
-                new AtomicReference<>(new byte[0]));
+                new ReportExchange(self, peers, runtime::wallClockMillis, clock::monotonicMillis));
         router = new PeerMessageRouter(
                 lifecycle,
                 chain,
@@ -686,7 +679,7 @@ public final class NodeFactory {
                 admission,
                 driver::status,
                 evidence::all,
-                health.stakeWarnings()::set);
+                health::setStakeFindings);
         StakingMaintenanceTask.start(runtime, lifecycle::isAlive, health.taskWarnings(), sender::sendNext);
     }
 

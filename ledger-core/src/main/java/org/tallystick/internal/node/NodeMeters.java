@@ -1,15 +1,12 @@
 package org.tallystick.internal.node;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.tallystick.api.Diagnosis;
-import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
@@ -20,6 +17,7 @@ import org.tallystick.contract.members.QuotaState;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.block.BlockCommitter;
+import org.tallystick.internal.diagnosis.Diagnostician;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.lifecycle.DurationMeter;
 import org.tallystick.internal.mempool.RejectionMeter;
@@ -91,25 +89,11 @@ final class NodeMeters {
                 .forEach(index -> signed.merge(validators.get(index).key(), 1L, Long::sum));
     }
 
-    Metrics read(NodeParts node, Ledger ledger, List<Metrics.Series> services) {
-        Health health = ledger.health();
+    Metrics read(NodeParts node, Ledger ledger, ConsensusEngine engine, Diagnostician diagnostician, List<Metrics.Series> services) {
         BlockState head = node.chain().head();
         ValidatorSet validators = head.epochInfo().config().validators();
-        BitSet present = health.isLive() ? node.health().present(validators) : new BitSet();
-        List<String> names = DiagnosisCollector.uniqueNames(validators);
-        List<Metrics.Participation> participation = new ArrayList<>();
-        for (int i = 0; i < validators.size(); i++) {
-            PublicKey key = validators.get(i).key();
-            participation.add(new Metrics.Participation(
-                    names.get(i),
-                    present.get(i),
-                    proposed.getOrDefault(key, 0L),
-                    signed.getOrDefault(key, 0L),
-                    validators.power(i)));
-        }
         List<QuotaUse> quotas = quotas(head);
-        return new Metrics(
-                health,
+        return new NodeMetrics(diagnostician.health(),
                 head.ref(),
                 validators.epoch(),
                 node.health().driver().status().view(),
@@ -118,8 +102,8 @@ final class NodeMeters {
                 signatures.verified(),
                 node.mempool().size(),
                 node.peerNetwork().peers().size(),
-                node.health().engine().requiredOnline(validators),
-                List.copyOf(participation),
+                engine.requiredOnline(validators),
+                diagnostician.validators(proposed, signed),
                 verification.read(),
                 execution.read(),
                 sync.read(),
@@ -130,21 +114,6 @@ final class NodeMeters {
                 withPendingActions(withExecutionFaults(services), head, quotas, ledger),
                 ledger.service(Projection.class).map(Projection::lag),
                 ledger.service(LedgerAttachments.class).map(LedgerAttachments::usage));
-    }
-
-    /** Returns one series for each cause of each validator. */
-    static List<Metrics.Series> seriesOf(List<Diagnosis.Finding> findings) {
-        return findings.stream()
-                .map(finding -> Metrics.Series.of(
-                        "tallystick_diagnosis",
-                        "1 for each cause that the diagnosis names; absent if there is none",
-                        1,
-                        "cause",
-                        finding.cause().name(),
-                        "validator",
-                        finding.validator().orElse("")))
-                .distinct()
-                .toList();
     }
 
     private List<Metrics.Series> withExecutionFaults(List<Metrics.Series> services) {

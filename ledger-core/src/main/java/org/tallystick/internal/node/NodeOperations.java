@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.Diagnosis;
 import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerOperations;
@@ -44,9 +43,9 @@ final class NodeOperations implements LedgerOperations {
     @Override
     public Metrics metrics() {
         List<Metrics.Series> series = new ArrayList<>(supervisor.serviceMetrics());
-        series.addAll(NodeMeters.seriesOf(supervisor.diagnose().findings()));
+        
         supervisor.runtimes().tenant().map(TenantMemory::metrics).ifPresent(series::addAll);
-        return supervisor.meters().read(supervisor.node(), ledger, List.copyOf(series));
+        return supervisor.meters().read(supervisor.node(), ledger, supervisor.engine(), supervisor.diagnose(), List.copyOf(series));
     }
 
     @Override
@@ -80,10 +79,7 @@ final class NodeOperations implements LedgerOperations {
         return supervisor.change(parts -> parts.repairer().repair());
     }
 
-    @Override
-    public Diagnosis diagnosis() {
-        return supervisor.diagnose().diagnosis();
-    }
+    
 
     @Override
     public CompletableFuture<PruneResult> prune() {

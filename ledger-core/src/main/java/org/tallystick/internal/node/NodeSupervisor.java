@@ -14,9 +14,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.tallystick.api.Health;
-import org.tallystick.api.Health.Failure;
-import org.tallystick.api.Health.MissingVersion;
-import org.tallystick.api.Health.StallReport;
+import org.tallystick.api.Health.Cause;
+import org.tallystick.api.Health.Finding;
+import org.tallystick.api.Health.State;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
@@ -32,6 +32,7 @@ import org.tallystick.internal.chain.ConsumerCursors;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.diagnosis.Diagnostician;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.PollingKeeper;
@@ -107,7 +108,7 @@ public final class NodeSupervisor {
     private volatile boolean closed; // written under this
     private volatile boolean restarting; // no node is open
     private volatile TransientFailure transientFailure = new TransientFailure("");
-    private volatile Optional<Failure> permanentFailure = Optional.empty();
+    private volatile Optional<Finding> permanentFailure = Optional.empty();
     private int restartAttempts; // on the supervisor thread
     private volatile boolean quarantineFailed;
     private boolean restartScheduled; // on the supervisor thread
@@ -290,7 +291,7 @@ public final class NodeSupervisor {
     }
 
     /** Called on any of the node's threads when it has failed. */
-    void onNodeFailed(Failure failure) {
+    void onNodeFailed(Finding failure) {
         runtime.markActive();
         Optional<TransientFailure> passing = TransientFailure.of(failure);
         if (passing.isPresent()) {
@@ -298,11 +299,11 @@ public final class NodeSupervisor {
             if (node != null) { // otherwise it is starting, and startup checks for a failure at the end
                 supervisorThread.execute(this::restartIfFailed);
             }
-        } else if (failure instanceof Failure.StoreDamaged corrupt && !isIrreplaceable() && node != null) {
-            transientFailure = new TransientFailure(corrupt.message());
+        } else if (failure.cause() == Cause.STORE_CORRUPT && !isIrreplaceable() && node != null) {
+            transientFailure = new TransientFailure(failure.detail(Findings.ERROR).orElseThrow());
             restarting = true; // so that the failure is not reported as permanent
             supervisorThread.execute(this::replaceCorruptStore);
-        } else if (failure instanceof Failure.VersionMissing && node != null) {
+        } else if (NodeCode.isMissingVersion(failure) && node != null) {
             supervisorThread.execute(this::resumeIfPossible);
         }
     }
@@ -459,7 +460,7 @@ public final class NodeSupervisor {
         if (why instanceof StorageException storage && storage.kind() == StorageException.Kind.CORRUPT) {
             transientFailure = new TransientFailure(why.getMessage());
             LOG.error("the corrupt store cannot be replaced", why);
-            permanentFailure = Optional.of(new Failure.StoreDamaged(transientFailure.message()));
+            permanentFailure = Optional.of(Findings.storeCorrupt(transientFailure.message()));
         } else if (why instanceof StorageException) {
             transientFailure = new TransientFailure(why.getMessage());
             LOG.warn("storage is still unavailable: {}", transientFailure.message());
@@ -522,66 +523,64 @@ public final class NodeSupervisor {
     }
 
     Health health() {
-        return withServices(diagnose().health());
+        return diagnose().health();
     }
 
     Diagnostician diagnose() {
         NodeParts parts = node;
-        return new DiagnosisCollector(parts.health(), parts.permissioning()).diagnose(healthOfNode());
+        Health health = healthOfNode();
+        List<Finding> findings = new ArrayList<>(health.findings());
+        if (health.state() != State.CLOSED) {
+            findings.addAll(parts.health().otherFindings(health));
+            findings.addAll(lastingFindings(parts));
+        }
+        return new DiagnosisCollector(parts).diagnose(Health.of(health.state(), findings));
     }
 
-    /** Returns the health without the findings and the services' warnings, which are the most expensive part. */
+    /** Returns the state with its reason, but without the other findings, which are the most expensive part. */
     Health healthOfNode() {
         if (closed) {
-            return new Health.Closed();
+            return Health.of(State.CLOSED);
         }
         if (permanentFailure.isPresent()) {
-            return new Health.Failed(permanentFailure.get());
+            return Health.of(State.FAILED, permanentFailure.get());
         }
-        Optional<MissingVersion> awaited = code.awaitedBy(node);
+        Optional<Finding> awaited = code.awaitedBy(node);
         if (awaited.isPresent()) {
-            return new Health.Stalled(new StallReport.VersionNeeded(awaited.get()));
+            return Health.of(State.STALLED, awaited.get());
         }
         if (isRestartPending()) {
-            return new Health.Stalled(transientFailure.report(node.lifecycle().failure()));
+            return Health.of(State.STALLED, transientFailure.report(node.lifecycle().failure()));
         }
-        Health now = awaitsAttachments ? new Health.Starting() : node.health().health();
-        boolean failedMeanwhile = now instanceof Health.Failed
+        Health now = awaitsAttachments ? Health.of(State.STARTING) : node.health().health();
+        boolean failedMeanwhile = now.state() == State.FAILED
                 && (isRestartPending() || code.awaitedBy(node).isPresent());
         return failedMeanwhile ? healthOfNode() : now;
     }
 
-    /** Adds the warnings of the components that survive restarts. Text-only notices stay last. */
-    private Health withServices(Health health) {
-        if (!(health instanceof Health.Running running)) {
-            return health;
-        }
-        List<Health.Warning> warnings = new ArrayList<>(running.warnings());
-        warnings.removeIf(Health.Notice.class::isInstance);
-        NodeParts parts = node;
+    /** Returns the findings of the components that survive restarts. */
+    private List<Finding> lastingFindings(NodeParts parts) {
+        List<Finding> findings = new ArrayList<>();
         Optional<Projection.Lag> projected = service(Projection.class).map(Projection::lag);
         projected
                 .filter(lag -> lag.problem().isPresent() || lag.time().compareTo(TOLERATED_LAG) >= 0)
-                .ifPresent(warnings::add);
+                .map(Findings::projectionLag)
+                .ifPresent(findings::add);
         OptionalLong skipped = projected.stream()
                 .filter(lag -> lag.blocks() < parts.chain().head().height()) // otherwise it has not read its database
                 .mapToLong(Projection.Lag::skippedBlocks)
                 .findAny();
-        warnings.addAll(parts.chain().consumers().gaps(skipped, parts.repairer().unavailable()));
-        warnings.addAll(parts.divergences().warnings());
-        warnings.addAll(notices(parts.store().warnings()));
-        warnings.addAll(notices(meters.rejections.warnings()));
-        warnings.addAll(running.warningsOf(Health.Notice.class));
+        findings.addAll(parts.chain().consumers().gaps(skipped, parts.repairer().unavailable()));
+        parts.divergences().warnings().forEach(block -> findings.add(Findings.unreproduced(block)));
+        List<String> warnings = new ArrayList<>(parts.store().warnings());
+        warnings.addAll(meters.rejections.warnings());
         for (LedgerService service : services) {
-            warnings.addAll(notices(TaskWarnings.readFrom(service.getClass().getName(), service::warnings)));
+            warnings.addAll(TaskWarnings.readFrom(service.getClass().getName(), service::warnings));
         }
-        warnings.addAll(notices(subscriptions.warnings()));
-        warnings.addAll(notices(taskWarnings.list()));
-        return new Health.Running(running.role(), warnings);
-    }
-
-    private static List<Health.Notice> notices(List<String> texts) {
-        return texts.stream().map(Health.Notice::new).toList();
+        warnings.addAll(subscriptions.warnings());
+        warnings.addAll(taskWarnings.list());
+        findings.addAll(Findings.notices(warnings));
+        return findings;
     }
 
     /** Returns whether a restart is pending. */

@@ -2,8 +2,8 @@ package org.tallystick.internal.node;
 
 import java.time.Duration;
 import java.util.function.LongSupplier;
-import org.tallystick.api.Health.UnreproducedBlock;
-import org.tallystick.model.SafeText;
+import org.tallystick.api.DivergenceEvidence.Summary;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.ThrottledLogger;
 
@@ -26,8 +26,8 @@ final class RejoinTracker {
     }
 
     /** Records a block, and returns the delay before snapshot sync. */
-    synchronized Duration record(UnreproducedBlock block) {
-        LOG.error("{}", SafeText.line(block.suggestion()));
+    synchronized Duration record(Summary block) {
+        LOG.error("{}", Findings.unreproduced(block).describe());
         long now = nanoTime.getAsLong();
         boolean isRepeated = hasRecorded && now - recordedAt < DELAY_RESET_NANOS;
         repetitions = isRepeated ? repetitions + 1 : 0;

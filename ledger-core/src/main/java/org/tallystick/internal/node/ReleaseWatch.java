@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.tallystick.api.Health.MissingVersion;
-import org.tallystick.api.Health.ReleasePending;
+import org.tallystick.api.Health.Cause;
+import org.tallystick.api.Health.Finding;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
@@ -30,6 +30,8 @@ import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
+import org.tallystick.internal.execution.MissingVersion;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.mempool.TransactionAdmission;
 import org.tallystick.internal.mempool.ValidatorCalls;
@@ -103,18 +105,24 @@ final class ReleaseWatch {
                 .toList();
     }
 
-    /** Returns a warning for each pending release that some validator has not announced. */
-    List<ReleasePending> pendingReleases() {
+    /** Returns a finding for each pending release that some validator has not announced. */
+    List<Finding> pendingReleases() {
         BlockState head = chain.head();
-        List<ReleasePending> warnings = new ArrayList<>();
+        List<Finding> warnings = new ArrayList<>();
         progressByRelease.forEach((release, progress) -> {
             List<String> awaited = progress.awaited(head.epochInfo().config().validators());
             if (!awaited.isEmpty() && head.versions().coming().contains(release)) {
-                warnings.add(new ReleasePending(
-                        release, awaited, progress.graceEndsAt().filter(now()::isBefore)));
+                warnings.add(pending(release, String.join(", ", awaited), progress.graceEndsAt().filter(now()::isBefore)));
             }
         });
         return warnings;
+    }
+
+    /** @param until the end of the grace period, in ledger time; empty once a quorum suffices */
+    private static Finding pending(Release release, String awaited, Optional<Instant> until) {
+        String text = "The release of " + release.name() + " " + release.version() + " is waiting for " + awaited;
+        return until.map(time -> Findings.of(Cause.RELEASE_PENDING, text + " until " + time + "; then a quorum suffices.", "validators", awaited, "until", time))
+                .orElseGet(() -> Findings.of(Cause.RELEASE_PENDING, text + "; a quorum suffices.", "validators", awaited));
     }
 
     private Instant now() {
@@ -173,7 +181,7 @@ final class ReleaseWatch {
             for (Release release : view.head().versions().coming()) {
                 Optional<MissingVersion> missing = contracts.prepare(release, view::state);
                 if (missing.isPresent() && !missing.equals(verdicts.get(release))) {
-                    LOG.warn("{}", missing.get().suggestion());
+                    LOG.warn("{}", missing.get().finding().describe());
                 }
                 found.put(release, missing);
             }

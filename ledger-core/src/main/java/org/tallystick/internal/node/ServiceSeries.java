@@ -35,6 +35,6 @@ final class ServiceSeries {
     private static Series withOrdinal(Series series, int ordinal) {
         Map<String, String> labels = new TreeMap<>(series.labels());
         labels.put("ordinal", Integer.toString(ordinal));
-        return new Series(series.family(), series.type(), series.help(), series.suffix(), labels, series.value());
+        return Series.sample(series.family(), series.type(), series.help(), series.suffix(), labels, series.value());
     }
 }

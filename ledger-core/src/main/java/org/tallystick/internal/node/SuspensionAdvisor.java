@@ -8,7 +8,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.tallystick.api.Health.StallReport.VotingSuspended;
+import org.tallystick.api.Health.Finding;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.model.Governance;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.spi.consensus.EngineStatus;
@@ -35,9 +36,9 @@ record SuspensionAdvisor(
         String lossCode) {
     private static final Pattern SHELL_WORD = Pattern.compile("\\w[\\w.-]*");
 
-    VotingSuspended advise(EngineStatus status) {
+    Finding advise(EngineStatus status) {
         if (!status.canDeclareLoss()) {
-            return new VotingSuspended(status.detail(), "", Optional.empty());
+            return Findings.suspended(status.detail(), Optional.empty(), Optional.empty());
         } else if (status.role() == Role.CONFIRMING) {
             return withCode(status, forMissingJournal());
         } else if (status.role() == Role.BELOW_WATERMARK) {
@@ -45,13 +46,13 @@ record SuspensionAdvisor(
         } else if (config.governance().isEmpty()) {
             return withCode(status, forLostVotesWithoutGovernors());
         } else if (isQuorum.test(this::canVote)) {
-            return new VotingSuspended(status.detail(), "The others have a quorum. " + newEpoch(), Optional.empty());
+            return Findings.suspended(status.detail(), Optional.of("The others have a quorum. " + newEpoch()), Optional.empty());
         }
         return withCode(status, forLostQuorum(config.governance().get()));
     }
 
-    private VotingSuspended withCode(EngineStatus status, String remedy) {
-        return new VotingSuspended(status.detail(), remedy, Optional.of(lossCode));
+    private Finding withCode(EngineStatus status, String remedy) {
+        return Findings.suspended(status.detail(), Optional.of(remedy), Optional.of(lossCode));
     }
 
     private String forMissingJournal() {

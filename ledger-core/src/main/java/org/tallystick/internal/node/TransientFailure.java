@@ -4,9 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.tallystick.api.Health.Failure;
-import org.tallystick.api.Health.StallReport;
+import org.tallystick.api.Health.Cause;
+import org.tallystick.api.Health.Finding;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.model.PublicKey;
 
 /**
@@ -26,17 +27,14 @@ record TransientFailure(String message, Optional<PublicKey> key) {
      * Returns empty for a permanent failure. Running out of memory is transient: a query or contract call that fills the heap
      * affects all threads, but releases the memory when it fails.
      */
-    static Optional<TransientFailure> of(Failure failure) {
-        if (failure instanceof Failure.StorageFailed storage) {
-            return Optional.of(new TransientFailure(storage.message()));
-        } else if (failure instanceof Failure.KeyFailed failed) {
-            return Optional.of(new TransientFailure(failed.message(), Optional.of(failed.key())));
-        } else if (failure instanceof Failure.Internal internal) {
-            return Optional.of(new TransientFailure(internal.message())).filter(TransientFailure::isOutOfMemory);
-        } else if (failure instanceof Failure.ContractError error) {
-            return Optional.of(new TransientFailure(error.message())).filter(TransientFailure::isOutOfMemory);
-        }
-        return Optional.empty();
+    static Optional<TransientFailure> of(Finding failure) {
+        Optional<TransientFailure> any = failure.detail(Findings.ERROR)
+                .map(error -> new TransientFailure(error, failure.detail("key").map(PublicKey::parse)));
+        return switch (failure.cause()) {
+            case DISK_FULL, KEY_UNAVAILABLE -> any;
+            case INTERNAL_ERROR, CONTRACT_ERROR -> any.filter(TransientFailure::isOutOfMemory);
+            default -> Optional.empty();
+        };
     }
 
     private boolean isOutOfMemory() {
@@ -55,16 +53,16 @@ record TransientFailure(String message, Optional<PublicKey> key) {
         }
     }
 
-    /** Returns the health report. The node's own failure is visible slightly before it is recorded here, and takes precedence. */
-    StallReport report(Optional<Failure> ofNode) {
+    /** Returns the finding. The node's own failure is visible slightly before it is recorded here, and takes precedence. */
+    Finding report(Optional<Finding> ofNode) {
         TransientFailure latest = ofNode.flatMap(TransientFailure::of)
                 .filter(newer -> !newer.key.equals(key))
                 .orElse(this);
         if (latest.key.isPresent()) {
-            return new StallReport.KeyUnavailable(latest.message);
+            return Findings.keyUnavailable(latest.key.get(), latest.message);
         }
         return latest.isOutOfMemory()
-                ? new StallReport.OutOfMemory(latest.message)
-                : new StallReport.StorageUnavailable(latest.message);
+                ? Findings.of(Cause.OUT_OF_MEMORY, "The node ran out of memory, and is being reopened: " + latest.message + ".")
+                : Findings.diskFull(latest.message);
     }
 }

@@ -47,7 +47,11 @@ public final class NodePermissioning {
         refresh();
     }
 
-    public boolean admits(NodeId node) {
+    public boolean hasMembers() {
+ return hasMembers;
+ }
+
+ public boolean admits(NodeId node) {
         if (genesis.openNetwork() || listed.contains(node)) {
             return true;
         }

@@ -97,6 +97,6 @@ public record NodeSigningBackend(Ledger ledger, Supplier<LedgerClock> clock) imp
 
     @Override
     public boolean hasFailed() {
-        return ledger.health() instanceof Health.Failed;
+        return ledger.health().state() == Health.State.FAILED;
     }
 }

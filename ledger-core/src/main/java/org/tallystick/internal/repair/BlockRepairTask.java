@@ -16,6 +16,7 @@ import org.tallystick.internal.chain.BlockRecordChecker;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.StoreFindings;
 import org.tallystick.internal.chain.StoredBlock;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.sync.BlockFetcher;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
@@ -56,7 +57,7 @@ public final class BlockRepairTask {
     private boolean isInconclusive;
     private int writes;
     private int blocksPerRequest = BLOCKS_PER_REQUEST;
-    private Optional<Health.Failure> fork = Optional.empty();
+    private Optional<Health.Finding> fork = Optional.empty();
     private WriteBatch added = new WriteBatch(); // full blocks that are not written yet
     private int blocksAdded; // among them
 
@@ -108,7 +109,7 @@ public final class BlockRepairTask {
     }
 
     /** Returns the failure if the blocks below a gap have turned out to be on another branch. */
-    Optional<Health.Failure> fork() {
+    Optional<Health.Finding> fork() {
         return fork;
     }
 
@@ -185,7 +186,7 @@ public final class BlockRepairTask {
                     .indexedHeader(height - 1)
                     .map(HeaderCodec::hash)
                     .filter(own -> !own.equals(parent))
-                    .map(own -> new Health.Failure.Diverged(height - 1, "history", parent, own));
+                    .map(own -> Findings.diverged(height - 1, "history", parent, own));
             if (fork.isPresent()) {
                 finish();
                 return false;

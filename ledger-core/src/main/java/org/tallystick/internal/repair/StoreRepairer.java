@@ -16,7 +16,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.tallystick.api.BlockRange;
-import org.tallystick.api.Health.Failure;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.RepairReport;
@@ -30,6 +29,7 @@ import org.tallystick.internal.chain.StoreFindings;
 import org.tallystick.internal.chain.StoreVerifier;
 import org.tallystick.internal.chain.StoredBlock;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.internal.lifecycle.LifecycleAwareReader;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
@@ -390,7 +390,7 @@ public final class StoreRepairer {
         completeJob(jobKey, future, report);
         if (ofState > 0 && !isAlone) {
             int first = (int) Math.min(ofBlocks, all.findings().size() - 1L);
-            lifecycle.fail(new Failure.StoreDamaged(
+            lifecycle.fail(Findings.storeCorrupt(
                     "the state is corrupt: " + all.findings().get(first).what()));
         }
     }

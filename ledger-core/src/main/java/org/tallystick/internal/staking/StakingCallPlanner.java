@@ -22,6 +22,7 @@ import org.tallystick.contract.staking.StakingRecords.Report;
 import org.tallystick.internal.codec.EvidenceCodec;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.TokenBalances;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Evidence;
@@ -78,10 +79,10 @@ public final class StakingCallPlanner {
     }
 
     /** Returns a warning, with a remedy, if the candidate with the given voting key cannot be elected. */
-    static Optional<Health.Warning> warning(StateReads state, PublicKey key) {
+    static Optional<Health.Finding> warning(StateReads state, PublicKey key) {
         return STAKING.candidateWith(state.of(StakingContract.ID), key)
                 .flatMap(StakingCallPlanner::advice)
-                .map(Health.Notice::new);
+                .map(Findings::notice);
     }
 
     private static Optional<String> advice(Candidate candidate) {

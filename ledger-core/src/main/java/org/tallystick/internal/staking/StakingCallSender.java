@@ -39,7 +39,7 @@ public record StakingCallSender(
         TransactionAdmission admission,
         Supplier<EngineStatus> engineStatus,
         Supplier<List<Evidence>> evidence,
-        Consumer<List<Health.Warning>> warnings) {
+        Consumer<List<Health.Finding>> warnings) {
     private record Unsigned(Transaction body, Signer key) {}
 
     /** Sends the due call, if any. May block, since signing may. */

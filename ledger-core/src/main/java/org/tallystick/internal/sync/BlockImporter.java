@@ -3,7 +3,7 @@ package org.tallystick.internal.sync;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.tallystick.api.Health.Failure;
+import org.tallystick.api.Health.Finding;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.Bytes;
@@ -38,7 +38,7 @@ public interface BlockImporter {
     void importFinal(List<ProposedBlock> blocks, Bytes certificate, Certificates earlier, Consumer<Result> done);
 
     /** Stops the node because a certified history conflicts with its final blocks. */
-    void onFork(Failure failure);
+    void onFork(Finding failure);
 
     /** Hints that a block will be imported soon, so that checks can run ahead concurrently and be cached. */
     default void prepare(ProposedBlock block) {}

@@ -3,8 +3,8 @@ package org.tallystick.internal.sync;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.api.Health.Failure;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.Claim;
@@ -59,7 +59,7 @@ record SnapshotTrust(ChainSynchronizer.Dependencies tools, BlockState head) impl
                 if (history.root().equals(own)) {
                     return Optional.empty();
                 }
-                tools.importer().onFork(new Failure.Diverged(head.height(), "history", history.root(), own));
+                tools.importer().onFork(Findings.diverged(head.height(), "history", history.root(), own));
                 return Optional.of("the stored blocks are on another branch");
             }
         }

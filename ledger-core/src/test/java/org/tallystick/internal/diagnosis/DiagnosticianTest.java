@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -16,15 +16,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.tallystick.api.Diagnosis;
-import org.tallystick.api.Diagnosis.Cause;
-import org.tallystick.api.Diagnosis.Connection;
-import org.tallystick.api.Diagnosis.Finding;
 import org.tallystick.api.Health;
-import org.tallystick.api.Health.StallReport;
+import org.tallystick.api.Health.Cause;
+import org.tallystick.api.Health.Finding;
+import org.tallystick.api.Health.State;
+import org.tallystick.api.Metrics.Connection;
+import org.tallystick.api.Metrics.ValidatorStatus;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.diagnosis.Observations.ObservedValidator;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.transport.ConnectionProblem;
 import org.tallystick.spi.transport.ConnectionProblem.Kind;
@@ -38,9 +38,10 @@ class DiagnosticianTest {
 
     private final List<Peer> peers = IntStream.range(0, 4).mapToObj(Peer::new).toList();
     private final List<ConnectionProblem> problems = new ArrayList<>();
-    private Health health = new Health.Running(Health.Role.VALIDATOR, List.of());
-    private Optional<StallReport.VotingSuspended> suspension = Optional.empty();
+    private Health health = Health.of(State.RUNNING);
+    private Optional<Finding> suspension = Optional.empty();
     private boolean isAdmitted = true;
+private boolean hasMembers = true;
 
     private static final class Peer {
         final int index;
@@ -75,7 +76,7 @@ class DiagnosticianTest {
                     7);
             OptionalLong height = isConnected ? OptionalLong.of(5) : OptionalLong.empty();
             return new ObservedValidator(
-                    "v" + index, NODES.get(index), power, connection, isConnected, votes, height, peer);
+                    "v" + index, NODES.get(index), NODES.get(index).key(), power, connection, isConnected, votes, height, peer);
         }
     }
 
@@ -97,14 +98,25 @@ class DiagnosticianTest {
                 9,
                 Optional.of(NODES.get(2)),
                 true,
-                isAdmitted,
-                validators,
+                isAdmitted, hasMembers, validators,
                 maxFaulty,
                 problems));
     }
 
-    private Diagnosis diagnosis() {
-        return diagnostician().diagnosis();
+    private List<Finding> findings() {
+        return diagnostician().health().findings();
+    }
+
+    private List<Cause> causesOf(String peer) {
+        return findings().stream().filter(finding -> finding.peer().orElse("v0").equals(peer)).map(Finding::cause).toList();
+    }
+
+    private List<ValidatorStatus> validators() {
+        return diagnostician().validators(Map.of(), Map.of());
+    }
+
+    private static Health stalled(Cause cause) {
+        return Health.of(State.STALLED, Findings.of(cause, "It is stalled."));
     }
 
     private void problem(Kind kind, int node, String detail) {
@@ -114,26 +126,36 @@ class DiagnosticianTest {
     @Test
     void aNodeThatIsNotAdmittedBlamesNoValidator() {
         isAdmitted = false;
-        assertThat(diagnosis().findings())
+        assertThat(findings())
                 .as("while it catches up with its admission")
                 .isEmpty();
 
         peers.subList(1, 4).forEach(Peer::disconnect);
         problem(Kind.DIAL_FAILED, 1, "no response");
-        health = new Health.Stalled(new StallReport.NoPeers(List.of(ADDRESS + ": no response"), List.of()));
+        health = stalled(Cause.NO_PEERS);
 
-        assertThat(diagnosis().findings()).singleElement().satisfies(finding -> {
+        assertThat(findings()).singleElement().satisfies(finding -> {
             assertThat(finding.cause()).isEqualTo(Cause.NOT_ADMITTED);
-            assertThat(finding.evidence()).contains(ADDRESS, "no response");
+            assertThat(finding.text()).contains(ADDRESS, "no response");
         });
         assertThat(diagnostician().health().describe()).contains("not admitted", "tallystick propose add CARD");
     }
 
     @Test
+    void admissionOfAnObserverIsAdvisedOnlyOnALedgerWithMembers() {
+        isAdmitted = false;
+        health = stalled(Cause.NO_PEERS);
+        assertThat(findings().get(0).remedy()).contains("propose add CARD", "propose admit CARD");
+
+        hasMembers = false;
+        assertThat(findings().get(0).remedy()).contains("propose add CARD").doesNotContain("propose admit");
+    }
+
+    @Test
     void theAgeOfAStatusIsNotCountedAsLag() {
-        assertThat(diagnosis().findings()).isEmpty();
-        assertThat(diagnosis().leader()).contains("v2");
-        assertThat(diagnosis().validators().get(1).lag()).contains(2L);
+        assertThat(findings()).isEmpty();
+        assertThat(validators()).filteredOn(ValidatorStatus::leads).map(ValidatorStatus::name).containsExactly("v2");
+        assertThat(validators().get(1).lag()).contains(2L);
     }
 
     @ParameterizedTest
@@ -141,10 +163,10 @@ class DiagnosticianTest {
     void theTransportExplainsAnAbsence(Kind kind, Cause cause) {
         peers.get(3).disconnect();
         problem(kind, 3, "detail");
-        health = new Health.Running(Health.Role.VALIDATOR, List.of(new Health.ValidatorsOffline(List.of("v3"))));
+        health = Health.of(State.RUNNING, Findings.of(Cause.VALIDATORS_OFFLINE, "v3 does not vote."));
 
-        assertThat(diagnosis().causesOf("v3")).containsExactly(cause);
-        assertThat(diagnosis().findings().get(0).evidence()).contains("192.0.2.7");
+        assertThat(causesOf("v3")).containsExactly(cause);
+        assertThat(findings().get(1).text()).contains("192.0.2.7");
         assertThat(diagnostician().health().describe()).contains(" of v3 ").doesNotContain("192.0.2.7");
     }
 
@@ -153,15 +175,15 @@ class DiagnosticianTest {
         "CONFIRMING, SUSPENDED",
         "LOST_JOURNAL, SUSPENDED",
         "BELOW_WATERMARK, SUSPENDED",
-        "NO_VOTING_KEY, SUSPENDED",
+        "NO_VOTING_KEY, KEY_UNAVAILABLE",
         "BEHIND, BEHIND",
         "BLOCKED, UNRESPONSIVE",
         "FAILED, UNRESPONSIVE",
         "DISK_UNAVAILABLE, DISK_FULL",
         "AWAITS_CONSENT, AWAITING_CONSENT",
         "LACKS_VERSION, OTHER_VERSION",
-        "AWAITS_RECOVERY, AWAITING_CONSENT",
-        "CANNOT_SYNC, BEHIND",
+        "AWAITS_RECOVERY, RECOVERY_PENDING",
+        "CANNOT_SYNC, CANNOT_SYNC",
         "FORKED, FORKED",
         "DIVERGED, DIVERGED"
     })
@@ -169,8 +191,8 @@ class DiagnosticianTest {
         peers.get(3).condition = condition;
         peers.get(3).votes = false;
 
-        assertThat(diagnosis().findings()).singleElement().satisfies(finding -> {
-            assertThat(finding.validator()).contains("v3");
+        assertThat(findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.peer()).contains("v3");
             assertThat(finding.cause()).isEqualTo(cause);
             assertThat(finding.remedy()).contains("The operator of v3");
         });
@@ -182,28 +204,28 @@ class DiagnosticianTest {
             peer.votes = false;
             peer.condition = NodeCondition.LOST_JOURNAL;
         });
-        health = new Health.Stalled(new StallReport.NoQuorum(0, 3, List.of("v1", "v2", "v3"), List.of()));
+        health = stalled(Cause.NO_QUORUM);
 
         assertThat(diagnostician().health().describe())
-                .contains("Validator v1: voting suspended")
+                .contains("Peer v1: suspended")
                 .doesNotContain("starts the node", "reconnect", "firewall");
     }
 
     @Test
     void aSuspensionThatNeedsNoActionIsNotNamedBesideItsCause() {
-        suspension = Optional.of(new StallReport.VotingSuspended("it waits", "", Optional.empty()));
-        health = new Health.Stalled(suspension.get());
-        assertThat(diagnosis().causesOf("v0")).containsExactly(Cause.SUSPENDED);
+        suspension = Optional.of(Findings.suspended("it waits", Optional.empty(), Optional.empty()));
+        health = Health.of(State.STALLED, suspension.get());
+        assertThat(causesOf("v0")).containsExactly(Cause.SUSPENDED);
 
-        health = new Health.CatchingUp(9, 30);
-        assertThat(diagnosis().causesOf("v0")).containsExactly(Cause.BEHIND);
+        health = Health.of(State.CATCHING_UP, Findings.of(Cause.BEHIND, "It is behind."));
+        assertThat(causesOf("v0")).containsExactly(Cause.BEHIND);
 
         peers.subList(1, 4).forEach(Peer::disconnect);
-        health = new Health.Stalled(new StallReport.NoPeers(List.of(), List.of()));
-        assertThat(diagnosis().findings()).map(Diagnosis.Finding::cause).containsOnly(Cause.UNREACHABLE);
+        health = stalled(Cause.NO_PEERS);
+        assertThat(findings()).map(Finding::cause).containsOnly(Cause.NO_PEERS, Cause.UNREACHABLE);
 
-        suspension = Optional.of(new StallReport.VotingSuspended("it lost votes", "Act.", Optional.empty()));
-        assertThat(diagnosis().causesOf("v0")).containsExactly(Cause.SUSPENDED);
+        suspension = Optional.of(Findings.suspended("it lost votes", Optional.of("Act."), Optional.empty()));
+assertThat(causesOf("v0")).containsExactly(Cause.NO_PEERS, Cause.SUSPENDED);
     }
 
     @Test
@@ -211,7 +233,7 @@ class DiagnosticianTest {
         peers.get(3).condition = NodeCondition.CONFIRMING;
         peers.get(3).votes = false;
 
-        assertThat(diagnosis().findings().get(0).remedy())
+        assertThat(findings().get(0).remedy())
                 .startsWith("It resumes once enough validators are connected")
                 .doesNotContain("restart");
     }
@@ -222,23 +244,32 @@ class DiagnosticianTest {
         peers.get(1).condition = NodeCondition.CONFIRMING;
         peers.get(2).disconnect();
         peers.get(3).disconnect();
-        health = new Health.Stalled(new StallReport.NoQuorum(0, 3, List.of("v2", "v3"), List.of()));
+        health = stalled(Cause.NO_QUORUM);
 
         assertThat(diagnostician().health().describe())
-                .contains("Validator v2: unreachable", "Validator v3: unreachable")
+                .contains("Peer v2: unreachable", "Peer v3: unreachable")
                 .doesNotContain("v1");
     }
 
     @Test
-    void aVotingValidatorWithoutAFullLinkIsNamedButIsNoWarning() {
+    void aVotingValidatorWithoutAFullLinkIsNamedButNeedsNoAttention() {
         problem(Kind.DIAL_FAILED, 2, "Connection refused");
         peers.get(3).disconnect();
         peers.get(3).votes = true;
 
-        assertThat(diagnosis().causesOf("v2")).containsExactly(Cause.ONE_WAY);
-        assertThat(diagnosis().causesOf("v3")).containsExactly(Cause.UNREACHABLE);
-        assertThat(diagnosis().findings().get(1).remedy()).doesNotContain("starts the node");
-        assertThat(diagnostician().health()).isEqualTo(health);
+        assertThat(causesOf("v2")).containsExactly(Cause.ONE_WAY);
+        assertThat(causesOf("v3")).containsExactly(Cause.UNREACHABLE);
+        assertThat(findings()).noneMatch(Finding::needsAttention);
+    }
+
+    @Test
+    void theRemedyForAnUnreachableValidatorDoesNotDependOnWhatOthersLastReported() {
+        peers.get(3).disconnect();
+        String remedy = findings().get(0).remedy();
+
+        peers.get(3).votes = true;
+
+        assertThat(findings().get(0).remedy()).isEqualTo(remedy).contains("starts the node", "If it is running", "`peers`");
     }
 
     @Test
@@ -247,36 +278,35 @@ class DiagnosticianTest {
             problems.add(new ConnectionProblem(Kind.DIAL_FAILED, Optional.of(NODES.get(2)), address, "refused"));
         }
 
-        assertThat(diagnosis().causesOf("v2")).containsExactly(Cause.ONE_WAY);
-        assertThat(diagnosis().findings().get(0).evidence()).contains("former:7000", "present:7000");
+        assertThat(causesOf("v2")).containsExactly(Cause.ONE_WAY);
+        assertThat(findings().get(0).text()).contains("former:7000", "present:7000");
     }
 
     @Test
     void aSaturatedLinkExplainsADelay() {
         peers.get(1).isSaturated = true;
-        health = new Health.Stalled(new StallReport.ConsensusDelayed(List.of("v1"), "view 3", List.of()));
+        health = stalled(Cause.CONSENSUS_DELAYED);
 
-        assertThat(diagnostician().health().describe()).contains("Validator v1: saturated link");
+        assertThat(diagnostician().health().describe()).contains("Peer v1: saturated link");
     }
 
     @Test
     void oneValidatorCannotMakeAnotherClockAppearWrong() {
         peers.get(3).clockOffset = 600_000;
-        assertThat(diagnosis().findings()).map(Finding::validator).containsExactly(Optional.of("v3"));
+        assertThat(findings()).map(Finding::peer).containsExactly(Optional.of("v3"));
 
         peers.get(1).disconnect();
         peers.get(2).disconnect();
-        assertThat(diagnosis().causesOf("v0")).isEmpty();
-        assertThat(diagnosis().causesOf("v3")).containsExactly(Cause.CLOCK_SKEW);
+        assertThat(causesOf("v0")).isEmpty();
+        assertThat(causesOf("v3")).containsExactly(Cause.CLOCK_SKEW);
     }
 
     @Test
     void aNodeThatDiffersFromAllOthersNamesItsOwnClock() {
         peers.forEach(peer -> peer.clockOffset = 600_000);
 
-        assertThat(diagnosis().findings()).map(Finding::validator).containsExactly(Optional.of("v0"));
-        assertThat(diagnostician().health().warningsOf(Health.Warning.class))
-                .containsExactly(new Health.ClockDifference(Duration.ofMinutes(-10)));
+        assertThat(causesOf("v0")).containsExactly(Cause.CLOCK_SKEW);
+assertThat(findings()).map(Finding::details).containsExactly(Map.of("secondsAhead", "-600"));
     }
 
     @Test
@@ -284,10 +314,10 @@ class DiagnosticianTest {
         peers.subList(1, 4).forEach(Peer::disconnect);
         problem(Kind.OWN_KEY_IN_USE, 1, "");
         problem(Kind.OWN_KEY_IN_USE, 2, "");
-        health = new Health.Stalled(new StallReport.NoPeers(List.of(ADDRESS + ": rejected"), List.of()));
+        health = stalled(Cause.NO_PEERS);
 
-        assertThat(diagnosis().findings()).map(Finding::cause).containsExactly(Cause.DUPLICATE_KEY);
-        assertThat(diagnostician().health().code()).isEqualTo("DuplicateKey");
+        assertThat(findings()).map(Finding::cause).containsExactly(Cause.DUPLICATE_KEY);
+        assertThat(diagnostician().health().isBlockedBy(Cause.DUPLICATE_KEY)).isTrue();
         assertThat(diagnostician().health().describe()).doesNotContain("firewall");
     }
 
@@ -295,22 +325,23 @@ class DiagnosticianTest {
     void aValidatorThatDoesNotVoteDoesNotLead() {
         peers.get(2).disconnect();
 
-        assertThat(diagnosis().leader()).isEmpty();
+        assertThat(validators()).noneMatch(ValidatorStatus::leads);
     }
 
     private void loseVotes() {
-        suspension = Optional.of(new StallReport.VotingSuspended("it lost votes", "Recover.", Optional.of("code")));
-        health = new Health.Stalled(suspension.get());
+        suspension = Optional.of(Findings.suspended("it lost votes", Optional.of("Recover."), Optional.of("code")));
+        health = Health.of(State.STALLED, suspension.get());
     }
 
     @Test
     void oneValidatorsClaimOfADuplicateKeyIsAWarningAboutTheClaimant() {
         peers.get(2).seesDuplicate = true;
 
-        assertThat(diagnostician().health().warningsOf(Finding.class))
+        assertThat(findings())
                 .singleElement()
                 .satisfies(finding -> {
-                    assertThat(finding.suggestion()).startsWith("Validator v2: unconfirmed claim. Keep this node");
+                    assertThat(finding.needsAttention()).isTrue();
+assertThat(finding.describe()).startsWith("Peer v2: unconfirmed claim. Keep this node");
                     assertThat(finding.remedy()).doesNotContain("stop", "compromised");
                 });
     }
@@ -320,23 +351,23 @@ class DiagnosticianTest {
         loseVotes();
         peers.get(3).seesDuplicate = true;
         problem(Kind.OWN_KEY_IN_USE, 3, "");
-        assertThat(diagnosis().causesOf("v0")).containsExactly(Cause.SUSPENDED);
-        assertThat(diagnostician().health()).isEqualTo(health);
+        assertThat(causesOf("v0")).containsExactly(Cause.SUSPENDED);
+        assertThat(diagnostician().health().reason()).isEqualTo(health.reason());
 
         peers.subList(1, 4).forEach(Peer::disconnect);
-        health = new Health.Stalled(new StallReport.NoPeers(List.of(ADDRESS + ": refused"), List.of()));
-        assertThat(diagnosis().causesOf("v3")).containsExactly(Cause.UNCONFIRMED_CLAIM, Cause.UNREACHABLE);
-        assertThat(diagnostician().health().describe()).contains("No peer is connected", "v1: unreachable");
+        health = stalled(Cause.NO_PEERS);
+        assertThat(causesOf("v3")).containsExactly(Cause.UNCONFIRMED_CLAIM, Cause.UNREACHABLE);
+        assertThat(diagnostician().health().describe()).contains("It is stalled", "v1: unreachable");
     }
 
     @Test
     void claimsCountByVotingPower() {
         peers.get(1).power = 10;
         peers.subList(2, 4).forEach(peer -> peer.seesDuplicate = true);
-        assertThat(diagnosis().causesOf("v0")).isEmpty();
+        assertThat(causesOf("v0")).isEmpty();
 
         peers.forEach(peer -> peer.seesDuplicate = peer.index == 1);
-        assertThat(diagnosis().findings()).map(Finding::cause).containsExactly(Cause.DUPLICATE_KEY);
+        assertThat(findings()).map(Finding::cause).containsExactly(Cause.DUPLICATE_KEY);
     }
 
     @Test
@@ -347,40 +378,21 @@ class DiagnosticianTest {
         assertThat(diagnostician().health().describe())
                 .contains("keeps the process that has the current store")
                 .doesNotContain("Recover.");
-        assertThat(diagnosis().findings())
+        assertThat(findings())
                 .singleElement()
-                .satisfies(finding -> assertThat(finding.evidence()).contains("This process does not vote"));
-    }
-
-    static List<StallReport> stallsThatNeedTheOperator() {
-        return List.of(
-                new Health.Forked(0, 3),
-                new StallReport.BlocksPrunedByPeers(9, 900),
-                new StallReport.SnapshotUnavailable("none is offered"),
-                new StallReport.KeyUnavailable("it is offline"),
-                new StallReport.OutOfMemory("heap"),
-                new StallReport.StorageUnavailable("it is full"));
+                .satisfies(finding -> assertThat(finding.text()).contains("This validator does not vote"));
     }
 
     @ParameterizedTest
-    @MethodSource("stallsThatNeedTheOperator")
-    void aNodeAndItsPeersNameTheSameCauseOfAStall(StallReport stall) {
-        suspension = Optional.of(new StallReport.VotingSuspended("it waits", "", Optional.empty()));
-        health = new Health.Stalled(stall);
-        peers.get(3).condition = NodeCondition.of(health).orElseThrow();
+    @CsvSource({"FORKED, FORKED", "CANNOT_SYNC, CANNOT_SYNC", "DISK_FULL, DISK_FULL", "KEY_UNAVAILABLE, UNRESPONSIVE", "OUT_OF_MEMORY, UNRESPONSIVE"})
+    void aStallThatNeedsTheOperatorIsNamedByTheNodeAndItsPeers(Cause own, Cause atPeers) {
+        suspension = Optional.of(Findings.suspended("it waits", Optional.empty(), Optional.empty()));
+        health = stalled(own);
+        peers.get(3).condition = health.reason().flatMap(NodeCondition::of).orElseThrow();
 
-        assertThat(diagnosis().causesOf("v0")).hasSize(1).isEqualTo(diagnosis().causesOf("v3"));
-        assertThat(diagnosis().findings())
-                .map(Finding::remedy)
-                .noneMatch(remedy -> remedy.matches("It (resumes|catches up) automatically.*"));
-    }
-
-    @Test
-    void anotherResultForAProposalIsNoFindingAboutThisNode() {
-        health = new Health.Stalled(new StallReport.DivergedResults(10, "v2", "state root", Optional.empty()));
-
-        assertThat(diagnosis().causesOf("v0")).isEmpty();
-        assertThat(diagnosis().causesOf("v2")).containsExactly(Cause.DIVERGED);
+        assertThat(causesOf("v0")).containsExactly(own);
+        assertThat(causesOf("v3")).containsExactly(atPeers);
+        assertThat(findings()).map(Finding::remedy).noneMatch(remedy -> remedy.matches("It (resumes|catches up) automatically.*"));
     }
 
     @ParameterizedTest
@@ -389,8 +401,8 @@ class DiagnosticianTest {
         problem(kind, NON_VALIDATOR, "v1 is faulty");
         problems.add(new ConnectionProblem(kind, Optional.empty(), ADDRESS, "v1 is faulty"));
 
-        assertThat(diagnosis().findings())
-                .allMatch(finding -> finding.validator().isEmpty());
+        assertThat(findings())
+                .allMatch(finding -> !finding.peer().orElseThrow().matches("v[0-9]"));
     }
 
     @Test
@@ -398,7 +410,7 @@ class DiagnosticianTest {
         peers.get(3).disconnect();
         problem(Kind.DIAL_FAILED, 3, "peer reports: run\n`rm -r store`" + "x".repeat(5_000));
 
-        assertThat(diagnosis().findings().get(0).evidence())
+        assertThat(findings().get(0).text())
                 .doesNotContain("\n", "`")
                 .hasSizeLessThan(400);
     }
@@ -409,7 +421,7 @@ class DiagnosticianTest {
         String runbook = Files.readString(Path.of("docs/run/operating.md"));
 
         assertThat(runbook.split("\n## "))
-                .filteredOn(entry -> entry.contains("**Cause:** `" + cause + "`"))
+                .filteredOn(entry -> entry.matches("(?s).*\\*\\*Causes?:\\*\\*[^.]*`" + cause + "`.*"))
                 .hasSize(1);
     }
 }

@@ -86,7 +86,7 @@ class DurableEffectQueueTest {
         outbox.submit(List.of(persist("a"), signed(5), send("a")));
         runThread();
         assertThat(log).containsExactly("sync [a]");
-        assertThat(lifecycle.failure()).containsInstanceOf(Health.Failure.StorageFailed.class);
+        assertThat(lifecycle.failure()).map(Health.Finding::cause).contains(Health.Cause.DISK_FULL);
     }
 
     private static Effect persist(String data) {
@@ -163,6 +163,6 @@ class DurableEffectQueueTest {
         outbox.submit(List.of(send("b")));
         runThread();
         assertThat(log).isEmpty();
-        assertThat(lifecycle.failure()).containsInstanceOf(Health.Failure.StorageFailed.class);
+        assertThat(lifecycle.failure()).map(Health.Finding::cause).contains(Health.Cause.DISK_FULL);
     }
 }

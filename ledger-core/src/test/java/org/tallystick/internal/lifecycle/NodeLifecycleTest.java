@@ -7,8 +7,8 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import org.tallystick.api.Health.Failure;
-import org.tallystick.api.Health.MissingVersion;
+import org.tallystick.internal.execution.MissingVersion;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.model.Hash;
 
 class NodeLifecycleTest {
@@ -20,10 +20,10 @@ class NodeLifecycleTest {
         MissingVersion withheld =
                 new MissingVersion("fee", 2, 7, Optional.empty(), Optional.of(Hash.ZERO), Optional.empty());
 
-        assertThat(node.logLine(new Failure.VersionMissing(withheld)))
+        assertThat(node.logLine(withheld.finding()))
                 .contains("waits for")
                 .doesNotContain("FAILED");
-        assertThat(node.logLine(new Failure.Internal("a bug"))).contains("FAILED");
+        assertThat(node.logLine(Findings.internalError("a bug"))).contains("FAILED");
     }
 
     /** Events received during startup must not be dropped as if the node were not alive. */

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Health;
-import org.tallystick.api.Health.StallReport;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -26,8 +26,8 @@ import org.tallystick.support.TaskWarnings;
 
 @Timeout(30)
 class HealthWatchTest {
-    private static final Health WELL = new Health.Running(Health.Role.VALIDATOR, List.of());
-    private static final Health STALLED = new Health.Stalled(new StallReport.NoPeers(List.of(), List.of()));
+    private static final Health WELL = Health.of(Health.State.RUNNING);
+    private static final Health STALLED = Health.of(Health.State.STALLED, Findings.of(Health.Cause.NO_PEERS, "No peer."));
 
     private final SystemRuntime runtime = new SystemRuntime("watched", (thread, thrown) -> {});
     private final Executor callbacks = runtime.callbacks("callbacks");
@@ -61,8 +61,8 @@ class HealthWatchTest {
         });
         become(STALLED);
         become(WELL);
-        become(new Health.CatchingUp(1, 100));
-        assertThat(received).containsExactly(STALLED, WELL, new Health.CatchingUp(1, 100));
+        become(Health.of(Health.State.CATCHING_UP));
+        assertThat(received).containsExactly(STALLED, WELL, Health.of(Health.State.CATCHING_UP));
     }
 
     @Test
@@ -97,17 +97,17 @@ class HealthWatchTest {
         become(WELL);
         first.get(10, TimeUnit.SECONDS);
         assertThat(watch.ready()).as("at once").isCompleted();
-        become(new Health.CatchingUp(1, 100));
+        become(Health.of(Health.State.CATCHING_UP));
         CompletableFuture<Void> second = watch.ready();
         assertThat(second).isNotDone();
-        become(new Health.Failed(new Health.Failure.Internal("a fault")));
+        become(Health.of(Health.State.FAILED, Findings.internalError("a fault")));
         assertThatThrownBy(() -> second.get(10, TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOf(LedgerException.class)
                 .hasMessageContaining("a fault");
         become(STALLED);
         CompletableFuture<Void> last = watch.ready();
-        health = new Health.Closed();
+        health = Health.of(Health.State.CLOSED);
         runtime.close();
         dispatcher.shutDown(new LedgerClosedException());
         assertThatThrownBy(last::join).hasCauseInstanceOf(LedgerClosedException.class);

@@ -134,7 +134,7 @@ final class SqlWriter {
     private Step commit(Mark before, Mark after) throws SQLException {
         rows.flush();
         Map<String, Long> counts = rejected.counts();
-        if (!ledger.state().schemas().equals(schemas) || ledger.health() instanceof Health.Failed) {
+        if (!ledger.state().schemas().equals(schemas) || ledger.health().state() == Health.State.FAILED) {
             // Some of these blocks may need new schemas.
             sql.rollback();
             return new Step(before, false, counts);

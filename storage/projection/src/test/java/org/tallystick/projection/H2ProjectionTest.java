@@ -29,6 +29,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Pets;
 import org.tallystick.fixtures.Town;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.store.InMemoryAttachments;
@@ -64,8 +65,8 @@ class H2ProjectionTest extends ProjectionContract {
             long skipped = inStep(ledger).lag().skippedBlocks();
             assertThat(skipped).isPositive().isEqualTo(ledger.chain().firstRetained() - 1);
             await().atMost(TIMEOUT)
-                    .untilAsserted(() -> assertThat(ledger.health().warningsOf(Health.ConsumerGap.class))
-                            .containsExactly(new Health.ConsumerGap("projection", skipped)));
+                    .untilAsserted(() -> assertThat(ledger.health().findings(Health.Cause.CONSUMER_GAP))
+                            .containsExactly(Findings.consumerGap("projection", skipped)));
             assertThat(sql("select 1 from ledger_grants_given")).hasSize((int) calls);
             assertThat(sql("select min(block_height) from ledger_grants_given_events"))
                     .containsExactly("" + (skipped + 1));

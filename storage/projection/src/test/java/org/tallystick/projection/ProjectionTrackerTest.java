@@ -281,7 +281,7 @@ class ProjectionTrackerTest {
         commit("update ledger_position set block_hash = ?", Hash.ZERO.toHex());
         Health running = healthOfSlowNode;
 
-        healthOfSlowNode = new Health.Starting();
+        healthOfSlowNode = Health.of(Health.State.STARTING);
         Status outOfTouch = tracker.step();
         assertThat(outOfTouch.verified()).isEqualTo(Mark.NONE);
         assertThat(outOfTouch.problem().orElseThrow()).startsWith("the database has another block");

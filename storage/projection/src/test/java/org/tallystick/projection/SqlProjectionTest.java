@@ -80,7 +80,7 @@ class SqlProjectionTest {
             ledger.ready().join();
         }
 
-        assertThat(whileStarting).hasValue(new Health.Starting());
+        assertThat(whileStarting).hasValue(Health.of(Health.State.STARTING));
     }
 
     @Test

@@ -74,7 +74,7 @@ class PruneRequestTest {
             while (bulky.write(ledger, 1, CALL_BYTES)) {
                 // the quota is not reached yet
             }
-            await().until(() -> ledger.health() instanceof Health.Stalled);
+            await().until(() -> ledger.health().state() == Health.State.STALLED);
             assertThat(ledger.health().describe())
                     .containsSubsequence("enlarging the volume", "permanently", "first write a backup");
             assertThat(ledger.operations().backup(directory.resolve("backup")).join())

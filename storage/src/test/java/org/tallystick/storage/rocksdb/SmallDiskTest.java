@@ -99,8 +99,7 @@ class SmallDiskTest {
                 // there is still space
             }
             fill(small.resolve("filler"), 0);
-            await().until(() -> ledger.health() instanceof Health.Stalled stalled
-                    && stalled.report() instanceof Health.StallReport.StorageUnavailable);
+            await().until(() -> ledger.health().isBlockedBy(Health.Cause.DISK_FULL));
 
             PruneResult result =
                     ledger.operations().prune(BulkyLedger.LAST_BLOCKS).get(2, TimeUnit.MINUTES);
@@ -173,8 +172,7 @@ class SmallDiskTest {
                 while (issue(account)) {
                     // there is still space
                 }
-                await().until(() -> ledger.health() instanceof Health.Stalled stalled
-                        && stalled.report() instanceof Health.StallReport.StorageUnavailable);
+                await().until(() -> ledger.health().isBlockedBy(Health.Cause.DISK_FULL));
                 System.out.println(ledger.health());
                 long height = ledger.head().height();
                 assertThat(ledger.chain().block(height).get(5, TimeUnit.SECONDS))

@@ -104,7 +104,7 @@ final class ProjectionKills implements Callable<Integer> {
         long startTime = System.nanoTime();
         while (projection.lag().blocks() > 0) {
             if (System.nanoTime() - startTime > MAX_CATCH_UP.toNanos()) {
-                throw new IllegalStateException(projection.lag().suggestion());
+                throw new IllegalStateException(projection.lag().toString());
             }
             TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL.toMillis());
         }

@@ -172,21 +172,20 @@ final class BitFlipSoak implements Callable<Integer> {
                 .snapshotSyncAbove(Long.MAX_VALUE)
                 .open()) {
             settle(node);
-            repaired = !(node.health() instanceof Health.Failed) && repair(node);
+            repaired = node.health().state() != Health.State.FAILED && repair(node);
             settle(node); // its store may have been replaced
             health = node.health();
             head = node.head();
         } catch (StorageException e) {
             return FlipOutcome.REFUSED;
         }
-        if (health instanceof Health.Failed) {
+        if (health.state() == Health.State.FAILED) {
             return FlipOutcome.FAILED;
         }
         if (!head.equals(first.head())) {
             return FlipOutcome.STUCK;
         }
-        boolean withheld = health instanceof Health.Stalled stalled
-                && stalled.report() instanceof Health.StallReport.VotingSuspended;
+        boolean withheld = health.isBlockedBy(Health.Cause.SUSPENDED);
         if (!withheld && !health.isRunning()) {
             return FlipOutcome.STUCK;
         }
@@ -222,7 +221,7 @@ final class BitFlipSoak implements Callable<Integer> {
         do {
             TimeUnit.MILLISECONDS.sleep(50); // a failure now may just precede a replacement
         } while (!settled(node) && System.nanoTime() < end);
-        if (node.health() instanceof Health.Failed) {
+        if (node.health().state() == Health.State.FAILED) {
             TimeUnit.MILLISECONDS.sleep(500);
             while (!settled(node) && System.nanoTime() < end) {
                 TimeUnit.MILLISECONDS.sleep(20);
@@ -232,9 +231,8 @@ final class BitFlipSoak implements Callable<Integer> {
 
     private boolean settled(Ledger node) {
         Health health = node.health();
-        boolean withheld = health instanceof Health.Stalled stalled
-                && stalled.report() instanceof Health.StallReport.VotingSuspended;
-        return health instanceof Health.Failed
+        boolean withheld = health.isBlockedBy(Health.Cause.SUSPENDED);
+        return health.state() == Health.State.FAILED
                 || (node.head().equals(first.head())
                         && node.operations().peers().size() == NODES - 1
                         && (withheld || health.isRunning()));

@@ -1,6 +1,7 @@
 package org.tallystick.benchmarks.soak;
 
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -19,11 +20,12 @@ final class JoiningNode {
                 .snapshotSyncAbove(Boolean.parseBoolean(args[2]) ? Long.MAX_VALUE : SNAPSHOT_ABOVE)
                 .open();
         String last = "";
-        while (!(node.health() instanceof Health.Closed)) {
+        while (node.health().state() != Health.State.CLOSED) {
             Health health = node.health();
-            String phase = health instanceof Health.SnapshotSync state
-                    ? "fetching the state after block " + state.height() + ", " + state.percent() / 20 * 20 + " %"
-                    : health.getClass().getSimpleName();
+            Map<String, String> details = health.reason().map(Health.Finding::details).orElse(Map.of());
+            String phase = details.containsKey("snapshot")
+                    ? "fetching the state after block " + details.get("snapshot") + ", " + Integer.parseInt(details.get("percent")) / 20 * 20 + " %"
+                    : health.state().name();
             if (!phase.equals(last)) {
                 System.out.println(phase);
                 last = phase;

@@ -21,7 +21,6 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.Rejection;
-import org.tallystick.api.StoreCorruption;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.benchmarks.cluster.counters.MeteredStorage;
@@ -201,7 +200,7 @@ public final class ControlHandler {
         BlockRef head = ledger.head();
         return new NodeReport(
                 health.isRunning(),
-                health instanceof Health.Failed,
+                health.state() == Health.State.FAILED,
                 describe(health),
                 head.height(),
                 head.hash(),
@@ -210,14 +209,11 @@ public final class ControlHandler {
                 ledger.operations().peers().size());
     }
 
-    private static String describe(Health health) {
-        if (health instanceof Health.Running running
-                && running.warningsOf(StoreCorruption.class).isEmpty()) {
-            return running.role().toString();
+    private String describe(Health health) {
+        if (!health.isRunning() || health.has(Health.Cause.STORE_CORRUPT)) {
+            return health.toString();
         }
-        return health instanceof Health.Stalled stalled
-                ? stalled.report() + "; " + stalled.report().suggestion()
-                : health.toString();
+        return ledger.config().validators().indexOf(ledger.nodeId()).isPresent() ? "VALIDATOR" : "OBSERVER";
     }
 
     private byte[] syncs(long nanos) {

@@ -104,15 +104,8 @@ class ContractFaultClusterTest {
         Ledger other = cluster.machine(2).ledger();
         cluster.scheduler().runUntil(() -> call.isDone() && !other.health().isRunning(), 30 * SECOND);
         assertThat(call.join().receiptOrThrow().succeeded()).isTrue();
-        assertThat(other.health())
-                .isInstanceOfSatisfying(
-                        Health.Failed.class,
-                        failed -> assertThat(failed.failure())
-                                .isInstanceOfSatisfying(
-                                        Health.Failure.ContractError.class,
-                                        error -> assertThat(error.message())
-                                                .contains(
-                                                        "contract token failed with java.lang.NoClassDefFoundError")));
+        assertThat(other.health().state()).isEqualTo(Health.State.FAILED);
+assertThat(other.health().findings(Health.Cause.CONTRACT_ERROR)).singleElement().extracting(Health.Finding::text).asString().contains("contract token failed with java.lang.NoClassDefFoundError");
 
         broken[0] = false;
         cluster.crash(2);
@@ -123,6 +116,6 @@ class ContractFaultClusterTest {
                 .runUntil(
                         () -> again.head().height() == height && again.health().isRunning(), 30 * SECOND);
         assertThat(again.head()).isEqualTo(cluster.machine(0).ledger().head());
-        assertThat(again.health()).isInstanceOf(Health.Running.class);
+        assertThat(again.health().state()).isEqualTo(Health.State.RUNNING);
     }
 }

@@ -11,7 +11,6 @@ import com.sun.source.tree.VariableTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,11 +50,8 @@ final class ErrorsReference {
         tables.put("proofs", meanings(sources.constants("VerificationResult", "Reason")));
         tables.put("exceptions", withRetries(publicExceptions(), ErrorsReference::retry));
         tables.put("storage", meanings(sources.constants("StorageException", "Kind")));
-        tables.put("states", subtypes(Health.class));
-        tables.put("warnings", subtypes(Health.Warning.class));
-        tables.put("stalls", subtypes(Health.StallReport.class));
-        tables.put("node-failures", subtypes(Health.Failure.class));
-        tables.put("diagnosis", causes());
+        tables.put("states", meanings(sources.constants("Health", "State")));
+tables.put("causes", causes());
         Map<String, String> blocks = new HashMap<>();
         tables.forEach((name, table) -> blocks.put(name, table.toString()));
         return blocks;
@@ -104,13 +100,7 @@ final class ErrorsReference {
         return PublishedSources.literal(creation.getArguments().get(0)).orElseThrow();
     }
 
-    private MarkdownTable subtypes(Class<?> sealed) {
-        List<Element> types = Stream.of(sealed.getPermittedSubclasses())
-                .map(sources::type)
-                .sorted(Comparator.comparing(Element::name))
-                .toList();
-        return withRemedies(types, Element::name);
-    }
+    
 
     private MarkdownTable httpErrors() {
         assertThat(sources.elements(MethodInvocationTree.class, "RouteException.")
@@ -165,9 +155,9 @@ final class ErrorsReference {
         List<String> entries = List.of(
                 Files.readString(ReferencePagesTest.DOCUMENTS.resolve(RUNBOOK)).split("\n## "));
         MarkdownTable table = new MarkdownTable("cause", "meaning", "runbook entry");
-        for (Element cause : sources.constants("Diagnosis", "Cause")) {
+        for (Element cause : sources.constants("Health", "Cause")) {
             String heading = entries.stream()
-                    .filter(entry -> entry.contains("**Cause:** " + code(cause.name())))
+                    .filter(entry -> entry.matches("(?s).*\\*\\*Causes?:\\*\\*[^.]*" + code(cause.name()) + ".*"))
                     .flatMap(String::lines)
                     .findFirst()
                     .orElseThrow(() -> new AssertionError("the runbook has no entry for " + cause.name()));

@@ -24,7 +24,7 @@ final class MetricsReference {
 
     /** The files that define the factory methods, or copy a sample to add a label. */
     private static final Set<String> CONSTRUCTOR_USERS =
-            Set.of("Metrics", "ProcessMetrics", "ServiceSeries", "PortRoutes");
+            Set.of("NodeMetrics", "ProcessMetrics", "ServiceSeries", "PortRoutes");
 
     private final PublishedSources sources;
 
@@ -33,10 +33,10 @@ final class MetricsReference {
     }
 
     Map<String, String> blocks() {
-        assertThat(sources.filesWith("Series(")
+        assertThat(sources.filesWith("Series.sample(")
                         .filter(MetricsReference::constructsSeries)
                         .map(SourceFile::name))
-                .as("files that call the constructor of Series; use Series.of, from which the reference is generated")
+                .as("files that call Series.sample; use Series.of, from which the reference is generated")
                 .isSubsetOf(CONSTRUCTOR_USERS);
 
         Map<String, Map<String, String[]>> rowsByBlock = new HashMap<>();
@@ -56,7 +56,7 @@ final class MetricsReference {
     }
 
     private static boolean constructsSeries(SourceFile file) {
-        return file.text().contains("new Series(") || file.text().contains("new Metrics.Series(");
+        return file.text().contains("Series.sample(");
     }
 
     private static String blockOf(Element call) {

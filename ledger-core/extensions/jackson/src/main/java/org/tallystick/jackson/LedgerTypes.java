@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.api.CallResult;
+import org.tallystick.api.Metrics;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
@@ -48,7 +49,7 @@ record LedgerTypes(Set<Class<?>> declared) {
 
     /** Whether the library returns the type from its API, rather than from a contract. */
     static boolean isOfApi(Class<?> type) {
-        return API_PACKAGES.matcher(type.getPackageName()).matches();
+        return API_PACKAGES.matcher(type.getPackageName()).matches() || Metrics.class.isAssignableFrom(type);
     }
 
     private boolean isOfContract(Class<?> record) {

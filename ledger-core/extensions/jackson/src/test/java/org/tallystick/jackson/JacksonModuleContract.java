@@ -312,8 +312,8 @@ abstract class JacksonModuleContract {
             for (Object value : List.of(receipt, proof, result.submitted(), ledger.head(), ledger.config())) {
                 assertThat(mapper.read(mapper.write(value), value.getClass())).isEqualTo(value);
             }
-            assertThat(mapper.write(ledger.health())).startsWith("{\"_type\":");
-            assertThat(mapper.write(ledger.operations().metrics())).isNotEmpty();
+            assertThat(mapper.write(ledger.health())).startsWith("{\"state\":\"RUNNING\",\"findings\":[");
+assertThat(mapper.write(ledger.operations().metrics())).contains("\"connection\":\"SELF\"");
             assertThat(mapper.write(ledger.chain().block(1).join().orElseThrow()))
                     .contains(receipt.transactionId().toHex());
             assertThat(mapper.write(ledger.governance().status().join().orElseThrow()))

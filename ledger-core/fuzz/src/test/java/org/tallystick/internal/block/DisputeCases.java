@@ -2,7 +2,7 @@ package org.tallystick.internal.block;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.tallystick.api.Health.QuarantinedCall;
+import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fuzz.FuzzCase;
 import org.tallystick.fuzz.SampleLedger;

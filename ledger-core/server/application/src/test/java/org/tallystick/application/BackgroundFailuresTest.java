@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.PrivateKey;
@@ -87,7 +86,6 @@ class BackgroundFailuresTest {
 
     private static void awaitWarning(Ledger ledger, String text, boolean isExpected) {
         await().atMost(TIMEOUT)
-                .until(() -> ledger.health() instanceof Health.Running running
-                        && running.suggestions().stream().anyMatch(warning -> warning.contains(text)) == isExpected);
+                .until(() -> ledger.health().isRunning() && ledger.health().describe().contains(text) == isExpected);
     }
 }

@@ -83,6 +83,6 @@ class PeriodicTaskTest {
     }
 
     private static List<String> warningsOf(Ledger ledger) {
-        return ledger.health() instanceof Health.Running running ? running.suggestions() : List.of();
+        return ledger.health().findings().stream().map(Health.Finding::text).toList();
     }
 }

@@ -151,11 +151,10 @@ final class CodeCommands {
         }
 
         private static String afterRecoveryWasAccepted(RunningNode node) {
-            if (node.ledger().health() instanceof Health.Stalled stalled
-                    && stalled.report() instanceof Health.StallReport.RecoveryPending pending) {
-                return "Accepted. But a peer offers another one, which this node does not follow: "
-                        + pending.recovery().describe() + ".";
-            }
+            List<Health.Finding> offers = node.ledger().health().findings(Health.Cause.RECOVERY_PENDING);
+        if (!offers.isEmpty()) {
+            return "Accepted. But this node does not follow another one. " + offers.get(0).text();
+        }
             return "Accepted. The node follows the recovery as soon as a peer offers it.";
         }
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 record DevnetReadiness(Map<String, Map<?, ?>> statuses) {
     static boolean isRunning(Map<?, ?> status) {
-        return "Running".equals(status.get("state"));
+        return "RUNNING".equals(status.get("state"));
     }
 
     /** Returns a sentence with the remedy if too few validators run. */

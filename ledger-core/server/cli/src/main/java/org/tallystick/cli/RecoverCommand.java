@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
@@ -163,11 +164,12 @@ final class RecoverCommand implements Remote {
         if (ledger.health().isRunning()) {
             throw Exit.USAGE.because("the ledger works; change its validators with tallystick propose");
         }
-        if (ledger.health() instanceof Health.Stalled stalled
-                && stalled.report() instanceof Health.StallReport.VotingSuspended suspended
-                && suspended.lossCode().isEmpty()
-                && !suspended.remedy().isEmpty()) {
-            throw Exit.USAGE.because("a recovery would fork this node from the ledger. " + suspended.remedy());
+        // Steps without a loss code are those for a validator whose peers have a quorum.
+        Optional<Health.Finding> suspension = ledger.health().reason()
+                .filter(reason -> reason.cause() == Health.Cause.SUSPENDED && reason.needsAttention())
+                .filter(reason -> reason.detail("lossCode").isEmpty());
+        if (suspension.isPresent()) {
+            throw Exit.USAGE.because("a recovery would fork this node from the ledger. " + suspension.get().remedy());
         }
         Governance activeGovernance = node.governance()
                 .activeConfig(ledger.head().height() + 1)

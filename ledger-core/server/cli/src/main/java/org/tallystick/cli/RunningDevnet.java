@@ -193,7 +193,7 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         for (String node : directory.nodeNames()) {
             Optional<Long> process = nodes.processIdOf(node);
             Map<String, Object> row =
-                    new LinkedHashMap<>(object("name", node, "state", process.isPresent() ? "Starting" : "Stopped"));
+                    new LinkedHashMap<>(object("name", node, "state", process.isPresent() ? "STARTING" : "STOPPED"));
             process.ifPresent(id -> row.put("pid", id));
             String line = String.format(Locale.ROOT, "%-7s %s", node, row.get("state"));
             if (nodes.running().contains(node)) {

@@ -80,7 +80,7 @@ final class StartProgress implements LedgerService {
                 .filter(lag -> lag.problem().isPresent()
                         || (lag.blocks() > 0 && lag.time().compareTo(Duration.ofSeconds(1)) >= 0))
                 .map(lag -> lag.problem().isPresent()
-                        ? lag.suggestion()
+                        ? "The SQL tables cannot be written: " + lag.problem().get()
                         : "Writing the SQL tables: " + lag.blocks() + (lag.blocks() == 1 ? " block" : " blocks")
                                 + " to go.");
     }

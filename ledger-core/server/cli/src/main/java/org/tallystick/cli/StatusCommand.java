@@ -45,9 +45,9 @@ final class StatusCommand implements Remote {
         long runningSince = System.nanoTime();
         while (!startupTimeout().isZero()) {
             Health health = ledger.health();
-            if (health instanceof Health.Running running) {
+            if (health.isRunning()) {
                 boolean isEarly = System.nanoTime() - runningSince < DISCOVERY_GRACE_PERIOD.toNanos();
-                boolean mayImprove = catchesUp(running) || (isEarly && missesValidators(running));
+                boolean mayImprove = health.findings().stream().anyMatch(StatusCommand::isCatchingUp) || (isEarly && health.has(Health.Cause.VALIDATORS_OFFLINE));
                 if (!mayImprove) {
                     return;
                 }
@@ -60,13 +60,8 @@ final class StatusCommand implements Remote {
         }
     }
 
-    private static boolean catchesUp(Health.Running running) {
-        return running.warningsOf(Projection.Lag.class).stream()
-                .anyMatch(lag -> lag.problem().isEmpty());
-    }
-
-    private static boolean missesValidators(Health.Running running) {
-        return !running.warningsOf(Health.ValidatorsOffline.class).isEmpty();
+    private static boolean isCatchingUp(Health.Finding finding) {
+        return finding.cause() == Health.Cause.PROJECTION_LAG && finding.detail("error").isEmpty();
     }
 
     private static long projectedHeight(Metrics metrics) {
@@ -76,11 +71,12 @@ final class StatusCommand implements Remote {
 
     /** A lagging database needs no attention if it is making progress. */
     static Exit verdict(Health health, boolean databaseAdvanced) {
-        if (!(health instanceof Health.Running running)) {
+        if (!health.isRunning()) {
             return Exit.NOT_READY;
         }
-        int harmlessWarnings = databaseAdvanced && catchesUp(running) ? 1 : 0;
-        return running.warnings().size() > harmlessWarnings ? Exit.ATTENTION : Exit.OK;
+        boolean needsAttention = health.findings().stream()
+                .anyMatch(finding -> finding.needsAttention() && !(databaseAdvanced && isCatchingUp(finding)));
+        return needsAttention ? Exit.ATTENTION : Exit.OK;
     }
 
     @Override
@@ -97,19 +93,20 @@ final class StatusCommand implements Remote {
         ledger.state()
                 .schemas()
                 .forEach((name, decoder) -> versions.put(name, decoder.schema().version()));
-        DiagnosisReport diagnosis = new DiagnosisReport(ledger.operations().diagnosis());
+        HealthPrinter printer = new HealthPrinter(now.validators(), health.findings());
         VersionReport report = VersionReport.of(node, health);
         List<String> lines = new ArrayList<>(List.of(
-                diagnosis.headline(health),
+                health.state().description(),
                 "Ledger:     " + ledger.chainId(),
                 "Last block: " + now.head().height() + " of " + now.head().timestamp() + ", epoch " + now.epoch()));
-        lines.addAll(diagnosis.lines());
+        lines.addAll(printer.lines());
         lines.add("Contracts:  " + line(versions));
         lines.addAll(report.lines());
         lines.add("Version:    " + BuildInfo.current().describe());
         boolean databaseAdvanced = projectedHeight(now) > projectedBefore;
         return Reply.of(verdict(health, databaseAdvanced), String.join("\n", lines))
-                .with("state", health.code())
+                .with("state", health.state().name())
+.with("findings", health.findings().stream().map(Health.Finding::toMap).toList())
                 .with("detail", health.describe())
                 .with("id", ledger.chainId())
                 .with("height", Long.toString(now.head().height()))
@@ -118,7 +115,7 @@ final class StatusCommand implements Remote {
                 .with("peers", now.peers())
                 .with("validators", validators)
                 .with("quorum", now.quorum())
-                .with("diagnosis", diagnosis.asJson())
+                .with("network", printer.validatorsAsJson())
                 .with("contracts", versions)
                 .with("inForce", report.activeAsJson())
                 .with("coming", report.pendingAsJson())

@@ -104,14 +104,14 @@ class DevnetCommandTest extends Terminal {
 
     @Test
     void waitingForReadinessEndsWithoutAQuorumOrWhenAllRunningValidatorsVote() {
-        Map<?, ?> two = status("NoQuorum", "online", "online", "offline", "offline");
-        Map<?, ?> three = status("Running", "online", "online", "offline", "online");
+        Map<?, ?> two = status("STALLED", "online", "online", "offline", "offline");
+        Map<?, ?> three = status("RUNNING", "online", "online", "offline", "online");
         DevnetReadiness early = new DevnetReadiness(Map.of("node1", two, "node2", three, "node4", three));
 
         assertThat(new DevnetReadiness(Map.of("node1", two, "node2", two, "node5", two)).missingQuorum())
                 .hasValueSatisfying(text -> assertThat(text).endsWith("./tallystick devnet start node3 node4"));
         assertThat(early.missingQuorum()).isEmpty();
-        assertThat(early.pendingNode()).contains("node1 is not ready yet. NoQuorum");
+        assertThat(early.pendingNode()).contains("node1 is not ready yet. STALLED");
         assertThat(new DevnetReadiness(Map.of("node1", three, "node2", three, "node4", three)).pendingNode())
                 .isEmpty();
         assertThat(new DevnetReadiness(Map.of("node1", three, "node2", three, "node3", three)).pendingNode())

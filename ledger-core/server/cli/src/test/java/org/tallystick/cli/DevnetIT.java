@@ -76,7 +76,7 @@ class DevnetIT extends Terminal {
         editsAreReleasedAndABadJarIsNot();
         assertThat(shell("./tallystick devnet add --validator")).contains("node5 is a validator");
         assertThat(shell("./tallystick devnet status"))
-                .containsPattern("node4 +Stopped")
+                .containsPattern("node4 +STOPPED")
                 .containsPattern("node5 .* validator");
         until("n et", "node5", "kv list load-node1", "reading");
 
@@ -97,7 +97,7 @@ class DevnetIT extends Terminal {
                 .contains("first run ./tallystick devnet stop node2");
         assertThat(shell("TALLYSTICK_DECLARE_LOSS=00 ./tallystick -d node3 run"))
                 .contains("node3 is running", "The devnet runs it");
-        assertThat(shell("./tallystick devnet status")).containsPattern("node3 +Running");
+        assertThat(shell("./tallystick devnet status")).containsPattern("node3 +RUNNING");
 
         shell("./tallystick devnet stop node1 node2 node3");
         assertThat(shell(remedyIn(shell("./tallystick devnet start node1"))))

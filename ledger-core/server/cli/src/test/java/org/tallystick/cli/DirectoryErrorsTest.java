@@ -115,7 +115,7 @@ class DirectoryErrorsTest extends Terminal {
         try (Ledger restored = settings.builder(List.of()).open()) {
             Health health = await().pollInterval(Duration.ofMillis(5))
                     .atMost(Duration.ofSeconds(60))
-                    .until(restored::health, now -> !(now instanceof Health.Starting));
+                    .until(restored::health, now -> now.state() != Health.State.STARTING);
 
             assertThat(health.describe()).contains("This validator does not vote", "signing watermark");
         }

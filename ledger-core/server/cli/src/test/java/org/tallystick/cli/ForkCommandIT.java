@@ -84,7 +84,7 @@ class ForkCommandIT {
             Ledger observer = cluster.start(1);
 
             for (Ledger node : List.of(validator, observer)) {
-                await().atMost(TIMEOUT).until(() -> node.health().fork().isPresent());
+                await().atMost(TIMEOUT).until(() -> node.health().has(Health.Cause.FORKED));
             }
             if (secondHeight > 2) {
                 await().atMost(TIMEOUT).until(() -> !observer.health().isLive());
@@ -98,10 +98,10 @@ class ForkCommandIT {
             cluster.stop(1);
             Ledger replaced = startEmpty(cluster, 1);
             cluster.awaitSameHead(0, 1);
-            await().atMost(TIMEOUT).until(() -> replaced.health().fork().isPresent());
+            await().atMost(TIMEOUT).until(() -> replaced.health().has(Health.Cause.FORKED));
             for (Ledger node : List.of(validator, replaced)) {
                 run(node, "fork --acknowledge", 0);
-                assertThat(node.health().fork()).isEmpty();
+                assertThat(node.health().findings(Health.Cause.FORKED)).isEmpty();
             }
             write(cluster, "third", 1);
             assertRejectedFromTheFirstBranch(validator);
@@ -122,7 +122,7 @@ class ForkCommandIT {
                     cluster.storage(0).open(GenesisCodec.chainId(cluster.genesis()), FinalChain.SCHEMA_VERSION)) {
                 new DivergenceStore(store)
                         .record(new DivergenceEvidence(
-                                new Health.UnreproducedBlock(1, "an Error", "a call"),
+                                new DivergenceEvidence.Summary(1, "an Error", "a call"),
                                 block.block().header(),
                                 Optional.empty(),
                                 block.receipts()));
@@ -137,7 +137,7 @@ class ForkCommandIT {
             assertThat(directory.resolve("evidence/divergence-1.txt"))
                     .content()
                     .contains("an Error", "own state root: none", "own receipt", "certified receipt");
-            assertThat(node.health().warningsOf(Health.UnreproducedBlock.class)).isEmpty();
+            assertThat(node.health().findings(Health.Cause.UNREPRODUCED_BLOCK)).isEmpty();
         }
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
-import org.tallystick.api.Diagnosis.Cause;
+import org.tallystick.api.Health.Cause;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.support.AtomicFiles;
 
@@ -47,7 +47,7 @@ class RunbookIT extends Terminal {
     private boolean isNetworkHealthy;
 
     /** What {@code status} prints for one problem. */
-    private record Printed(String evidence, String remedy) {
+    private record Printed(String text, String remedy) {
         /** Returns the printed command that starts with the given word. */
         String command(String name) {
             return COMMAND.matcher(remedy)
@@ -126,13 +126,13 @@ class RunbookIT extends Terminal {
         Files.delete(copy.resolve("store.witness")); // the copy has the keys and the settings, but no store
         configure("copy", "listen=" + freeAddress() + "\nannounce=");
         start("copy");
-        awaitCause("copy", Cause.DUPLICATE_KEY, "d");
+        awaitOwnCause("copy", Cause.DUPLICATE_KEY);
 
         awaitCause("a", Cause.DUPLICATE_KEY, "d");
         until("d", "status", "This process connected first");
         until("copy", "status", "This process is rejected by a, b, c");
         assertThat(type("copy", "status --json").out())
-                .contains("DuplicateKey")
+                .contains("STALLED", "DUPLICATE_KEY")
                 .doesNotContain("firewall", "UNREACHABLE", "declare-loss");
         until("a", "status", "d online");
         add("d"); // the first process keeps its connections
@@ -143,7 +143,7 @@ class RunbookIT extends Terminal {
         until("a", "status", "d online");
         add("d"); // the process with the vote journal has replaced it
 
-        assertThat(awaitCause("copy", Cause.DUPLICATE_KEY, "d").remedy())
+        assertThat(awaitOwnCause("copy", Cause.DUPLICATE_KEY).remedy())
                 .contains("keeps the process that has the current store");
         stop("copy");
     }
@@ -159,7 +159,7 @@ class RunbookIT extends Terminal {
         Printed printed = await().atMost(TIMEOUT)
                 .until(
                         () -> awaitCause("a", Cause.ONE_WAY, "d"),
-                        problem -> problem.evidence().contains(address));
+                        problem -> problem.text().contains(address));
 
         assertThat(printed.remedy()).contains("The operator of d opens its peer port");
         proxies.get("d").setBlocked(false);
@@ -199,7 +199,7 @@ class RunbookIT extends Terminal {
         run("d", unreachable);
 
         Printed behind = awaitCause("a", Cause.BEHIND, "d");
-        awaitCause("d", Cause.BEHIND, "d");
+        awaitOwnCause("d", Cause.BEHIND);
 
         throttle(0);
         assertThat(type("d", behind.command("status")).out()).contains("The node is finalizing transactions");
@@ -210,7 +210,7 @@ class RunbookIT extends Terminal {
         startMisconfigured(1);
 
         Printed printed = awaitCause("a", Cause.OTHER_VERSION, "d");
-        assertThat(awaitCause("d", Cause.OTHER_VERSION, "a").evidence()).contains("protocol mismatch");
+        assertThat(awaitCause("d", Cause.OTHER_VERSION, "a").text()).contains("protocol mismatch");
 
         assertThat(printed.remedy()).contains("installs theirs, and restarts the node");
         stop("d");
@@ -225,7 +225,7 @@ class RunbookIT extends Terminal {
         Path fault = Files.createFile(directory.resolve(MisconfiguredNode.WRONG_CLOCK));
 
         Printed printed = awaitCause("a", Cause.CLOCK_SKEW, "d");
-        assertThat(awaitCause("d", Cause.CLOCK_SKEW, "d").evidence()).contains("600 s behind");
+        assertThat(awaitOwnCause("d", Cause.CLOCK_SKEW).text()).contains("600 s behind");
         assertThat(statusMember("height", "a", Exit.ATTENTION)).isEqualTo(height);
 
         assertThat(printed.remedy()).contains("The operator of d synchronises the host's clock");
@@ -241,11 +241,12 @@ class RunbookIT extends Terminal {
         }
         until("a", "status", "Active:     counter 2");
         add("a");
-        until("d", "status --json", "VersionNeeded");
+        until("d", "status --json", "STALLED");
+awaitOwnCause("d", Cause.AWAITING_CONSENT);
 
         until("a", "status", "When it left the network");
         assertThat(awaitCause("a", Cause.AWAITING_CONSENT, "d").remedy()).contains("The operator of d reviews");
-        ok("d", awaitCause("d", Cause.AWAITING_CONSENT, "d").command("accept"));
+        ok("d", awaitOwnCause("d", Cause.AWAITING_CONSENT).command("accept"));
     }
 
     private void fullDisk() throws Exception {
@@ -261,12 +262,12 @@ class RunbookIT extends Terminal {
         await().atMost(TIMEOUT).until(() -> {
             fill(filler);
             ok("a", LARGE_CALL);
-            return type("d", "status").out().contains("Problem:    DISK_FULL (d)");
+            return type("d", "status").out().contains("Problem:    DISK_FULL\n");
         });
         add("a");
 
         assertThat(awaitCause("a", Cause.DISK_FULL, "d").remedy()).contains("The operator of d frees disk space");
-        assertThat(awaitCause("d", Cause.DISK_FULL, "d").remedy()).contains("Free disk space");
+        assertThat(awaitOwnCause("d", Cause.DISK_FULL).remedy()).contains("Free disk space");
         Files.delete(filler);
     }
 
@@ -310,8 +311,16 @@ class RunbookIT extends Terminal {
         assertThat(member("value", node, "call counter Add times=1000")).isEqualTo(Long.toString(total));
     }
 
-    private Printed awaitCause(String node, Cause cause, String validator) {
-        Pattern problem = Pattern.compile("Problem: +" + cause + " \\(" + validator + "\\)\n +(.*)\nRemedy: +(.*)");
+    private Printed awaitCause(String node, Cause cause, String peer) {
+        return awaitProblem(node, cause + " \\(" + peer + "\\)");
+    }
+
+    private Printed awaitOwnCause(String node, Cause cause) {
+        return awaitProblem(node, cause.name());
+    }
+
+    private Printed awaitProblem(String node, String title) {
+        Pattern problem = Pattern.compile("Problem: +" + title + "\n +(.*)\nRemedy: +(.*)");
         String[] status = {""};
         await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(300)).untilAsserted(() -> {
             status[0] = type(node, "status").out();

@@ -99,7 +99,7 @@ class SoftHsmKeysIT extends Terminal {
             }
             for (Ledger ledger : List.of(one, other)) {
                 Health health = ledger.health();
-                assertThat(health.code()).isEqualTo("KeyUnavailable");
+                assertThat(health.reason()).map(Health.Finding::cause).contains(Health.Cause.KEY_UNAVAILABLE);
                 assertThat(health.describe()).contains("cannot vote", "on the PKCS #11 token ledger");
                 assertThat(health.needsRestart()).isFalse();
                 assertThat(ledger.chain().block(1).join()).isPresent();

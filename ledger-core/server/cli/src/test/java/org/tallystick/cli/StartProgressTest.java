@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health;
 import org.tallystick.api.Projection;
+import org.tallystick.internal.health.Findings;
 
 class StartProgressTest {
     private final List<String> lines = new ArrayList<>();
@@ -43,9 +44,9 @@ class StartProgressTest {
 
     @Test
     void theStartIncludesCatchingUpAndTheLists() {
-        Health running = new Health.Running(Health.Role.OBSERVER, List.of());
-        assertThat(StartProgress.activity(new Health.CatchingUp(5, 90), Optional.empty()))
-                .contains("The node is catching up: block 5 of 90.");
+        Health running = Health.of(Health.State.RUNNING);
+        assertThat(StartProgress.activity(Health.of(Health.State.CATCHING_UP, Findings.of(Health.Cause.BEHIND, "It is at block 5 of 90.")), Optional.empty()))
+                .get().asString().startsWith("It is at block 5 of 90.");
         assertThat(StartProgress.activity(running, behind(70, Duration.ofSeconds(3))))
                 .contains("Writing the SQL tables: 70 blocks to go.");
         assertThat(StartProgress.activity(running, behind(1, Duration.ofMillis(5))))

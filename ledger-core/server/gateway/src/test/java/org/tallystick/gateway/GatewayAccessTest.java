@@ -113,13 +113,13 @@ class GatewayAccessTest extends GatewayFixture {
     }
 
     @Test
-    void theDiagnosisIsServedOnlyToReaders() {
+    void theFindingsAndValidatorsAreServedOnlyToReaders() {
         open();
-        assertThat(get("/v1/diagnosis").body().replaceAll("\\s", ""))
+        assertThat(get("/v1/status").body().replaceAll("\\s", ""))
                 .contains("\"connection\":\"SELF\"", "\"lag\":\"0\"", "\"connectedTo\":[]", "\"findings\":[]");
 
         token = null;
-        assertThat(get("/v1/diagnosis").statusCode()).isEqualTo(401);
+        assertThat(get("/v1/status").statusCode()).isEqualTo(401);
     }
 
     @Test
@@ -139,7 +139,7 @@ class GatewayAccessTest extends GatewayFixture {
         assertThat(get("/v1/status").body()).contains("a weak spot");
 
         token = null;
-        assertThat(get("/health/ready").body()).contains("Running").doesNotContain("a weak spot");
+        assertThat(get("/health/ready").body()).contains("RUNNING").doesNotContain("a weak spot", "findings");
     }
 
     @Test

@@ -185,9 +185,9 @@ public final class ProcessMetrics implements LedgerService {
             Map<String, String> labels = Map.of(label, name);
             double seconds = (double) collector.getCollectionTime() / MILLIS_PER_SECOND;
             return List.of(
-                    new Series(family, MetricType.SUMMARY, help, "_count", labels, (double)
+                    Series.sample(family, MetricType.SUMMARY, help, "_count", labels, (double)
                             collector.getCollectionCount()),
-                    new Series(family, MetricType.SUMMARY, help, "_sum", labels, seconds));
+                    Series.sample(family, MetricType.SUMMARY, help, "_sum", labels, seconds));
         }
     }
 }

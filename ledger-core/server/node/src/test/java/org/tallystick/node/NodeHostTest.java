@@ -238,7 +238,7 @@ class NodeHostTest {
 
         assertThatThrownBy(() -> us.host.restore("epe", backup)).isInstanceOf(LedgerException.class);
 
-        assertThat(before.health()).isInstanceOf(Health.Closed.class);
+        assertThat(before.health().state()).isEqualTo(Health.State.CLOSED);
         assertThat(us.write("epe")).isPositive();
     }
 

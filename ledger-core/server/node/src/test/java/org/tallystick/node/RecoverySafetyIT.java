@@ -9,6 +9,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -109,12 +110,10 @@ class RecoverySafetyIT {
         assertThat(issue(victim, 1).get(0).height()).as("needs its vote").isGreaterThan(missed);
         cluster.awaitRunning(0, 1, VICTIM);
         assertThat(reported)
-                .noneMatch(health -> health instanceof Health.Stalled stalled
-                        && (stalled.report() instanceof Health.StallReport.SnapshotUnavailable
-                                || stalled.report() instanceof Health.StallReport.BlocksPrunedByPeers));
+                .noneMatch(health -> health.has(Health.Cause.CANNOT_SYNC));
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(cluster.node(0).health().warningsOf(Health.ValidatorsOffline.class))
-                        .noneMatch(offline -> offline.names().contains(cluster.name(VICTIM))));
+                .untilAsserted(() -> assertThat(cluster.node(0).health().findings(Health.Cause.VALIDATORS_OFFLINE))
+                        .noneMatch(offline -> offline.details().get("validators").contains(cluster.name(VICTIM))));
     }
 
     @Test
@@ -135,11 +134,16 @@ class RecoverySafetyIT {
             Ledger observer = cluster.start(1, builder -> builder.retention(SEVEN_YEARS));
 
             await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(observer.health().warningsOf(Health.HistoryGap.class))
-                            .containsExactly(new Health.HistoryGap(left + 1, firstAtValidator - 1)));
+                    .untilAsserted(() -> assertThat(observer.health().findings(Health.Cause.HISTORY_GAP))
+                            .map(Health.Finding::details).containsExactly(Map.of("from", "" + (left + 1), "to", "" + (firstAtValidator - 1))));
             assertReadableAndProvable(observer, receipts);
             cluster.stop(1);
         }
+
+        cluster.stop(0);
+        Ledger alone = cluster.start(1, builder -> builder.retention(SEVEN_YEARS));
+        await().atMost(PATIENCE).until(() -> alone.health().isBlockedBy(Health.Cause.NO_PEERS));
+        assertThat(alone.health().findings(Health.Cause.HISTORY_GAP)).hasSize(1);
     }
 
     @ParameterizedTest
@@ -168,7 +172,7 @@ class RecoverySafetyIT {
             await().atMost(PATIENCE)
                     .until(() -> outvoted.head().height() >= height
                             && outvoted.health().isRunning());
-            assertThat(outvoted.health().warningsOf(Health.UnreproducedBlock.class))
+            assertThat(outvoted.health().findings(Health.Cause.UNREPRODUCED_BLOCK))
                     .isNotEmpty();
         }
 

@@ -43,7 +43,7 @@ class StandbyTest {
 
             assertThat(ledger.query(new RegistryContract.AllVersions()).join().versionOf("token"))
                     .isEqualTo(1);
-            assertThat(ledger.health()).isEqualTo(new Health.Starting());
+            assertThat(ledger.health().state()).isEqualTo(Health.State.STARTING);
             assertThat(ledger.operations().listenAddress()).isEmpty();
             assertThat(ledger.operations().metrics()).isNotNull();
             assertThatThrownBy(ledger.operations().repair()::join).hasMessageContaining("in standby");

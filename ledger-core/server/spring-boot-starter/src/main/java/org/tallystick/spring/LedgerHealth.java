@@ -18,8 +18,8 @@ record LedgerHealth(String status, Map<String, Object> details) {
     static LedgerHealth readiness(Ledger ledger, LedgerListeners listeners) {
         Health health = ledger.health();
         Map<String, Object> details = new LinkedHashMap<>();
-        details.put("state", health.code());
-        details.put("detail", health.describe());
+        details.put("state", health.state().name());
+details.put("findings", health.findings().stream().map(Health.Finding::toMap).toList());
         details.put("height", ledger.head().height());
         details.put("failingListeners", listeners.failing());
         return new LedgerHealth(readinessStatus(health), details);
@@ -34,7 +34,7 @@ record LedgerHealth(String status, Map<String, Object> details) {
 
     static LedgerHealth liveness(Ledger ledger) {
         Health health = ledger.health();
-        return new LedgerHealth(health.needsRestart() ? "DOWN" : "UP", Map.of("state", health.code()));
+        return new LedgerHealth(health.needsRestart() ? "DOWN" : "UP", Map.of("state", health.state().name()));
     }
 
     /** A host stays up when individual tenants fail: taking it out of service would affect the others. */

@@ -84,7 +84,7 @@ class FailedStartTest {
         @Override
         public void start() {
             assertNoBlockIsMade(ledger);
-            assertThat(ledger.health()).isEqualTo(new Health.Starting());
+            assertThat(ledger.health().state()).isEqualTo(Health.State.STARTING);
             assertThat(ledger.operations().listenAddress()).isEmpty();
             throw new IllegalStateException("the web port is taken");
         }

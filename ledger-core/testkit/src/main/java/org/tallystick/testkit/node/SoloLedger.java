@@ -53,7 +53,7 @@ public final class SoloLedger {
     private SyncLimits syncLimits = SyncLimits.DEFAULT;
     private Transport transport = new NoTransport();
     private RuntimeFactory runtime = SystemRuntime::new;
-    private final List<Consumer<StoreCorruption>> onStoreDamage = new ArrayList<>();
+    private final List<Consumer<StoreCorruption>> onStoreCorruption = new ArrayList<>();
     private boolean hasAbsentValidator;
     private Optional<Economy> economy = Optional.empty();
     private Optional<Governance> governance = Optional.empty();
@@ -151,8 +151,8 @@ public final class SoloLedger {
     }
 
     /** Sets the listener for store corruption, used by {@link #openWithAutoRecovery}. */
-    public SoloLedger onStoreDamage(Consumer<StoreCorruption> value) {
-        onStoreDamage.add(value);
+    public SoloLedger onStoreCorruption(Consumer<StoreCorruption> value) {
+        onStoreCorruption.add(value);
         return this;
     }
 
@@ -220,6 +220,6 @@ public final class SoloLedger {
     /** Opens it as a node that resumes automatically after a disk failure. */
     public Ledger openWithAutoRecovery() {
         return NodeSupervisor.open(
-                config(), Retention.ARCHIVE, onStoreDamage, List.of(), List.of(), Optional.empty(), true, false);
+                config(), Retention.ARCHIVE, onStoreCorruption, List.of(), List.of(), Optional.empty(), true, false);
     }
 }

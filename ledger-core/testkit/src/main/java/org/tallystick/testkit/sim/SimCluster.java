@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.GenesisCodec;
@@ -505,16 +506,17 @@ public final class SimCluster {
 
             Health health = machine.ledger().health();
             if (genesis.lists(UncheckedContract.ID)) {
-                health.warningsOf(Health.QuarantinedCall.class).stream()
-                        .filter(call -> call.contracts().stream().noneMatch(faultyContracts::contains))
+                health.findings(Health.Cause.QUARANTINED_CALL).stream()
+                        .filter(call -> Stream.of(call.details().get("contracts").split(", ")).map(ContractId::new).noneMatch(faultyContracts::contains))
                         .forEach(call ->
                                 checks.violation("n" + machine.number() + " quarantined an honest call: " + call));
             }
-            if (health instanceof Health.Failed failed && !machine.disk().hasFailed()) {
-                if (checks.expectsForks() && failed.failure() instanceof Health.Forked other) {
-                    checks.diverged(other.height());
+            if (health.state() == Health.State.FAILED && !machine.disk().hasFailed()) {
+                Health.Finding failure = health.reason().orElseThrow();
+if (checks.expectsForks() && failure.cause() == Health.Cause.FORKED) {
+                    checks.diverged(Long.parseLong(failure.details().get("height")));
                 } else {
-                    checks.violation("n" + machine.number() + " has failed: " + failed.failure());
+                    checks.violation("n" + machine.number() + " has failed: " + failure);
                 }
             }
         }
@@ -530,7 +532,7 @@ public final class SimCluster {
                 connected.stream().map(SimMachine::number).toList())) {
             connected.stream()
                     .filter(machine ->
-                            machine.isUp() && machine.ledger().health().fork().isEmpty())
+                            machine.isUp() && machine.ledger().health().findings(Health.Cause.FORKED).isEmpty())
                     .forEach(machine -> checks.violation("SAFETY: a fork, and n" + machine.number() + " reports "
                             + machine.ledger().health()));
         }

@@ -147,14 +147,12 @@ public final class SimOperators {
                 continue;
             }
             Health health = machine.ledger().health();
-            if (health instanceof Health.Stalled stalled
-                    && stalled.report() instanceof Health.StallReport.VersionNeeded) {
+            if (health.isBlockedBy(Health.Cause.AWAITING_CONSENT)) {
                 install(cluster, machine); // a simulated node has one runtime, so it cannot resume automatically
                 cluster.start(machine.number());
-            } else if (!health.warningsOf(Health.MissingVersion.class).isEmpty() && random.nextInt(10) == 0) {
-                Hash code = health.warningsOf(Health.MissingVersion.class)
-                        .get(0)
-                        .code()
+            } else if (!health.findings(Health.Cause.AWAITING_CONSENT).isEmpty() && random.nextInt(10) == 0) {
+                Hash code = health.findings(Health.Cause.AWAITING_CONSENT)
+                        .get(0).detail("code").map(Hash::fromHex)
                         .orElseThrow();
                 if (random.nextBoolean()) {
                     machine.runtime()

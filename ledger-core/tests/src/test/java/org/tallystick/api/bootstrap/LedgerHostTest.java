@@ -118,7 +118,7 @@ class LedgerHostTest {
 
         host.close();
 
-        assertThat(ledger.health()).isInstanceOf(Health.Closed.class);
+        assertThat(ledger.health().state()).isEqualTo(Health.State.CLOSED);
         assertThat(ofService.isAlive() || ofHost.isAlive()).isFalse();
         assertThatThrownBy(tenant("late")::open)
                 .isInstanceOf(LedgerException.class)

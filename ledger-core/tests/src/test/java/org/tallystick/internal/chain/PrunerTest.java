@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.Health;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
@@ -71,7 +72,7 @@ class PrunerTest {
         assertThat(StoreVerifier.full(store, GENESIS).findings()).isEmpty();
     }
 
-    private static List<Health.ConsumerGap> gaps(FinalChain chain) {
+    private static List<Health.Finding> gaps(FinalChain chain) {
         return chain.consumers().gaps(OptionalLong.empty(), chain.prunedAndGaps(gap -> true));
     }
 
@@ -94,11 +95,11 @@ class PrunerTest {
         grow(chain, 320);
         long first = chain.head().height() - 255 - 30;
         assertThat(chain.retainedFrom()).isEqualTo(first);
-        assertThat(gaps(chain)).containsExactly(new Health.ConsumerGap("test", first - 5));
+        assertThat(gaps(chain)).containsExactly(Findings.consumerGap("test", first - 5));
 
         advance(chain, 300);
         chain = FinalChain.open(store, GENESIS, policy);
-        assertThat(gaps(chain)).containsExactly(new Health.ConsumerGap("test", first - 5));
+        assertThat(gaps(chain)).containsExactly(Findings.consumerGap("test", first - 5));
         assertThat(chain.consumers().release("test")).isTrue();
         assertThat(gaps(FinalChain.open(store, GENESIS, policy))).isEmpty();
     }

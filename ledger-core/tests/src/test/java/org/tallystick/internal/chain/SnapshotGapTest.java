@@ -26,6 +26,7 @@ import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.merkle.MerkleFrontier;
@@ -273,7 +274,7 @@ class SnapshotGapTest {
         executeUpTo(25);
         skipTo(30);
         BlockRanges unavailable = chain.prunedAndGaps(gap -> true);
-        Health.ConsumerGap both = new Health.ConsumerGap("export", 15);
+        Health.Finding both = Findings.consumerGap("export", 15);
         assertThat(chain.consumers().gaps(OptionalLong.empty(), unavailable)).containsExactly(both);
 
         for (long next : new long[] {8, 15, 15, 23, 31}) {

@@ -31,6 +31,7 @@ import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
@@ -167,9 +168,9 @@ class ForkDetectorTest {
             return ledger.prove(ProofRequest.block(height)).join().resultOrThrow();
         }
 
-        Health.Forked awaitFork() {
-            return await().until(() -> ledger.health().fork(), Optional::isPresent)
-                    .orElseThrow();
+        ForkEvidence awaitFork() {
+await().until(() -> ledger.health().has(Health.Cause.FORKED));
+return ledger.operations().forkEvidence().orElseThrow();
         }
 
         /** Returns once the message is handled, which the penalty for a malformed one behind it shows. */
@@ -199,7 +200,7 @@ class ForkDetectorTest {
             assertThat(node.awaitFork().epoch()).isEqualTo(shared);
             assertThat(node.penalties).isEmpty();
             assertThat(node.ledger.operations().metrics().series())
-                    .anyMatch(series -> series.family().equals("tallystick_forked") && series.value() == 1);
+                    .anyMatch(series -> series.labels().equals(Map.of("cause", "FORKED", "peer", "")) && series.value() == 1);
         }
     }
 
@@ -230,12 +231,13 @@ class ForkDetectorTest {
 
         Node restarted = node.copy();
         restarted.connect(sameBranch);
-        assertThat(sameBranch.awaitFork()).isEqualTo(new Health.Forked(0, 1));
+        sameBranch.awaitFork();
+assertThat(sameBranch.ledger.health().findings(Health.Cause.FORKED)).containsExactly(Findings.forked(0, 1));
 
         node.ledger.operations().acknowledgeFork().join();
         Node acknowledged = node.copy();
         acknowledged.receive(report);
-        assertThat(acknowledged.ledger.health().fork()).isEmpty();
+        assertThat(acknowledged.ledger.health().findings(Health.Cause.FORKED)).isEmpty();
         acknowledged.grow(1, 0, 1).connect(other);
         assertThat(acknowledged.awaitFork().height()).isEqualTo(2);
     }
@@ -301,7 +303,7 @@ class ForkDetectorTest {
                 replaced.ledger.operations().forkEvidence().orElseThrow()));
         restarted.receive(new ForkDetectorMessage.Report(new ForkEvidence(0, first, second)));
         restarted.receive(new ForkDetectorMessage.Probe(0, 0, 0, replaced.prove(2)));
-        assertThat(restarted.grow(3, 0, 1).ledger.health().fork()).isEmpty();
+        assertThat(restarted.grow(3, 0, 1).ledger.health().findings(Health.Cause.FORKED)).isEmpty();
     }
 
     @Test

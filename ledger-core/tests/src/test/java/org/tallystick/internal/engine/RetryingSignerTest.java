@@ -7,8 +7,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.api.Health.Failure;
+import org.tallystick.api.Health;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
@@ -49,7 +50,7 @@ class RetryingSignerTest {
     void theEngineWaitsForThreeAttemptsAndNoLonger() {
         failures.set(3);
         assertThatThrownBy(() -> signer.sign(new byte[1])).hasMessage("the device is away");
-        assertThat(lifecycle.failure()).contains(new Failure.KeyFailed(key.publicKey(), "the device is away"));
+        assertThat(lifecycle.failure()).contains(Findings.keyUnavailable(key.publicKey(), "the device is away"));
     }
 
     @Test

@@ -207,7 +207,7 @@ class CallbacksTest {
                 closed.complete(null);
             });
             assertThat(closed).succeedsWithin(SOON);
-            assertThat(closing.health()).isInstanceOf(Health.Closed.class);
+            assertThat(closing.health().state()).isEqualTo(Health.State.CLOSED);
             assertThat(disk.isOpen()).isFalse();
             ledger = solo.openWithAutoRecovery();
             account = ledger.account(MockSigner.numbered(1));

@@ -119,14 +119,14 @@ class CodeConsentTest {
         }
         fees.call(THIRD, new GovernanceContract.Approve(id(SECOND), proposal));
 
-        assertThat(fees.awaitWarning().awaitsConsent()).isTrue();
+        fees.awaitWarning();
     }
 
     @Test
     void anOutvotedOperatorIsToldAndItsAcceptanceOutlastsARestart() {
         Ledger ledger = fees.open();
         fees.outvote(second);
-        assertThat(fees.awaitWarning().suggestion())
+        assertThat(fees.awaitWarning().describe())
                 .contains(
                         "Version 2 of fee",
                         "stops executing blocks",
@@ -149,7 +149,7 @@ class CodeConsentTest {
         fees.open();
         fees.decide(USER, SECOND, fees.upload(USER, second));
 
-        assertThat(fees.awaitWarning().awaitsConsent()).isTrue();
+        fees.awaitWarning();
     }
 
     @Test
@@ -159,7 +159,7 @@ class CodeConsentTest {
         fees.awaitVersion(2);
 
         fees.decide(OWN, SECOND, fees.upload(OWN, code(3, 7)));
-        assertThat(fees.awaitWarning().version()).isEqualTo(3);
+        assertThat(fees.awaitWarning().details()).containsEntry("version", "3");
     }
 
     @Test
@@ -181,7 +181,7 @@ class CodeConsentTest {
         sell();
         Release release = fees.outvote(second);
         running.account(VALIDATOR).call(new RegistryContract.Announce(release, true)); // in place of a quorum of others
-        until(() -> running.health().code().equals("VersionNeeded"));
+        until(() -> running.health().isBlockedBy(Health.Cause.AWAITING_CONSENT));
         assertThat(running.query(new Fee.Total()).join()).isEqualTo(1);
 
         Ledger ledger = fees.reopenStopped();
@@ -223,7 +223,7 @@ class CodeConsentTest {
         Ledger ledger = fees.open();
         Release release = fees.outvote(second);
         var unused = ledger.account(VALIDATOR).call(new RegistryContract.Announce(release, true));
-        until(() -> ledger.health().code().equals("VersionNeeded"));
+        until(() -> ledger.health().isBlockedBy(Health.Cause.AWAITING_CONSENT));
         GovernanceContract.Approve approval = lateApproval(ledger);
         SignedTransaction ofAnotherProposal = sign(ledger, OWN, new GovernanceContract.Approve(id(SECOND), Hash.ZERO));
         Transaction body = sign(ledger, OWN, approval).body();
@@ -234,7 +234,7 @@ class CodeConsentTest {
                 TransactionCodec.sign(body, List.of(THIRD)),
                 new SignedTransaction(body, ofAnotherProposal.signatures()))) {
             assertThat(ledger.relay(noConsent, "client").join()).isInstanceOf(SubmitResult.Rejected.class);
-            assertThat(ledger.health().code()).isEqualTo("VersionNeeded");
+            assertThat(ledger.health().reason()).map(Health.Finding::cause).contains(Health.Cause.AWAITING_CONSENT);
         }
 
         fees.call(OWN, approval);
@@ -263,7 +263,7 @@ class CodeConsentTest {
             return fees.load(code);
         }));
 
-        assertThat(fees.awaitWarning().suggestion()).contains("cannot be loaded here: a later check refuses it");
+        assertThat(fees.awaitFinding(Health.Cause.OTHER_VERSION).text()).contains("cannot be loaded here: a later check refuses it");
         until(() -> carriers(after) == 0);
     }
 
@@ -284,7 +284,7 @@ class CodeConsentTest {
 
         ledger.close();
         until(() -> reachableLoaders() == 0);
-        assertThat(ledger.health()).isInstanceOf(Health.Closed.class);
+        assertThat(ledger.health().state()).isEqualTo(Health.State.CLOSED);
     }
 
     @Test
@@ -295,7 +295,7 @@ class CodeConsentTest {
         ledger.close();
 
         until(() -> reachableLoaders() == 0);
-        assertThat(ledger.health()).isInstanceOf(Health.Closed.class);
+        assertThat(ledger.health().state()).isEqualTo(Health.State.CLOSED);
     }
 
     private long reachableLoaders() {
@@ -345,7 +345,7 @@ class CodeConsentTest {
         restore(before, directory);
 
         Ledger restored = fees.reopenStopped();
-        until(() -> restored.health().code().equals("VersionNeeded"));
+        until(() -> restored.health().isBlockedBy(Health.Cause.AWAITING_CONSENT));
         assertThat(restored.health().describe()).contains(second.hash().toHex(), "acceptCode");
         assertThat(fees.loaded).doesNotContain(second.hash());
 

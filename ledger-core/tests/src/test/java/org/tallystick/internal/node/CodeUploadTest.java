@@ -35,6 +35,7 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.RecordComponentVisitor;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.LedgerState;
@@ -446,7 +447,7 @@ class CodeUploadTest {
         assertThat(preview.toString()).contains("WOULD NOT RUN").doesNotContain("registry.parts");
 
         fees.decide(OWN, SECOND, release);
-        assertThat(fees.awaitWarning().problem()).isPresent();
+        assertThat(fees.awaitFinding(Health.Cause.OTHER_VERSION).text()).contains("cannot be loaded");
         assertThat(fees.call(USER, new Fee.Sell(100))).isEqualTo(1);
     }
 }

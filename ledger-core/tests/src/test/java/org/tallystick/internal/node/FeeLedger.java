@@ -145,9 +145,13 @@ final class FeeLedger implements AutoCloseable {
         until(() -> ledger.query(new RegistryContract.AllVersions()).join().versionOf("fee") == version);
     }
 
-    Health.MissingVersion awaitWarning() {
-        until(() -> !ledger.health().warningsOf(Health.MissingVersion.class).isEmpty());
-        return ledger.health().warningsOf(Health.MissingVersion.class).get(0);
+    Health.Finding awaitFinding(Health.Cause cause) {
+        until(() -> ledger.health().has(cause));
+        return ledger.health().findings(cause).get(0);
+    }
+
+    Health.Finding awaitWarning() {
+        return awaitFinding(Health.Cause.AWAITING_CONSENT);
     }
 
     static void until(Callable<Boolean> condition) {

@@ -77,7 +77,7 @@ class GivenUpNodeTest {
     }
 
     private void awaitStall() {
-        await().until(() -> ledger.health() instanceof Health.Stalled);
+        await().until(() -> ledger.health().state() == Health.State.STALLED);
     }
 
     private void awaitRunning() {
@@ -163,8 +163,7 @@ class GivenUpNodeTest {
         disk.faults(commitsThrow(StorageException.Kind.CORRUPT));
         issue(account).get();
         awaitStall();
-        await().until(() -> ledger.health() instanceof Health.Stalled stalled
-                && stalled.report().toString().contains("no room to open it"));
+        await().until(() -> ledger.health().state() == Health.State.STALLED && ledger.health().describe().contains("no room to open it"));
         disk.faults(StorageFaults.NONE);
         full.set(false);
         await().ignoreExceptions() // while no node is open

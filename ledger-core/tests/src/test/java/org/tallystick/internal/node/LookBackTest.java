@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.FinalBlock;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.StoreCorruption;
-import org.tallystick.api.StoreReport.BadBlock;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.contract.CallContext;
@@ -56,10 +55,7 @@ class LookBackTest {
             disk.makeUnreadable(ColumnFamily.HEADERS, height(5));
             SubmitResult.Final ended = (SubmitResult.Final) call(ledger, 5);
             assertThat(ended.receipt().outcome()).isEqualTo(new Outcome.Succeeded(hash.toBytes()));
-            await().untilAsserted(() -> assertThat(ledger.health().warningsOf(StoreCorruption.class))
-                    .flatExtracting(StoreCorruption::left)
-                    .extracting(finding -> ((BadBlock) finding).height())
-                    .isEqualTo(List.of(5L)));
+            await().untilAsserted(() -> assertThat(ledger.health().findings(Health.Cause.STORE_CORRUPT)).map(Health.Finding::details).containsExactly(Map.of("records", "1")));
         }
     }
 

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
-import org.tallystick.api.Health.StallReport;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.GenesisCodec;
@@ -68,8 +67,7 @@ class NodeSupervisorTest {
     }
 
     private void assertStalled() {
-        await().until(() -> ledger.health() instanceof Health.Stalled stalled
-                && stalled.report() instanceof StallReport.StorageUnavailable);
+        await().until(() -> ledger.health().isBlockedBy(Health.Cause.DISK_FULL));
     }
 
     /** Asserts that no acknowledged data is lost, listeners received each block once, and the store is consistent. */
@@ -193,7 +191,7 @@ class NodeSupervisorTest {
             }
         });
         assertThat(issue()).isInstanceOf(SubmitResult.Indeterminate.class);
-        await().until(() -> ledger.health().code().equals("OutOfMemory"));
+        await().until(() -> ledger.health().isBlockedBy(Health.Cause.OUT_OF_MEMORY));
         assertThat(ledger.health().needsRestart()).isFalse();
 
         disk.faults(StorageFaults.NONE);
@@ -221,7 +219,7 @@ class NodeSupervisorTest {
         issue();
         assertStalled();
         ledger.close();
-        assertThat(ledger.health()).isInstanceOf(Health.Closed.class);
+        assertThat(ledger.health().state()).isEqualTo(Health.State.CLOSED);
         assertThat(disk.isOpen()).isFalse();
     }
 
@@ -234,7 +232,6 @@ class NodeSupervisorTest {
             }
         });
         issue();
-        await().until(() -> ledger.health() instanceof Health.Failed failed
-                && failed.failure() instanceof Health.Failure.StoreDamaged);
+        await().until(() -> ledger.health().isBlockedBy(Health.Cause.STORE_CORRUPT));
     }
 }

@@ -131,7 +131,7 @@ class NodeTrustTest {
             node.account(CHAIR).call(new GovernanceContract.Withdraw());
             await().pollInterval(Duration.ofMillis(5))
                     .atMost(Duration.ofSeconds(60))
-                    .until(() -> !(node.health() instanceof Health.Starting)
+                    .until(() -> node.health().state() != Health.State.STARTING
                             && node.operations().metrics().pending()
                                             + node.head().height()
                                     > 0);

@@ -152,9 +152,7 @@ class SoloNodeTest {
                 })
                 .open();
         opened.add(ledger);
-        await().until(() -> ledger.health() instanceof Health.Stalled stalled
-                && stalled.report() instanceof Health.StallReport.NoPeers noPeers
-                && noPeers.suggestion().contains("192.0.2.7:30303: no answer; node.example:30303: unknown host"));
+        await().until(() -> ledger.health().isBlockedBy(Health.Cause.NO_PEERS) && ledger.health().describe().contains("192.0.2.7:30303: no answer; node.example:30303: unknown host"));
     }
 
     @Test
@@ -300,7 +298,7 @@ class SoloNodeTest {
         Ledger ledger = open(new SoloLedger());
         SignedTransaction transaction = sign(ledger, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 5));
         ledger.close();
-        assertThat(ledger.health()).isInstanceOf(Health.Closed.class);
+        assertThat(ledger.health().state()).isEqualTo(Health.State.CLOSED);
         assertThat(ledger.submit(transaction))
                 .failsWithin(java.time.Duration.ofSeconds(1))
                 .withThrowableThat()
@@ -315,7 +313,7 @@ class SoloNodeTest {
         SubmitResult result = ledger.submit(sign(ledger, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 5)))
                 .get(10, TimeUnit.SECONDS);
         assertThat(result).isInstanceOfAny(SubmitResult.Final.class, SubmitResult.Indeterminate.class);
-        await().until(() -> ledger.health() instanceof Health.Closed);
+        await().until(() -> ledger.health().state() == Health.State.CLOSED);
     }
 
     @Test

@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.tallystick.api.Health.Failure;
-import org.tallystick.api.Health.StallReport;
+import org.tallystick.api.Health;
+import org.tallystick.api.Health.Finding;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.testkit.MockSigner;
 
 class TransientFailureTest {
     private final Signer key = MockSigner.numbered(1);
-    private final Failure keyFailed = new Failure.KeyFailed(key.publicKey(), "unplugged");
+    private final Finding keyFailed = Findings.keyUnavailable(key.publicKey(), "unplugged");
 
     private record Away(PublicKey publicKey) implements Signer {
         @Override
@@ -23,17 +24,17 @@ class TransientFailureTest {
         }
     }
 
-    private static Optional<StallReport> reportOf(Failure failure) {
+    private static Optional<Finding> reportOf(Finding failure) {
         return TransientFailure.of(failure).map(trouble -> trouble.report(Optional.empty()));
     }
 
     @Test
     void onlyDiskMemoryAndKeyPass() {
         String noMemory = new OutOfMemoryError().toString();
-        assertThat(reportOf(keyFailed)).contains(new StallReport.KeyUnavailable("unplugged"));
-        assertThat(reportOf(new Failure.StorageFailed("full"))).contains(new StallReport.StorageUnavailable("full"));
-        assertThat(reportOf(new Failure.Internal(noMemory))).contains(new StallReport.OutOfMemory(noMemory));
-        assertThat(reportOf(new Failure.Internal("a bug"))).isEmpty();
+        assertThat(reportOf(keyFailed)).contains(keyFailed);
+        assertThat(reportOf(Findings.diskFull("full"))).contains(Findings.diskFull("full"));
+        assertThat(reportOf(Findings.internalError(noMemory))).get().asString().contains("OUT_OF_MEMORY", noMemory);
+        assertThat(reportOf(Findings.internalError("a bug"))).isEmpty();
     }
 
     @Test
@@ -43,12 +44,12 @@ class TransientFailureTest {
                 .isEmpty();
         TransientFailure still =
                 trouble.probeKey(List.of(new Away(key.publicKey()))).orElseThrow();
-        assertThat(still.report(Optional.of(keyFailed))).isEqualTo(new StallReport.KeyUnavailable("sealed"));
+        assertThat(still.report(Optional.of(keyFailed))).isEqualTo(Findings.keyUnavailable(key.publicKey(), "sealed"));
     }
 
     @Test
     void aKeyThatHasJustFailedIsNotReportedAsADisk() {
         assertThat(new TransientFailure("").report(Optional.of(keyFailed)))
-                .isInstanceOf(StallReport.KeyUnavailable.class);
+                .isEqualTo(keyFailed);
     }
 }

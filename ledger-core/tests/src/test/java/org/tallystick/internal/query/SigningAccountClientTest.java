@@ -62,7 +62,7 @@ class SigningAccountClientTest {
             new Class<?>[] {Ledger.class, LedgerChain.class, LedgerState.class},
             (proxy, method, args) -> switch (method.getName()) {
                 case "chain", "state" -> proxy;
-                case "health" -> new Health.Starting();
+                case "health" -> Health.of(Health.State.STARTING);
                 case "chainId" -> Hash.ZERO;
                 case "head" -> new BlockRef(1, Hash.ZERO, Hash.ZERO, Instant.ofEpochMilli(1));
                 case "config" -> new LedgerConfig(genesis.validators(), active);

@@ -47,7 +47,7 @@ class StakingCallPlannerTest {
     private Optional<String> warning(int key) {
         return StakingCallPlanner.warning(
                         chain.state(), StakedChain.validator(key).key())
-                .map(Health.Warning::suggestion);
+                .map(Health.Finding::text);
     }
 
     private void payAFee() {

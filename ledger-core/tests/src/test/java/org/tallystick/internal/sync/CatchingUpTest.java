@@ -198,7 +198,7 @@ class CatchingUpTest {
         await().atMost(Duration.ofSeconds(20)).until(() -> follower.head().height() == peers.lies);
         await().during(Duration.ofMillis(500))
                 .until(() -> follower.head().height() == peers.lies
-                        && !(follower.health() instanceof org.tallystick.api.Health.Failed));
+                        && follower.health().isLive());
         connect(HONEST);
         awaitEqualChains();
     }

@@ -236,7 +236,7 @@ class ManyEpochsTest {
         }
 
         @Override
-        public void onFork(Health.Failure failure) {
+        public void onFork(Health.Finding failure) {
             throw new AssertionError(failure);
         }
 

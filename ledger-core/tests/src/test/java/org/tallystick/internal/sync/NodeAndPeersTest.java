@@ -93,7 +93,7 @@ class NodeAndPeersTest {
         StoredBlock block = new StoredBlock(
                 HeaderCodec.encode(header), BlockCodec.encodeBody(List.of()), Bytes.utf8("because I say so"));
         listener.onGossip(PEER, Topic.BLOCKS, HeaderCodec.hash(header), SyncCodec.blocks(0, List.of(block)));
-        await().until(() -> ledger.health() instanceof Health.Failed);
-        assertThat(((Health.Failed) ledger.health()).failure()).isInstanceOf(Health.Failure.Diverged.class);
+        await().until(() -> ledger.health().state() == Health.State.FAILED);
+        assertThat(ledger.health().reason()).map(Health.Finding::cause).contains(Health.Cause.DIVERGED);
     }
 }

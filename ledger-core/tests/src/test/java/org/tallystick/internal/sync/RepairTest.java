@@ -106,10 +106,10 @@ class RepairTest extends RepairTestBase {
                 .extracting(finding -> ((StoreReport.BadBlock) finding).height())
                 .containsExactlyInAnyOrder(20L, 30L);
         assertThat(report.repaired()).isEqualTo(1); // a later certificate covers the corrupt one's block
-        assertThat(node.health()).isNotInstanceOf(Health.Failed.class);
+        assertThat(node.health().state()).isNotEqualTo(Health.State.FAILED);
         peers.connect(FIRST, RepairTestBase::honestly);
         assertThat(repair().isClean()).isTrue();
-        assertThat(node.health()).isNotInstanceOf(Health.Failed.class);
+        assertThat(node.health().state()).isNotEqualTo(Health.State.FAILED);
     }
 
     @Test
@@ -118,7 +118,7 @@ class RepairTest extends RepairTestBase {
                 ColumnFamily.OLD_STATE, disk.keys(ColumnFamily.OLD_STATE).get(70));
         RepairReport report = repair();
         assertThat(report.left()).isNotEmpty().allMatch(left -> left instanceof StoreReport.BadOldState);
-        assertThat(node.health()).isNotInstanceOf(Health.Failed.class);
+        assertThat(node.health().state()).isNotEqualTo(Health.State.FAILED);
         assertThat(peers.queriedPeers).isEmpty();
     }
 

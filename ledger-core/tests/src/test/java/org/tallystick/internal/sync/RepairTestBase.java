@@ -135,7 +135,7 @@ abstract class RepairTestBase {
 
     /** The node runs, and what it keeps is what its peers keep, record by record. */
     void assertWhole() {
-        assertThat(node.health()).isNotInstanceOf(Health.Failed.class);
+        assertThat(node.health().state()).isNotEqualTo(Health.State.FAILED);
         node.close();
         StoreReport report = NodeFactory.verify(disk, GENESIS, true);
         assertThat(report.clean()).as(report.toString()).isTrue();

@@ -10,6 +10,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
@@ -77,11 +78,11 @@ class SnapshotTrustTest {
 
             await().pollInterval(Duration.ofMillis(5))
                     .atMost(Duration.ofSeconds(60))
-                    .until(() -> misled.health() instanceof Health.Failed
+                    .until(() -> misled.health().state() == Health.State.FAILED
                             || misled.head().equals(honest.head()));
 
-            assertThat(misled.health().fork()).contains(new Health.Forked(0, 1));
-            assertThat(misled.health()).isInstanceOf(Health.Failed.class);
+            assertThat(misled.health().findings(Health.Cause.FORKED)).contains(Findings.forked(0, 1));
+            assertThat(misled.health().state()).isEqualTo(Health.State.FAILED);
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
-import org.tallystick.api.Health.Failure;
+import org.tallystick.api.Health.Finding;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.crypto.SignatureVerifier;
@@ -115,7 +115,7 @@ abstract class SynchronizerTestBase {
         }
 
         @Override
-        public void onFork(Failure failure) {
+        public void onFork(Finding failure) {
             throw new AssertionError(failure);
         }
 

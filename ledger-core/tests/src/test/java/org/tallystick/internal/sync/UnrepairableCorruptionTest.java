@@ -38,10 +38,10 @@ class UnrepairableCorruptionTest extends RepairTestBase {
         SoloLedger solo = new SoloLedger()
                 .storage(disk)
                 .transport(peers)
-                .onStoreDamage(damage -> {
+                .onStoreCorruption(damage -> {
                     throw new IllegalStateException("a listener that fails keeps nothing from the next one");
                 })
-                .onStoreDamage(notified::add);
+                .onStoreCorruption(notified::add);
         node = (hurried ? solo.runtime((name, fault) -> hurried(new SystemRuntime(name, fault))) : solo)
                 .openWithAutoRecovery();
         assertThat(node.ready()).succeedsWithin(Duration.ofSeconds(20));
@@ -65,9 +65,12 @@ class UnrepairableCorruptionTest extends RepairTestBase {
                 });
     }
 
+    /** Waits until health and the listener agree, and returns what the listener was told last. */
     private StoreCorruption damage() {
-        return ((Health.Running) node.health())
-                .warningsOf(StoreCorruption.class).stream().findFirst().orElse(StoreCorruption.NONE);
+        return await().until(
+                () -> notified.isEmpty() ? StoreCorruption.NONE : notified.get(notified.size() - 1),
+                told -> node.health().isRunning() && told.count() == node.health().findings(Health.Cause.STORE_CORRUPT).stream()
+                        .mapToLong(finding -> Long.parseLong(finding.details().get("records"))).sum());
     }
 
     @Test
@@ -126,7 +129,7 @@ class UnrepairableCorruptionTest extends RepairTestBase {
         node = new SoloLedger()
                 .storage(disk)
                 .transport(peers)
-                .onStoreDamage(now -> {
+                .onStoreCorruption(now -> {
                     notified.add(now);
                     throw new IllegalStateException("of the application");
                 })

@@ -3,6 +3,7 @@ package org.tallystick.consensus.bft.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -187,7 +188,7 @@ class BadDecisionsTest {
 
         restart(3, true);
         assertThat(counterVersion()).isEqualTo(2);
-        assertThat(cluster.machine(2).ledger().health().code()).isEqualTo("VersionNeeded");
+        assertThat(cluster.machine(2).ledger().health().reason()).map(Health.Finding::cause).contains(Health.Cause.AWAITING_CONSENT);
         restart(2, true);
         assertThat(call(alice, new SimCounter.Count())).isEqualTo(DONE);
     }
@@ -201,12 +202,12 @@ class BadDecisionsTest {
 
         assertThat(counterVersion()).isEqualTo(1);
         for (int machine = 0; machine < 4; machine++) {
-            assertThat(cluster.machine(machine).ledger().health().warningsOf(Health.ReleasePending.class))
+            assertThat(cluster.machine(machine).ledger().health().findings(Health.Cause.RELEASE_PENDING))
                     .singleElement()
                     .satisfies(pending -> {
-                        assertThat(pending.awaited()).containsExactly("v3");
+                        assertThat(pending.details()).containsEntry("validators", "v3");
                         assertThat(Duration.between(
-                                                caller.now(), pending.until().orElseThrow())
+                                                caller.now(), pending.detail("until").map(Instant::parse).orElseThrow())
                                         .toHours())
                                 .isEqualTo(23);
                     });
@@ -230,7 +231,7 @@ class BadDecisionsTest {
 
         cluster.run(30 * SECOND);
         assertThat(counterVersion()).isEqualTo(2);
-        assertThat(cluster.machine(3).ledger().health().code()).isEqualTo("VersionNeeded");
+        assertThat(cluster.machine(3).ledger().health().reason()).map(Health.Finding::cause).contains(Health.Cause.AWAITING_CONSENT);
         restart(3, true);
     }
 
@@ -253,9 +254,7 @@ class BadDecisionsTest {
         assertThat(counterVersion()).isEqualTo(1);
         assertThat(caller.query(new RegistryContract.ProgressOf("counter")).carriers())
                 .isEmpty();
-        assertThat(cluster.running().get(0).ledger().health().warningsOf(Health.MissingVersion.class))
-                .singleElement()
-                .extracting(Health.MissingVersion::suggestion)
+        assertThat(cluster.running().get(0).ledger().health().findings(Health.Cause.OTHER_VERSION)).singleElement().extracting(Health.Finding::text)
                 .asString()
                 .contains("Version 2 of counter", "cannot be loaded", "but is version 3");
     }

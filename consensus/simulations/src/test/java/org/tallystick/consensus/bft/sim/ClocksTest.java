@@ -79,13 +79,12 @@ class ClocksTest {
 
     /** What a node says of its host's clock. */
     private void assertDifference(int machine, long millis) {
-        assertThat(cluster.machine(machine).ledger().health()).isInstanceOfSatisfying(Health.Running.class, health -> {
-            Duration ahead = health.warningsOf(Health.ClockDifference.class).stream()
-                    .findFirst()
-                    .map(Health.ClockDifference::ahead)
-                    .orElse(Duration.ZERO);
-            assertThat(ahead.toMillis()).isCloseTo(millis, within(millis == 0 ? 0 : 30_000L));
-        });
+        Health health = cluster.machine(machine).ledger().health();
+        long secondsAhead = health.findings(Health.Cause.CLOCK_SKEW).stream()
+                .mapToLong(skew -> Long.parseLong(skew.details().get("secondsAhead")))
+                .sum();
+        assertThat(health.state()).isEqualTo(Health.State.RUNNING);
+        assertThat(secondsAhead * 1_000).isCloseTo(millis, within(millis == 0 ? 0 : 30_000L));
     }
 
     @Test

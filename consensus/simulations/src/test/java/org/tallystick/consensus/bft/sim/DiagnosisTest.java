@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.consensus.bft.sim.SimOperator.SECOND;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.api.Diagnosis.Cause;
-import org.tallystick.api.Diagnosis.Finding;
 import org.tallystick.api.Health;
+import org.tallystick.api.Health.Cause;
+import org.tallystick.api.Health.Finding;
 import org.tallystick.api.Ledger;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.sim.SimCluster;
@@ -35,8 +36,9 @@ class DiagnosisTest {
 
     private List<Finding> findings(int... machines) {
         return IntStream.of(machines)
-                .mapToObj(machine -> ledger(machine).operations().diagnosis())
-                .flatMap(diagnosis -> diagnosis.findings().stream())
+                .mapToObj(machine -> ledger(machine).health())
+.flatMap(health -> health.findings().stream())
+.filter(finding -> finding.cause() != Cause.VALIDATORS_OFFLINE)
                 .toList();
     }
 
@@ -52,13 +54,14 @@ class DiagnosisTest {
         operator.start(3);
 
         assertThat(findings(0, 3)).hasSize(2).allSatisfy(finding -> {
-            assertThat(finding.validator()).contains("v3");
-            assertThat(finding.cause()).isEqualTo(Cause.AWAITING_CONSENT);
+            
+            assertThat(finding.cause()).isEqualTo(Cause.RECOVERY_PENDING);
             assertThat(finding.remedy()).contains("current governors", "`tallystick accept --recovery ID`");
         });
 
-        Health.StallReport stall = ((Health.Stalled) ledger(3).health()).report();
-        Hash id = ((Health.StallReport.RecoveryPending) stall).recovery().id();
+        assertThat(findings(0)).map(Finding::peer).containsExactly(Optional.of("v3"));
+
+Hash id = Hash.fromHex(ledger(3).health().reason().orElseThrow().details().get("id"));
         ledger(3).governance().acceptRecovery(id);
         cluster.run(20 * SECOND);
         assertThat(findings(0, 3)).isEmpty();

@@ -2,22 +2,23 @@ package org.tallystick.consensus.bft.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.api.Diagnosis;
-import org.tallystick.api.Diagnosis.Cause;
 import org.tallystick.api.Health;
-import org.tallystick.api.Health.StallReport;
+import org.tallystick.api.Health.Cause;
+import org.tallystick.api.Metrics;
+import org.tallystick.api.Metrics.ValidatorStatus;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
@@ -59,9 +60,13 @@ class HealthTest {
     }
 
     private static Predicate<Health> running(String... missing) {
-        List<Health.Warning> expected =
-                missing.length == 0 ? List.of() : List.of(new Health.ValidatorsOffline(List.of(missing)));
-        return health -> health.isRunning() && expected.equals(health.warningsOf(Health.ValidatorsOffline.class));
+        return health -> health.isRunning() && named(health, Cause.VALIDATORS_OFFLINE).equals(List.of(missing));
+    }
+
+    private static List<String> named(Health health, Cause cause) {
+        return health.findings(cause).stream()
+                .flatMap(finding -> Stream.of(finding.details().get("validators").split(", ")))
+                .toList();
     }
 
     private Health health(int machine) {
@@ -77,24 +82,20 @@ class HealthTest {
     }
 
     private static Predicate<Health> without(int present, String... missing) {
-        return health -> health instanceof Health.Stalled stalled
-                && stalled.report() instanceof StallReport.NoQuorum report
-                && report.equals(new StallReport.NoQuorum(present, 3, List.of(missing), report.findings()));
+        Map<String, String> details = Map.of("present", "" + present, "needed", "3", "validators", String.join(", ", missing));
+        return health -> health.isBlockedBy(Cause.NO_QUORUM) && health.findings().get(0).details().equals(details);
     }
 
-    private Diagnosis diagnosis(int machine) {
-        return cluster.machine(machine).ledger().operations().diagnosis();
+    private List<ValidatorStatus> validators(int machine) {
+        return cluster.machine(machine).ledger().operations().metrics().validators();
     }
 
     private void awaitCauses(String validator, List<Cause> causes, int... machines) {
-        boolean held = cluster.runUntil(
-                () -> IntStream.of(machines)
-                        .allMatch(machine ->
-                                diagnosis(machine).causesOf(validator).equals(causes)),
-                8 * SECOND);
-        assertThat(held)
-                .as("%s", IntStream.of(machines).mapToObj(this::diagnosis).toList())
-                .isTrue();
+        awaitHealth(health -> health.findings().stream()
+                        .filter(finding -> finding.peer().equals(Optional.of(validator)))
+                        .map(Health.Finding::cause)
+                        .toList()
+                        .equals(causes), 8 * SECOND, machines);
     }
 
     @Test
@@ -103,10 +104,10 @@ class HealthTest {
         cluster.run(SECOND);
 
         for (int machine : everyone()) {
-            assertThat(diagnosis(machine).findings()).isEmpty();
-            assertThat(diagnosis(machine).leader()).isPresent();
-            assertThat(diagnosis(machine).validators()).hasSize(4).allSatisfy(validator -> {
-                assertThat(validator.voting()).isTrue();
+            assertThat(health(machine).findings()).isEmpty();
+            assertThat(validators(machine)).filteredOn(ValidatorStatus::leads).hasSize(1);
+            assertThat(validators(machine)).hasSize(4).allSatisfy(validator -> {
+                assertThat(validator.online()).isTrue();
                 assertThat(validator.lag()).contains(0L);
                 assertThat(validator.connectedTo().orElseThrow()).hasSize(3).doesNotContain(validator.name());
             });
@@ -118,13 +119,12 @@ class HealthTest {
         open(1);
 
         cluster.machine(3).clock().setOffset(600_000);
-        awaitCauses("v3", List.of(Cause.CLOCK_SKEW), everyone());
-        assertThat(diagnosis(3).findings()).hasSize(1);
-        assertThat(health(3).warningsOf(Health.ClockDifference.class))
-                .containsExactly(new Health.ClockDifference(Duration.ofMinutes(10)));
+        awaitCauses("v3", List.of(Cause.CLOCK_SKEW), 0, 1, 2, 4);
+awaitHealth(health -> health.has(Cause.CLOCK_SKEW), 8 * SECOND, 3);
+assertThat(health(3).findings()).map(Health.Finding::details).containsExactly(Map.of("secondsAhead", "600"));
 
         cluster.machine(3).clock().setOffset(0);
-        awaitCauses("v3", List.of(), everyone());
+        awaitHealth(health -> health.findings().isEmpty(), 8 * SECOND, everyone());
         assertThat(cluster.machine(0).ledger().head().height()).isZero();
     }
 
@@ -135,7 +135,21 @@ class HealthTest {
         cluster.network().link(0, 3).setBlocked(true);
 
         awaitCauses("v3", List.of(Cause.ONE_WAY), 0);
-        assertThat(diagnosis(1).validators().get(3).connectedTo()).contains(List.of("v1", "v2"));
+        assertThat(validators(1).get(3).connectedTo()).contains(List.of("v1", "v2"));
+    }
+
+    @Test
+    void aStoppedValidatorIsToBeStartedAlsoWhileTheOthersStillReportItsVotes() {
+        open(0);
+        cluster.crash(3);
+        for (int peer = 1; peer < 3; peer++) {
+            cluster.network().link(peer, 0).addDelay(60 * SECOND, 1);
+        }
+
+        cluster.runUntil(() -> validators(0).get(3).connection() == Metrics.Connection.NONE, 30 * SECOND);
+
+        assertThat(validators(0).get(3).online()).as("by the others' last reports").isTrue();
+        assertThat(health(0).findings()).singleElement().extracting(Health.Finding::remedy).asString().startsWith("The operator of v3 starts the node");
     }
 
     @Test
@@ -160,9 +174,9 @@ class HealthTest {
         workload.start();
         cluster.machine(1).disk().setFailing(true);
         cluster.machine(2).disk().setFailing(true);
-        awaitHealth(Health.Failed.class::isInstance, 5 * SECOND, 1, 2);
+        awaitHealth(health -> !health.isLive() && health.isBlockedBy(Cause.DISK_FULL), 5 * SECOND, 1, 2);
         awaitHealth(without(2, "v1", "v2"), 3 * SECOND, 0, 3, 4);
-        awaitCauses("v1", List.of(Cause.DISK_FULL), 0, 1, 3, 4);
+        awaitCauses("v1", List.of(Cause.DISK_FULL), 0, 3, 4);
         assertThat(health(0).describe()).contains("The operator of v1 frees disk space");
         assertThat(cluster.machine(0).ledger().operations().peers())
                 .as("the links")
@@ -182,7 +196,7 @@ class HealthTest {
         Supplier<List<Health>> stalled = () -> IntStream.of(everyone())
                 .filter(hasBlock)
                 .mapToObj(this::health)
-                .filter(Health.Stalled.class::isInstance)
+                .filter(health -> health.state() == Health.State.STALLED)
                 .toList();
 
         cluster.runUntil(() -> !stalled.get().isEmpty(), 3 * SECOND / 2);
@@ -197,9 +211,7 @@ class HealthTest {
         SimCluster.Shape shape = new SimCluster.Shape(4, 0, 0, List.of(), Parameters.DEFAULT, "bft");
         cluster = new SimCluster(shape, SimCrypto.MOCK, SimRuns.nodes(), seed);
         cluster.startAll();
-        IntPredicate namesItself = machine -> health(machine) instanceof Health.Stalled stalled
-                && stalled.report() instanceof StallReport.NoQuorum report
-                && report.missing().contains("v" + machine);
+        IntPredicate namesItself = machine -> named(health(machine), Cause.NO_QUORUM).contains("v" + machine);
 
         cluster.runUntil(() -> IntStream.of(everyone()).anyMatch(namesItself), 3 * SECOND / 2);
 
@@ -263,7 +275,7 @@ class HealthTest {
         cluster = new SimCluster(shape, SimCrypto.MOCK, SimRuns.nodes(), 7);
         cluster.start(1);
         awaitHealth(
-                health -> health instanceof Health.Stalled stalled && stalled.report() instanceof StallReport.NoPeers,
+                health -> health.isBlockedBy(Health.Cause.NO_PEERS),
                 3 * SECOND,
                 1);
     }
@@ -293,11 +305,7 @@ class HealthTest {
         cluster.network().link(2, 0).addDelay(2 * SECOND, 1);
         cluster.network().link(2, 1).addDelay(2 * SECOND, 1);
         awaitHealth(
-                health -> health instanceof Health.Stalled stalled
-                        && stalled.report() instanceof StallReport.DivergedResults report
-                        && report.height() == 1
-                        && report.suggestion().contains("diverged")
-                        && report.suggestion().contains("contract token"),
+                health -> health.isBlockedBy(Cause.CONSENSUS_DELAYED) && health.findings().stream().anyMatch(finding -> finding.cause() == Cause.DIVERGED && finding.text().contains("diverged: for block 1") && finding.text().contains("contract token")),
                 20 * SECOND,
                 0,
                 1);
@@ -313,8 +321,7 @@ class HealthTest {
         }
         workload.start();
         awaitHealth(
-                health -> health instanceof Health.Stalled stalled
-                        && stalled.report() instanceof StallReport.ConsensusDelayed,
+                health -> health.isBlockedBy(Health.Cause.CONSENSUS_DELAYED),
                 10 * SECOND,
                 0);
     }

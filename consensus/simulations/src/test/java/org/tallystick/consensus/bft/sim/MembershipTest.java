@@ -10,7 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Metrics;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.RecoveryResult;
@@ -116,7 +118,12 @@ class MembershipTest {
     }
 
     private String roleOf(int machine) {
-        return cluster.machine(machine).ledger().health().toString();
+        Ledger ledger = cluster.machine(machine).ledger();
+if (!ledger.health().isRunning()) {
+return ledger.health().toString();
+}
+boolean votes = ledger.operations().metrics().validators().stream().anyMatch(validator -> validator.connection() == Metrics.Connection.SELF && validator.online());
+return votes ? "VALIDATOR" : "OBSERVER";
     }
 
     @Test
@@ -252,10 +259,10 @@ class MembershipTest {
         cluster.start(1);
         cluster.run(10 * SECOND);
         runOn(10);
-        assertThat(roleOf(1)).contains("VotingSuspended");
+        assertThat(roleOf(1)).contains("SUSPENDED");
         governors.decide(new Change.SetParameters(parameters(300, 100)));
         runUntilDecided(60);
-        assertThat(roleOf(1)).doesNotContain("VotingSuspended");
+        assertThat(roleOf(1)).doesNotContain("SUSPENDED");
         cluster.crash(2); // now three of four are left, and all of them must vote
         runOn(20);
         cluster.start(2);
@@ -293,7 +300,7 @@ class MembershipTest {
         Hash id = certificate.statement().id(cluster.machine(0).ledger().chainId());
         for (int machine : List.of(1, 4, 5)) {
             Ledger ledger = cluster.machine(machine).ledger();
-            assertThat(ledger.health().code()).isEqualTo("RecoveryPending");
+            assertThat(ledger.health().reason()).map(Health.Finding::cause).contains(Health.Cause.RECOVERY_PENDING);
             assertThat(ledger.health().describe()).contains(id.toHex());
             ledger.governance().acceptRecovery(id);
         }

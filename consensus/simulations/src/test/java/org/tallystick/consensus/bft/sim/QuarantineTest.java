@@ -226,7 +226,7 @@ class QuarantineTest {
         List<Submission> calls =
                 Stream.of("a", "a", "a", "aaab", "a").map(this::submit).toList();
         assertFinal(calls, TEN_TIMEOUTS);
-        await(() -> ledger(3).health() instanceof Health.Failed, TEN_TIMEOUTS);
+        await(() -> ledger(3).health().state() == Health.State.FAILED, TEN_TIMEOUTS);
         assertThat(calls).filteredOn(call -> names(3, call)).containsExactly(calls.get(3));
         assertThat(ledger(3).health().describe()).contains("same store and a new checkpoint");
         cluster.crash(3);
@@ -308,7 +308,7 @@ class QuarantineTest {
     void aValidatorThatAByzantineVoteOutvotesRejoinsFromACheckpoint() {
         open(new BftSimEngine(), 1, List.of("silent"));
         Submission offender = submit("aaab");
-        await(() -> ledger(3).health() instanceof Health.Failed && names(3, offender), TEN_TIMEOUTS);
+        await(() -> ledger(3).health().state() == Health.State.FAILED && names(3, offender), TEN_TIMEOUTS);
         cluster.crash(3);
         assertFinal(List.of(offender), TEN_TIMEOUTS);
         cluster.checks().joinsFromSnapshot(3);

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Health;
-import org.tallystick.api.Health.UnreproducedBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerOperations;
 import org.tallystick.api.SubmitResult;
@@ -190,9 +189,9 @@ class RejoinTest {
         return call.join().receiptOrThrow();
     }
 
-    private List<UnreproducedBlock> warnings() {
+    private List<Health.Finding> warnings() {
         await(() -> ledger(3).health().isRunning(), 10);
-        return ledger(3).health().warningsOf(UnreproducedBlock.class);
+        return ledger(3).health().findings(Health.Cause.UNREPRODUCED_BLOCK);
     }
 
     @ParameterizedTest
@@ -203,7 +202,7 @@ class RejoinTest {
                 awaitFinal(Stream.of("a", call, "a").map(this::submit).toList().get(1));
         cluster.crash(0);
         if (restarts) {
-            await(() -> ledger(3).health() instanceof Health.SnapshotSync, 10);
+            await(() -> ledger(3).health().reason().flatMap(reason -> reason.detail("snapshot")).isPresent(), 10);
             cluster.crash(3);
             cluster.start(3);
         }
@@ -212,11 +211,11 @@ class RejoinTest {
 
         assertThat(warnings())
                 .singleElement()
-                .extracting(UnreproducedBlock::suggestion)
+                .extracting(Health.Finding::text)
                 .asString()
                 .contains("block " + offender.height(), offender.transactionId() + " in contract unchecked");
         assertThat(ledger(3).operations().metrics().series())
-                .anyMatch(series -> series.family().equals("tallystick_unreproduced_blocks") && series.value() == 1);
+                .anyMatch(series -> series.labels().containsValue("UNREPRODUCED_BLOCK") && series.value() == 1);
         assertThat(cluster.checks().evidenceCount()).isZero();
         cluster.crash(3);
         cluster.start(3);
@@ -363,7 +362,7 @@ class RejoinTest {
         awaitFinal(honest);
         assertThat(warnings())
                 .singleElement()
-                .extracting(UnreproducedBlock::suggestion)
+                .extracting(Health.Finding::text)
                 .asString()
                 .contains("deadline", awaitFinal(offender).transactionId() + " in contract unchecked");
     }
@@ -411,7 +410,7 @@ class RejoinTest {
         cluster.run(SECOND);
         seconds[0] = 30;
         cluster.start(3);
-        await(() -> ledger(3).health() instanceof Health.SnapshotSync, 60);
+        await(() -> ledger(3).health().reason().flatMap(reason -> reason.detail("snapshot")).isPresent(), 60);
         cluster.partition(true, new int[] {0, 1, 2, 4}, new int[] {3});
         cluster.run(90 * SECOND);
         cluster.healNetwork();
@@ -447,7 +446,7 @@ class RejoinTest {
             heights.add(height);
         }
         assertThat(warnings())
-                .extracting(UnreproducedBlock::height)
+                .extracting(finding -> Long.valueOf(finding.details().get("height")))
                 .containsExactly(heights.get(0), heights.get(5), heights.get(6), heights.get(7));
     }
 
@@ -457,7 +456,7 @@ class RejoinTest {
         SimEngine engine = name.equals("poa") ? new PoaSimEngine() : new BftSimEngine();
         open(engine, new LedgerNodes(engine).withAutoRejoin(autoRejoin));
         awaitFinal(submit(call));
-        await(() -> ledger(machine).health().code().equals("Diverged"), 10);
+        await(() -> ledger(machine).health().isBlockedBy(Health.Cause.DIVERGED), 10);
     }
 
     @Test
@@ -468,7 +467,7 @@ class RejoinTest {
                 engine,
                 new LedgerNodes(engine, machine -> machine == 3 ? new TokenContract() : forged).withAutoRejoin(true));
         awaitFinal(submit(TokenContract.ID, "forged"));
-        await(() -> ledger(3).health().code().equals("Diverged"), 10);
+        await(() -> ledger(3).health().isBlockedBy(Health.Cause.DIVERGED), 10);
     }
 
     @Test
@@ -477,6 +476,6 @@ class RejoinTest {
         open(engine, new LedgerNodes(engine));
         awaitFinal(submit("aaab"));
         cluster.run(300 * SECOND);
-        assertThat(cluster.checks().violations()).asString().contains("n3 has failed: Diverged");
+        assertThat(cluster.checks().violations()).asString().contains("n3 has failed: DIVERGED");
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.tallystick.api.Health;
+import org.tallystick.api.Metrics;
 import org.tallystick.consensus.bft.sim.SimOperator.Kind;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
@@ -117,8 +117,7 @@ class RestoredBackupsTest {
                 .isTrue();
         assertThat(operator.cluster.running())
                 .as("%s, then %s", before, operator.healthOfAll())
-                .allMatch(machine -> machine.ledger().health() instanceof Health.Running running
-                        && running.role() == Health.Role.VALIDATOR);
+                .allMatch(machine -> machine.ledger().health().isRunning() && machine.ledger().operations().metrics().validators().stream().anyMatch(validator -> validator.connection() == Metrics.Connection.SELF && validator.online()));
         if (given.backups() == Backups.LATEST && given.newMachines() == NewMachines.NONE) {
             assertThat(remedies).isEmpty();
         }

@@ -128,7 +128,7 @@ class StakedClusterTest {
         assertThat(4 * powerOf(4)).isLessThanOrEqualTo(validators().totalPower());
         cluster.run(SECOND);
         assertThat(cluster.machine(4).ledger().health())
-                .isEqualTo(new Health.Running(Health.Role.VALIDATOR, List.of()));
+                .isEqualTo(Health.of(Health.State.RUNNING));
 
         await(() -> validators().powers().equals(List.of(1L, 1L, 1L, 1L, 3L)));
         assertFallsIdle();

@@ -85,7 +85,7 @@ class OperationDispatcherTest {
     private final List<String> served = new ArrayList<>();
     private final List<Object> sent = new ArrayList<>();
     private final List<AccountId> enrolled = new ArrayList<>(List.of(FORMER_OFFICER));
-    private Health health = new Health.Running(Health.Role.VALIDATOR, List.of());
+    private Health health = Health.of(Health.State.RUNNING);
     private final RunningKit kit = kit();
     private final OperationDispatcher dispatcher =
             new OperationDispatcher(kit, caller -> false, caller -> false, workers::add);
@@ -192,7 +192,7 @@ class OperationDispatcherTest {
         List<CompletableFuture<Bytes>> responses = new ArrayList<>();
         whileSixShopsHoldAllSlots(() -> responses.add(browse(shop(7), "waited")));
 
-        health = new Health.Closed();
+        health = Health.of(Health.State.CLOSED);
         runWorkers();
 
         assertThatThrownBy(() -> browse(GUEST, "guest")).isInstanceOf(LedgerBusyException.class);

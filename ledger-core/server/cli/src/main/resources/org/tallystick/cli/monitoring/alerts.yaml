@@ -22,12 +22,12 @@ groups:
         labels: {severity: page}
         annotations: {summary: "Calls cannot become final at this node", runbook: "operating.md#first-steps"}
       - alert: TallystickForked
-        expr: tallystick_forked == 1
+        expr: tallystick_findings{cause="FORKED", peer=""} > 0
         for: 1m
         labels: {severity: page}
         annotations: {summary: "Two different blocks are final at one height", runbook: "operating.md#the-ledger-has-forked"}
       - alert: TallystickBlockUnreproduced
-        expr: tallystick_unreproduced_blocks > 0
+        expr: tallystick_findings{cause="UNREPRODUCED_BLOCK"} > 0
         for: 1m
         labels: {severity: page}
         annotations: {summary: "A validator adopted a result that it could not reproduce", runbook: "operating.md#a-validator-could-not-reproduce-a-block"}
@@ -37,17 +37,17 @@ groups:
         labels: {severity: ticket}
         annotations: {summary: "A call was nondeterministic, too slow or failed with an Error", runbook: "operating.md#a-transaction-is-quarantined"}
       - alert: TallystickDiskUnavailable
-        expr: tallystick_health{state="StorageUnavailable"} == 1
+        expr: tallystick_findings{cause="DISK_FULL", peer=""} > 0
         for: 1m
         labels: {severity: page}
         annotations: {summary: "The disk is full or failing", runbook: "operating.md#a-disk-is-full"}
       - alert: TallystickStoreDamaged
-        expr: tallystick_store_damaged_records > 0
+        expr: tallystick_findings{cause="STORE_CORRUPT"} > 0
         for: 5m
         labels: {severity: ticket}
         annotations: {summary: "The store has corruption that was not repaired from peers", runbook: "operating.md#a-disk-is-full"}
       - alert: TallystickVersionMissing
-        expr: tallystick_versions_missing > 0 or tallystick_health{state=~"Version.*"} == 1
+        expr: tallystick_findings{cause=~"AWAITING_CONSENT|OTHER_VERSION", peer=""} > 0
         for: 1m
         labels: {severity: page}
         annotations: {summary: "The node lacks a released version", runbook: "operating.md#a-contract-version-does-not-activate"}

@@ -15,7 +15,7 @@ import org.tallystick.api.Ledger;
  * @param health the code of its health, for messages
  */
 record NodeProgress(long height, String head, boolean running, String health) {
-    static final NodeProgress STARTING = new NodeProgress(-1, "", false, "Starting");
+    static final NodeProgress STARTING = new NodeProgress(-1, "", false, "STARTING");
 
     /** Distinguishes progress lines from the output of contracts and libraries. */
     private static final String MARKER = "tallystick-progress";
@@ -25,7 +25,7 @@ record NodeProgress(long height, String head, boolean running, String health) {
     static NodeProgress of(Ledger ledger) {
         Health health = ledger.health();
         BlockRef head = ledger.head();
-        return new NodeProgress(head.height(), head.hash().toHex(), health.isRunning(), health.code());
+        return new NodeProgress(head.height(), head.hash().toHex(), health.isRunning(), health.state().name());
     }
 
     /** Returns empty for any other line, and for a line truncated before its last field. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,15 +41,10 @@ public final class JoiningConsent {
 
     /** Returns the code that a node needs and lacks consent for. Omits code that would not run even with consent. */
     public static List<Hash> withheldIn(Health health) {
-        List<Health.MissingVersion> missing = new ArrayList<>(health.warningsOf(Health.MissingVersion.class));
-        if (health instanceof Health.Stalled stalled
-                && stalled.report() instanceof Health.StallReport.VersionNeeded needed) {
-            missing.add(needed.missing());
-        }
-        return missing.stream()
-                .filter(Health.MissingVersion::awaitsConsent)
-                .flatMap(version -> version.code().stream())
-                .distinct()
+        return health.findings(Health.Cause.AWAITING_CONSENT).stream()
+.flatMap(finding -> finding.detail("code").stream())
+.map(Hash::fromHex)
+.distinct()
                 .toList();
     }
 

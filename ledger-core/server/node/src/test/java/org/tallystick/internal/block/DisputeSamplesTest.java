@@ -1,7 +1,7 @@
 package org.tallystick.internal.block;
 
 import java.util.List;
-import org.tallystick.api.Health.QuarantinedCall;
+import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.internal.execution.ExecutionTrace;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
@@ -59,7 +60,7 @@ class VotingKeyOutageIT {
             signaturesLeft.set(1);
             await().atMost(Duration.ofSeconds(90)).until(() -> {
                 issue.run();
-                return unlucky.health().code().equals("KeyUnavailable");
+                return unlucky.health().isBlockedBy(Health.Cause.KEY_UNAVAILABLE);
             });
             issue.run();
 

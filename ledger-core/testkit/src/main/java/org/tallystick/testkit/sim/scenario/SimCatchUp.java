@@ -233,13 +233,10 @@ final class SimCatchUp {
                         .anyMatch(peer -> block(peer, missing).isPresent());
     }
 
-    /** Only a running node has warnings; a validator that may not vote reports that instead. */
     private static boolean isReported(SimMachine node, long height) {
-        Health health = node.ledger().health();
-        return health.isRunning()
-                ? health.warningsOf(Health.HistoryGap.class).stream()
-                        .anyMatch(gap -> gap.from() <= height && height <= gap.to())
-                : height < node.ledger().chain().firstRetained();
+        return node.ledger().health().findings(Health.Cause.HISTORY_GAP).stream()
+                .map(Health.Finding::details)
+                .anyMatch(gap -> Long.parseLong(gap.get("from")) <= height && height <= Long.parseLong(gap.get("to")));
     }
 
     private Optional<FinalBlock> block(SimMachine node, long height) {

@@ -294,7 +294,7 @@ public final class StakeRun {
         cluster.checkForkIsReported(EVIDENCE_EXCHANGE_TIMEOUT);
         for (SimMachine machine : cluster.running()) {
             List<Evidence> evidence = machine.ledger().governance().evidence();
-            if (!(machine.ledger().health() instanceof Health.Failed) && convictsAThird(evidence)) {
+            if (machine.ledger().health().state() != Health.State.FAILED && convictsAThird(evidence)) {
                 return evidence;
             }
         }

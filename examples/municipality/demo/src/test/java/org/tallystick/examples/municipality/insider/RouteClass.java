@@ -19,7 +19,7 @@ enum RouteClass {
             "POST /v1/(batches|quotes|encoded/quotes|contracts/[^/]+/calls/[^/]+)"),
     /** The node's status, block headers and contract code. */
     HEADERS(
-            "GET /v1/(status|diagnosis|blocks|streams/blocks|proofs/blocks/[^/]+)",
+            "GET /v1/(status|blocks|streams/blocks|proofs/blocks/[^/]+)",
             "GET /v1/(contracts/[^/]+/versions|code/[^/]+|code/[^/]+/jar)"),
     /** The data of the contract that the request names. */
     CONTRACT(

@@ -2,9 +2,11 @@ package org.tallystick.gateway.internal.response;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.tallystick.api.BlockRange;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.Health;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
@@ -45,8 +47,28 @@ public final class Documents {
 
     // The node
 
-    /** The node's health. It is public, and provides the chain id and time that a client needs for its access token. */
-    public record HealthReport(boolean ready, String state, String detail, Hash chainId, Instant time) {}
+    /**
+     * The node's health, with the chain id and time that a client needs for its access token.
+     *
+     * @param findings absent in the response of a probe, which is public
+     */
+    public record HealthReport(boolean ready, Health.State state, Optional<List<FindingEntry>> findings, Hash chainId, Instant time) {}
+
+    /** A {@link Health.Finding}. */
+    public record FindingEntry(Health.Cause cause, Optional<String> peer, String text, String remedy, boolean needsAttention, Map<String, String> details) {
+        public static FindingEntry of(Health.Finding finding) {
+            return new FindingEntry(finding.cause(), finding.peer(), finding.text(), finding.remedy(), finding.needsAttention(), finding.details());
+        }
+    }
+
+    /** A {@link Metrics.ValidatorStatus}. */
+    public record ValidatorEntry(String name, NodeId node, long power, Metrics.Connection connection, boolean online, boolean leads,
+            Optional<Long> height, Optional<Long> lag, Optional<List<String>> connectedTo, long proposed, long signed) {
+        public static ValidatorEntry of(Metrics.ValidatorStatus status) {
+            return new ValidatorEntry(status.name(), status.node(), status.power(), status.connection(), status.online(), status.leads(),
+                    status.height(), status.lag(), status.connectedTo(), status.proposed(), status.signed());
+        }
+    }
 
     /**
      * An overview of the node for operators.
@@ -58,14 +80,13 @@ public final class Documents {
      */
     public record NodeStatus(
             HealthReport health,
-            List<String> warnings,
             NodeId node,
             BlockRef head,
             long epoch,
             int pending,
             long storeBytes,
             int quorum,
-            List<Metrics.Participation> validators,
+            List<ValidatorEntry> validators,
             List<PeerEntry> peers,
             List<AccountName> governors,
             List<QuotaEntry> quotas,

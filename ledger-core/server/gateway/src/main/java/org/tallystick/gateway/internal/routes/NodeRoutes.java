@@ -3,7 +3,6 @@ package org.tallystick.gateway.internal.routes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.tallystick.api.Diagnosis;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
@@ -15,11 +14,13 @@ import org.tallystick.gateway.internal.access.TransactionFilter;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.Documents.AccountName;
 import org.tallystick.gateway.internal.response.Documents.Finality;
+import org.tallystick.gateway.internal.response.Documents.FindingEntry;
 import org.tallystick.gateway.internal.response.Documents.GenesisDocument;
 import org.tallystick.gateway.internal.response.Documents.HealthReport;
 import org.tallystick.gateway.internal.response.Documents.NodeStatus;
 import org.tallystick.gateway.internal.response.Documents.PeerEntry;
 import org.tallystick.gateway.internal.response.Documents.QuotaEntry;
+import org.tallystick.gateway.internal.response.Documents.ValidatorEntry;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
@@ -32,9 +33,7 @@ import org.tallystick.model.Validator;
 
 /** Health, metrics, status and genesis of the node. */
 public final class NodeRoutes {
-    private static final String READY = "The node is finalizing transactions.";
-    private static final String NOT_READY =
-            "The node is not ready. `tallystick status` and /v1/status give the cause and the remedy.";
+    
 
     private final Ledger ledger;
     private final boolean hasApplication;
@@ -65,17 +64,11 @@ public final class NodeRoutes {
                         .respond(ResponseFormat.text(MediaTypes.TEXT), request -> metrics()),
                 Route.get("/v1/status")
                         .id("getStatus")
-                        .summary("Health, last block, validators, peers and governors")
+                        .summary("Health with its findings, last block, validators, peers and governors")
                         .access(RouteAccess.CHAIN)
                         .on(RouteWorker.BLOCKS)
                         .respondJson(NodeStatus.class, request -> status(readableContracts(request, authorizer))),
-                Route.get("/v1/diagnosis")
-                        .id("getDiagnosis")
-                        .summary("The state of each validator, with the cause and remedy of each problem")
-                        .access(RouteAccess.CHAIN)
-                        .on(RouteWorker.BLOCKS)
-                        .respondJson(
-                                Diagnosis.class, request -> ledger.operations().diagnosis()),
+                
                 Route.get("/v1/genesis")
                         .id("getGenesis")
                         .summary("The genesis, as bytes and as a genesis file")
@@ -86,7 +79,7 @@ public final class NodeRoutes {
 
     /**
      * A probe bypasses the workers. It reports the state, with status 503 unless the predicate accepts the health. It is public,
-     * so it omits causes and remedies, which would tell an attacker which validator to stop next.
+     * so it omits the findings, which would tell an attacker which validator to stop next.
      */
     Route probe(Route.RouteBuilder route, Predicate<Health> isHealthy) {
         return route.access(RouteAccess.PUBLIC)
@@ -95,12 +88,12 @@ public final class NodeRoutes {
                 .respond(ResponseFormat.json(HealthReport.class), request -> {
                     Health health = ledger.health();
                     HttpStatus status = isHealthy.test(health) ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE;
-                    return GatewayResponse.json(status, report(health, health.isRunning() ? READY : NOT_READY));
+                    return GatewayResponse.json(status, report(health, Optional.empty()));
                 });
     }
 
-    private HealthReport report(Health health, String detail) {
-        return new HealthReport(health.isRunning(), health.code(), detail, ledger.chainId(), ledger.now());
+    private HealthReport report(Health health, Optional<List<FindingEntry>> findings) {
+        return new HealthReport(health.isRunning(), health.state(), findings, ledger.chainId(), ledger.now());
     }
 
     private GatewayResponse metrics() {
@@ -137,17 +130,15 @@ public final class NodeRoutes {
 
     private NodeStatus status(Optional<List<String>> readableContracts) {
         Metrics metrics = ledger.operations().metrics();
-        List<String> warnings = metrics.health() instanceof Health.Running running ? running.suggestions() : List.of();
-        return new NodeStatus(
-                report(metrics.health(), metrics.health().describe()),
-                warnings,
+        List<FindingEntry> findings = metrics.health().findings().stream().map(FindingEntry::of).toList();
+ return new NodeStatus(report(metrics.health(), Optional.of(findings)),
                 ledger.nodeId(),
                 metrics.head(),
                 metrics.epoch(),
                 metrics.pending(),
                 metrics.storeBytes(),
                 metrics.quorum(),
-                metrics.validators(),
+                metrics.validators().stream().map(ValidatorEntry::of).toList(),
                 peers(),
                 governors(),
                 metrics.quotas().stream().map(NodeRoutes::quotaEntry).toList(),

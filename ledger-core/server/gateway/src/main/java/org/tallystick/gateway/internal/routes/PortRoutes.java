@@ -134,6 +134,6 @@ public final class PortRoutes implements RequestAuthorizer {
     private static Series labelled(String ledger, Series series) {
         Map<String, String> labels = new TreeMap<>(series.labels());
         labels.put("ledger", ledger);
-        return new Series(series.family(), series.type(), series.help(), series.suffix(), labels, series.value());
+        return Series.sample(series.family(), series.type(), series.help(), series.suffix(), labels, series.value());
     }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.tallystick.api.Health;
@@ -67,13 +66,13 @@ public final class ReleaseRoutes {
         if (versions.isEmpty() && coming.isEmpty()) {
             throw HttpProblem.notFound("version of a contract " + contract);
         }
-        Optional<MissingCode> missing = missingVersions(ledger.health())
-                .filter(version -> version.name().equals(contract.name()))
-                .map(version -> new MissingCode(
-                        version.version(),
-                        version.awaitsConsent(),
-                        version.suggestion(),
-                        version.code().flatMap(this::proposalOf)))
+        Optional<MissingCode> missing = ledger.health().findings().stream()
+                .filter(finding -> finding.detail("name").equals(Optional.of(contract.name())))
+                .flatMap(finding -> finding.detail("version").map(version -> new MissingCode(
+                        Integer.parseInt(version),
+                        finding.cause() == Health.Cause.AWAITING_CONSENT,
+                        finding.describe(),
+                        finding.detail("code").map(Hash::fromHex).flatMap(this::proposalOf))).stream())
                 .findFirst();
         return new VersionList(versions, coming, missing);
     }
@@ -109,17 +108,7 @@ public final class ReleaseRoutes {
                 progress.graceEndsAt().filter(ledger.now()::isBefore));
     }
 
-    private static Stream<Health.MissingVersion> missingVersions(Health health) {
-        if (health instanceof Health.Running running) {
-            return running.warnings().stream()
-                    .filter(Health.MissingVersion.class::isInstance)
-                    .map(Health.MissingVersion.class::cast);
-        }
-        return health instanceof Health.Stalled stalled
-                        && stalled.report() instanceof Health.StallReport.VersionNeeded needed
-                ? Stream.of(needed.missing())
-                : Stream.empty();
-    }
+    
 
     private ContractCode code(AuthorizedRequest request) {
         return code(ledger, Hash.fromHex(request.parameters().get("hash")));

@@ -64,24 +64,34 @@ import { encodeCall } from './values.js';
 
 /**
  * The state of one validator.
- * @typedef {object} ValidatorState
+ * @typedef {object} ValidatorStatus
  * @property {string} name
  * @property {any} node its node id
  * @property {'SELF' | 'INBOUND' | 'OUTBOUND' | 'NONE'} connection between the gateway's node and it
- * @property {boolean} voting
+ * @property {string} power its voting power
+ * @property {boolean} online whether it votes
+ * @property {boolean} leads whether it proposes the next block
+ * @property {string} proposed the number of final blocks
+ * @property {string} signed the number of certificates
  * @property {string} [height] absent if unknown
  * @property {string} [lag] in blocks; absent if unknown
  * @property {string[]} [connectedTo] the validators that it reports; absent if unknown
  */
 
 /**
- * A problem, with its cause, such as `UNREACHABLE`, and its remedy in English.
- * @typedef {{validator?: string, cause: string, evidence: string, remedy: string}} Finding
+ * A problem, with its text and remedy in English.
+ * @typedef {object} Finding
+ * @property {string} cause such as `UNREACHABLE`
+ * @property {string} [peer] the other node that has the problem; absent for the gateway's node, or the whole ledger
+ * @property {string} text
+ * @property {string} remedy empty if the text includes it
+ * @property {boolean} needsAttention
+ * @property {Record<string, string>} details
  */
 
 /**
- * The response of `GET /v1/diagnosis`.
- * @typedef {{leader?: string, validators: ValidatorState[], findings: Finding[]}} Diagnosis
+ * A node's state, such as `RUNNING`, and its findings. The first finding of a stalled or failed node is the reason.
+ * @typedef {{ready: boolean, state: string, findings: Finding[], chainId: string, time: string}} Health
  */
 
 /**
@@ -226,19 +236,11 @@ export class Client {
   }
 
   /**
-   * The node's health and the id of its ledger. Needs no key, unless the ledger is hidden.
-   * @returns {Promise<any>}
+   * Fetches the health of the gateway's node. Needs the scope `chain`. Nothing in it is proven.
+   * @returns {Promise<Health>}
    */
-  health() {
-    return this.#connection.health();
-  }
-
-  /**
-   * Fetches the state of each validator as the gateway's node sees it. Nothing in it is proven.
-   * @returns {Promise<Diagnosis>}
-   */
-  async diagnosis() {
-    return this.get('/v1/diagnosis');
+  async health() {
+    return (await this.get('/v1/status')).health;
   }
 
   /**

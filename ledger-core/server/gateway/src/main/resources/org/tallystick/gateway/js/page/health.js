@@ -3,7 +3,8 @@ import { badge, el, note } from './elements.js';
 import { LOCALE, blockLink, time } from './formats.js';
 import { findText, phrase, t } from './texts.js';
 
-/** @import { Status, ValidatorStatus } from './session.js' */
+/** @import { Finding, ValidatorStatus } from '../client/client.js' */
+/** @import { Status } from './session.js' */
 
 /** @param {string} text of the node: in English, with commands in backticks */
 export function operatorText(text) {
@@ -11,25 +12,28 @@ export function operatorText(text) {
   return el('span', { lang: 'en' }, pieces);
 }
 
-/** @param {string[]} texts */
-function forOperator(texts) {
-  return texts.map((text, index) => el('p', index === 0 && el('small', t('health.forOperator')), operatorText(text)));
+/** @param {Finding[]} findings */
+function forOperator(findings) {
+  return findings.map(({ text, remedy }, index) =>
+    el('p', index === 0 && el('small', t('health.forOperator')), operatorText(`${text} ${remedy}`.trim())),
+  );
 }
 
 /**
  * Reports whether the ledger is working and, if not, what to do.
  * @param {Status} status
- * @param {(warning: string) => boolean} [isShown]
+ * @param {boolean} [hasDetails] whether to include this node's own findings
  */
-export function healthNote({ health, warnings, head }, isShown = () => true) {
+export function healthNote({ health, head }, hasDetails = true) {
   const lastBlock = el('p', phrase('health.lastBlock', { block: blockLink(head.height), time: time(head.timestamp) }));
+  const urgent = health.findings.filter(({ needsAttention }) => needsAttention);
+  const details = forOperator(urgent.filter(({ peer }) => hasDetails && !peer));
   if (!health.ready) {
     const advice = findText(`health.${health.state}`) ?? t('health.tellOperator');
-    const details = health.state === 'NoQuorum' ? [] : [health.detail]; // the diagnosis has the same remedies
-    return note('bad', el('h2', t('health.waits')), el('p', advice), lastBlock, forOperator(details));
+    return note('bad', el('h2', t('health.waits')), el('p', advice), lastBlock, details);
   }
-  if (warnings.length > 0) {
-    return note('warn', el('h2', t('health.attention')), lastBlock, forOperator(warnings.filter(isShown)));
+  if (urgent.length > 0) {
+    return note('warn', el('h2', t('health.attention')), lastBlock, details);
   }
   return note('good', el('h2', t('health.works')), lastBlock);
 }

@@ -1,6 +1,6 @@
 // The geometry and the links of the network diagram. Does not use the DOM.
 
-/** @import { ValidatorState } from '../client/client.js' */
+/** @import { ValidatorStatus } from '../client/client.js' */
 
 /** @typedef {'up' | 'down' | 'unknown'} LinkState */
 /** @typedef {{x: number, y: number}} Position in percent of the diagram's width and height */
@@ -46,8 +46,8 @@ function spread(values, radius) {
 /**
  * Whether two validators are connected. This node knows its own links. Any other link is up if neither end denies it
  * and at least one reports it.
- * @param {ValidatorState} first
- * @param {ValidatorState} second
+ * @param {ValidatorStatus} first
+ * @param {ValidatorStatus} second
  * @returns {LinkState}
  */
 export function linkState(first, second) {
@@ -63,7 +63,7 @@ export function linkState(first, second) {
 }
 
 /**
- * @param {ValidatorState[]} validators
+ * @param {ValidatorStatus[]} validators
  * @returns {{from: number, to: number, state: LinkState}[]} each pair once, by the indexes of its ends
  */
 export function allLinks(validators) {
@@ -73,8 +73,8 @@ export function allLinks(validators) {
 }
 
 /**
- * @param {ValidatorState} validator
- * @param {ValidatorState[]} validators including that one
+ * @param {ValidatorStatus} validator
+ * @param {ValidatorStatus[]} validators including that one
  * @returns {Record<LinkState, string[]>} the names of the others, by the state of the link to them
  */
 export function linksOf(validator, validators) {

@@ -1,4 +1,4 @@
-// Shows the node's diagnosis of the network: a diagram, and the cause and remedy of each problem.
+// Shows the network as the node sees it: a diagram, and the cause and remedy of each problem.
 import { svg } from './charts.js';
 import { badge, el, lines, note } from './elements.js';
 import { number } from './formats.js';
@@ -7,10 +7,11 @@ import { MAX_DRAWN, MAX_NAMED, allLinks, ringPositions } from './network-graph.j
 import { session } from './session.js';
 import { findText, phrase, t } from './texts.js';
 
-/** @import { Diagnosis, Finding, ValidatorState } from '../client/client.js' */
+/** @import { Finding, ValidatorStatus } from '../client/client.js' */
 /** @import { Child } from './elements.js' */
 /** @import { LinkState, Position } from './network-graph.js' */
-/** @import { Status } from './session.js' */
+
+/** @typedef {{leader?: string, validators: ValidatorStatus[], findings: Finding[]}} Network */
 
 /** @type {LinkState[]} in drawing order, so that a missing link is on top */
 const LINK_STATES = ['up', 'unknown', 'down'];
@@ -18,25 +19,23 @@ const LINK_STATES = ['up', 'unknown', 'down'];
 /** A longer height does not fit in a box together with the word for block. */
 const MAX_LABELLED_DIGITS = 4;
 
-/** @type {WeakMap<Status, Promise<Diagnosis>>} */
-const diagnoses = new WeakMap();
+/** These findings name no peer, but are not about this node's validator either. */
+const LEDGER_CAUSES = ['NO_QUORUM', 'VALIDATORS_OFFLINE', 'CONSENSUS_DELAYED', 'RELEASE_PENDING', 'NOTICE'];
 
-/**
- * Reads the diagnosis once per status, so that all parts of a screen show the same one.
- * @returns {Promise<Diagnosis>}
- */
-export function readDiagnosis() {
-  const diagnosis = diagnoses.get(session.status) ?? session.client.diagnosis();
-  diagnoses.set(session.status, diagnosis);
-  return diagnosis;
+/** @returns {Network} as of the last status */
+export function currentNetwork() {
+  const { validators, health } = session.status;
+  return { leader: validators.find(({ leads }) => leads)?.name, validators, findings: health.findings };
 }
 
 /**
- * @param {Diagnosis} diagnosis
- * @param {string} name of a validator
+ * @param {Network} network
+ * @param {ValidatorStatus} validator
  */
-export function findingsOf({ findings }, name) {
-  return findings.filter(({ validator }) => validator === name);
+export function findingsOf({ findings }, { name, connection }) {
+  return findings.filter(({ peer, cause }) =>
+    connection === 'SELF' ? !peer && !LEDGER_CAUSES.includes(cause) : peer === name,
+  );
 }
 
 /** @param {Finding} finding its cause may be newer than this page */
@@ -51,7 +50,7 @@ export function causeBadge(finding) {
 
 /**
  * A validator's name, after its number if the diagram uses numbers.
- * @param {Diagnosis} diagnosis
+ * @param {Network} network
  * @param {string} name
  * @returns {Child}
  */
@@ -62,7 +61,7 @@ export function validatorName({ validators }, name) {
 }
 
 /**
- * @param {ValidatorState} validator
+ * @param {ValidatorStatus} validator
  * @param {Finding | undefined} finding
  * @returns {Child}
  */
@@ -84,19 +83,19 @@ export function lagText(lag) {
 }
 
 /**
- * @param {Diagnosis} diagnosis
+ * @param {Network} network
  * @param {number} index of a validator
  * @param {Position} position
  */
-function vertex(diagnosis, index, { x, y }) {
-  const validator = diagnosis.validators[index];
-  const [finding] = findingsOf(diagnosis, validator.name);
-  const isNamed = diagnosis.validators.length <= MAX_NAMED;
+function vertex(network, index, { x, y }) {
+  const validator = network.validators[index];
+  const [finding] = findingsOf(network, validator);
+  const isNamed = network.validators.length <= MAX_NAMED;
   const element = el(
     'div.vertex',
     { title: validator.name },
     isNamed ? [el('bdi', validator.name), el('span.state', shortState(validator, finding))] : index + 1,
-    validator.name === diagnosis.leader && leaderMark(),
+    validator.name === network.leader && leaderMark(),
     finding && problemMark(),
   );
   element.classList.toggle('self', validator.connection === 'SELF');
@@ -115,10 +114,12 @@ function problemMark() {
 
 /**
  * Explains only the symbols that the diagram contains.
- * @param {Diagnosis} diagnosis
+ * @param {Network} network
  * @param {LinkState[]} states
  */
-function legend({ leader, validators, findings }, states) {
+function legend(network, states) {
+  const { leader, validators } = network;
+  const hasProblem = validators.some((validator) => findingsOf(network, validator).length > 0);
   const sample = (/** @type {LinkState} */ state) =>
     svg('svg', { viewBox: '0 0 28 12' }, svg('path', { class: state, d: 'M2 6H26' }));
   return el(
@@ -126,23 +127,23 @@ function legend({ leader, validators, findings }, states) {
     { 'aria-hidden': 'true' },
     validators.some(({ connection }) => connection === 'SELF') && el('li', el('span.self'), t('nodes.thisNode')),
     leader && el('li', leaderMark(), t('network.leader')),
-    findings.some(({ validator }) => validator) && el('li', problemMark(), t('network.problem')),
+    hasProblem && el('li', problemMark(), t('network.problem')),
     states.map((state) => el('li', sample(state), findText(`link.${state}`))),
   );
 }
 
 /**
  * Draws the validators and their links. Shapes and dashes carry the meaning; colour only repeats it.
- * @param {Diagnosis} diagnosis
+ * @param {Network} network
  * @returns {HTMLElement | null} null if there are too many validators to draw
  */
-function networkDiagram(diagnosis) {
-  const count = diagnosis.validators.length;
+function networkDiagram(network) {
+  const count = network.validators.length;
   if (count > MAX_DRAWN) {
     return null;
   }
   const positions = ringPositions(count);
-  const links = allLinks(diagnosis.validators);
+  const links = allLinks(network.validators);
   const linksIn = (/** @type {LinkState} */ state) => links.filter((link) => link.state === state);
   const states = LINK_STATES.filter((state) => linksIn(state).length > 0);
   const point = (/** @type {number} */ index) => `${positions[index].x} ${positions[index].y}`;
@@ -151,61 +152,61 @@ function networkDiagram(diagnosis) {
     return svg('path', { class: state, d: segments.join('') });
   });
   const summary = phrase('network.summary', { count, up: linksIn('up').length, links: links.length }).join('');
-  const leader = diagnosis.leader ? phrase('network.leaderIs', { name: diagnosis.leader }).join('') : '';
+  const leader = network.leader ? phrase('network.leaderIs', { name: network.leader }).join('') : '';
   const diagram = el(
     count <= MAX_NAMED ? 'div.diagram.boxes' : 'div.diagram.dots',
     { role: 'img', 'aria-label': `${summary} ${leader}`.trim(), 'data-validators': count },
     svg('svg', { viewBox: '0 0 100 100', preserveAspectRatio: 'none' }, ...paths),
-    positions.map((position, index) => vertex(diagnosis, index, position)),
+    positions.map((position, index) => vertex(network, index, position)),
   );
-  return el('figure.network', diagram, legend(diagnosis, states));
+  return el('figure.network', diagram, legend(network, states));
 }
 
 /**
  * Names the leader where the diagram does not.
- * @param {Diagnosis} diagnosis
+ * @param {Network} network
  */
-function leaderSentence(diagnosis) {
-  const { leader, validators } = diagnosis;
-  const name = leader && validators.length > MAX_NAMED && validatorName(diagnosis, leader);
+function leaderSentence(network) {
+  const { leader, validators } = network;
+  const name = leader && validators.length > MAX_NAMED && validatorName(network, leader);
   return name ? el('p.soft', phrase('network.leaderIs', { name })) : null;
 }
 
 /** Renders the current diagram, with the leader and the quorum in words. */
 export async function networkFigure() {
-  const diagnosis = await readDiagnosis();
-  return [networkDiagram(diagnosis), leaderSentence(diagnosis), quorumSentence(session.status)];
+  const network = currentNetwork();
+  return [networkDiagram(network), leaderSentence(network), quorumSentence(session.status)];
 }
 
 /**
- * @param {Diagnosis} diagnosis
+ * @param {Network} network
  * @param {Finding} finding
  */
-function subjectOf(diagnosis, { validator }) {
-  return validator ? validatorName(diagnosis, validator) : t('network.node');
+function subjectOf(network, { peer }) {
+  return peer ? validatorName(network, peer) : t('nodes.thisNode');
 }
 
 /**
  * One line per finding. It has no changing figures, so that a screen reader can announce each change.
- * @param {Diagnosis} diagnosis
+ * @param {Network} network
  */
-export function causeList(diagnosis) {
-  const items = diagnosis.findings.map((finding) =>
-    el('div.between', el('span', subjectOf(diagnosis, finding)), ' ', causeBadge(finding)),
+export function causeList(network) {
+  const items = network.findings.map((finding) =>
+    el('div.between', el('span', subjectOf(network, finding)), ' ', causeBadge(finding)),
   );
   return items.length > 0 && lines(items);
 }
 
 /**
- * A finding with its evidence and remedy.
- * @param {Diagnosis} diagnosis
+ * A finding with its text and remedy.
+ * @param {Network} network
  * @param {Finding} finding
  */
-export function findingNote(diagnosis, finding) {
+export function findingNote(network, finding) {
   return note(
     'warn',
-    el('h3', subjectOf(diagnosis, finding), ': ', causeTitle(finding)),
-    el('p', operatorText(finding.evidence)),
-    el('p', el('strong', `${t('network.remedy')}: `), operatorText(finding.remedy)),
+    el('h3', subjectOf(network, finding), ': ', causeTitle(finding)),
+    el('p', operatorText(finding.text)),
+    finding.remedy !== '' && el('p', el('strong', `${t('network.remedy')}: `), operatorText(finding.remedy)),
   );
 }

@@ -3,9 +3,9 @@ import { LedgerError, contractAccount, fromHex, toHex } from '../../tallystick.j
 import { t } from './texts.js';
 
 /** @import { Client, Key, Trust } from '../../tallystick.js' */
+/** @import { Health, ValidatorStatus } from '../client/client.js' */
 /** @import { QueryParameters } from '../client/connection.js' */
 
-/** @typedef {{name: string, online: boolean, proposed: string, signed: string, power: string}} ValidatorStatus */
 /** @typedef {{name?: string, node: string, address: string}} Peer */
 
 /**
@@ -17,8 +17,7 @@ import { t } from './texts.js';
  * The response of `GET /v1/status`.
  * @typedef {object} Status
  * @property {string} node its id
- * @property {{ready: boolean, state: string, detail: string, time: string}} health
- * @property {string[]} warnings
+ * @property {Health} health
  * @property {{height: string, hash: string, timestamp: string}} head
  * @property {string} epoch
  * @property {ValidatorStatus[]} validators

@@ -19,7 +19,7 @@ import org.tallystick.gateway.internal.request.RequestProgress;
 class PortRoutesTest {
     private static List<Series> seriesOf(String... families) {
         return Stream.of(families)
-                .map(family -> new Series(family, Metrics.MetricType.GAUGE, "Help", "", Map.of(), 1))
+                .map(family -> Series.sample(family, Metrics.MetricType.GAUGE, "Help", "", Map.of(), 1))
                 .toList();
     }
 

@@ -11,7 +11,7 @@ import org.tallystick.api.Metrics.Series;
 
 class PrometheusTextTest {
     private static Series gauge(Map<String, String> labels, double value) {
-        return new Series("places", MetricType.GAUGE, "Places in use", "", labels, value);
+        return Series.sample("places", MetricType.GAUGE, "Places in use", "", labels, value);
     }
 
     @Test
@@ -19,7 +19,7 @@ class PrometheusTextTest {
         List<Series> series = List.of(
                 gauge(new TreeMap<>(Map.of("tier", "member", "resource", "bytes")), 1),
                 gauge(Map.of(), 2),
-                new Series("sync_seconds", MetricType.HISTOGRAM, "Time to commit", "_sum", Map.of(), 0.25));
+                Series.sample("sync_seconds", MetricType.HISTOGRAM, "Time to commit", "_sum", Map.of(), 0.25));
 
         assertThat(PrometheusText.of(series)).isEqualTo("""
                 # HELP places Places in use.

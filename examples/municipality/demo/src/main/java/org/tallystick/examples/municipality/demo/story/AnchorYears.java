@@ -121,8 +121,8 @@ final class AnchorYears {
     }
 
     private boolean warns() {
-        return town.node(DemoTown.TOWN).health().warningsOf(Health.Notice.class).stream()
-                .anyMatch(notice -> notice.suggestion().contains(DemoAnchoring.AUTHORITY));
+        return town.node(DemoTown.TOWN).health().findings(Health.Cause.NOTICE).stream()
+                .anyMatch(notice -> notice.text().contains(DemoAnchoring.AUTHORITY));
     }
 
     /** Waits without operator intervention. The clock only skips the service's backoff. */

@@ -1,4 +1,4 @@
-// The network with its diagnosis, the quotas of the organisations, and this node.
+// The network with its findings, the quotas of the organisations, and this node.
 import { live } from '../actions.js';
 import { badge, card, commas, el, facts, short, table } from '../elements.js';
 import { byteSize, number } from '../formats.js';
@@ -6,21 +6,22 @@ import { hasPowers, healthNote, powerPercent, presenceBadge } from '../health.js
 import { linksOf } from '../network-graph.js';
 import {
   causeBadge,
+  currentNetwork,
   findingNote,
   findingsOf,
   lagText,
   networkFigure,
-  readDiagnosis,
   validatorName,
 } from '../network.js';
 import { session } from '../session.js';
 import { phrase, t } from '../texts.js';
 
-/** @import { Diagnosis } from '../../client/client.js' */
+/** @import { ValidatorStatus } from '../../client/client.js' */
 /** @import { Child } from '../elements.js' */
 /** @import { LinkState } from '../network-graph.js' */
+/** @import { Network } from '../network.js' */
 /** @import { Screen } from '../router.js' */
-/** @import { Peer, Quota, Status, ValidatorStatus } from '../session.js' */
+/** @import { Peer, Quota, Status } from '../session.js' */
 
 const BYTES_PER_MEGABYTE = 1_000_000;
 
@@ -60,34 +61,32 @@ function linksText({ up, down, unknown }) {
 
 /**
  * The cells for name, state, block and links.
- * @param {Diagnosis} diagnosis
- * @param {ValidatorStatus} participation
+ * @param {Network} network
+ * @param {ValidatorStatus} validator
  * @returns {Child[]}
  */
-function diagnosedCells(diagnosis, participation) {
-  const { name } = participation;
-  const validator = diagnosis.validators.find((candidate) => candidate.name === name); // none if the epoch just changed
-  const findings = findingsOf(diagnosis, name);
-  const { height, lag } = validator ?? {};
+function stateCells(network, validator) {
+  const { name, height, lag } = validator;
+  const findings = findingsOf(network, validator);
   return [
-    [validatorName(diagnosis, name), validator?.connection === 'SELF' && el('small', t('nodes.thisNode'))],
+    [validatorName(network, name), validator.connection === 'SELF' && el('small', t('nodes.thisNode'))],
     [
-      findings.length > 0 ? findings.map((finding) => [causeBadge(finding), ' ']) : presenceBadge(participation),
-      name === diagnosis.leader && [' ', badge('good', `★ ${t('network.leader')}`)],
+      findings.length > 0 ? findings.map((finding) => [causeBadge(finding), ' ']) : presenceBadge(validator),
+      validator.leads && [' ', badge('good', `★ ${t('network.leader')}`)],
     ],
     height == null ? t('network.unknown') : [number(height), lag && lag !== '0' && el('small', lagText(lag))],
-    validator ? linksText(linksOf(validator, diagnosis.validators)) : t('network.unknown'),
+    linksText(linksOf(validator, network.validators)),
   ];
 }
 
 async function validatorsTable() {
-  const { validators } = session.status;
-  const diagnosis = await readDiagnosis();
+  const network = currentNetwork();
+  const { validators } = network;
   const isWeighted = hasPowers(validators);
   const headings = [t('common.name'), t('nodes.state'), t('common.block'), t('nodes.peers')];
   const figures = [...(isWeighted ? [t('nodes.power')] : []), t('nodes.proposed'), t('nodes.signed')];
   const rows = validators.map((validator) => [
-    ...diagnosedCells(diagnosis, validator),
+    ...stateCells(network, validator),
     ...(isWeighted ? [`${powerPercent([validator], validators)} %`] : []),
     number(validator.proposed),
     number(validator.signed),
@@ -95,16 +94,9 @@ async function validatorsTable() {
   return [table(t('common.validators'), [...headings, ...figures], rows), el('small', t('nodes.sinceStart'))];
 }
 
-/** Omits the warnings that the diagnosis below it shows in more detail. */
-async function otherHealthProblems() {
-  const { status } = session;
-  const diagnosis = await readDiagnosis().catch(() => null);
-  return healthNote(status, (warning) => !diagnosis?.findings.some(({ remedy }) => warning.endsWith(remedy)));
-}
-
-async function diagnosisNotes() {
-  const diagnosis = await readDiagnosis();
-  const notes = diagnosis.findings.map((finding) => findingNote(diagnosis, finding));
+async function findingNotes() {
+  const network = currentNetwork();
+  const notes = network.findings.map((finding) => findingNote(network, finding));
   return notes.length > 0 ? notes : el('p.soft', t('network.noFindings'));
 }
 
@@ -162,13 +154,13 @@ function thisNodeCard({ node, pending, storeBytes, projectionLag, peers }) {
 
 /** @returns {Promise<Screen>} */
 export async function nodesScreen() {
-  const [health, network, diagnosis, validators, details] = await Promise.all([
-    live(otherHealthProblems),
+  const [health, network, findings, validators, details] = await Promise.all([
+    live(async () => healthNote(session.status, false)),
     live(networkFigure),
-    live(diagnosisNotes),
+    live(findingNotes),
     live(validatorsTable),
     live(async () => [quotasCard(session.status.quotas), thisNodeCard(session.status)]),
   ]);
-  const top = el('div.halves.level', card(t('network.title'), network), card(t('network.diagnosis'), diagnosis));
+  const top = el('div.halves.level', card(t('network.title'), network), card(t('network.findings'), findings));
   return { title: t('nodes.title'), content: [health, top, card(t('common.validators'), validators), details] };
 }

@@ -2,7 +2,7 @@
 import { live } from '../actions.js';
 import { card, el, lines, link } from '../elements.js';
 import { healthNote } from '../health.js';
-import { causeList, networkFigure, readDiagnosis } from '../network.js';
+import { causeList, currentNetwork, networkFigure } from '../network.js';
 import { isLimitedReader, read, session } from '../session.js';
 import { t } from '../texts.js';
 import { stories } from '../values.js';
@@ -14,7 +14,7 @@ import { overviewCharts } from './overview-charts.js';
 const RECENT_TRANSACTIONS = 8;
 
 async function networkCard() {
-  const causes = await live(() => readDiagnosis().then(causeList, () => null)); // the diagram shows the error
+  const causes = await live(async () => causeList(currentNetwork()));
   const details = el('p', link('nodes', t('network.details')));
   return card(t('network.title'), await live(networkFigure), el('div', { 'aria-live': 'polite' }, causes), details);
 }
