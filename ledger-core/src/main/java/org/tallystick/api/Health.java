@@ -90,7 +90,7 @@ public interface Health {
 
     /** The state of a node. */
     enum State {
-        /** The node is opening, is in standby, or has just connected to the other founding members. */
+        /** The node is opening, is in standby, or waits briefly for other validators to confirm its votes. */
         STARTING("The node is starting."),
         /** The node is downloading blocks or a snapshot from its peers. */
         CATCHING_UP("The node is catching up."),

@@ -75,7 +75,7 @@ final class Remedies {
                     + " with `tallystick accept HASH`; no restart is needed."),
             own(Cause.OTHER_VERSION, "Restart this node with a newer Tallystick version, or with that of the nodes that run the"
                     + " release. If no version runs it, notify the governors."),
-            peer(Cause.OTHER_VERSION, "The operators of {peer} and of this node compare `tallystick --version`. The one whose"
+            peer(Cause.OTHER_VERSION, "The operator of {peer} compares `tallystick --version` with the others. The one whose"
                     + " version differs from that of the other validators installs theirs, and restarts the node."),
             own(Cause.RELEASE_PENDING, "Ask their operators to check their health status."),
             own(Cause.RECOVERY_PENDING, "The operator of this node" + ACCEPT_RECOVERY),

@@ -472,8 +472,8 @@ this.blocks = new ChainProgress(chain.head().height());
             return stalled(Findings.of(Cause.NO_QUORUM, text, "present", present.cardinality(), "needed", needed, "validators", names));
         }
         if (suspended) {
-            return stalled(suspension(status));
-        }
+ return suspension().map(HealthMonitor::stalled).orElse(Health.of(State.STARTING));
+ }
         if (blocks.roundsWaited(height) * ROUND_MS > stallTimeout(config.parameters())) {
             return delayed(status, height);
         }
