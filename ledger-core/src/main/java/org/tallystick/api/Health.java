@@ -83,7 +83,9 @@ public interface Health {
                 .toList();
         Stream.concat(
                         others.stream().filter(finding -> finding.peer().isEmpty()),
-                        others.stream().filter(finding -> finding.peer().isPresent()).limit(8))
+                        others.stream()
+                                .filter(finding -> finding.peer().isPresent())
+                                .limit(8))
                 .forEach(finding -> sentences.add(finding.describe()));
         return String.join(" ", sentences);
     }

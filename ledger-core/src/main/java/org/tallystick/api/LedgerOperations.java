@@ -86,8 +86,6 @@ public interface LedgerOperations {
     /** Returns this node's current metrics. May block while reading the store's size. */
     Metrics metrics();
 
-    
-
     /** Returns the currently connected peers. */
     Collection<PeerInfo> peers();
 

@@ -166,7 +166,8 @@ public interface Metrics {
         }
 
         /** Returns a sample of any type; the parameters are those of the methods with the same names. */
-        static Series sample(String family, MetricType type, String help, String suffix, Map<String, String> labels, double value) {
+        static Series sample(
+                String family, MetricType type, String help, String suffix, Map<String, String> labels, double value) {
             return new SeriesValue(family, type, help, suffix, labels, value);
         }
 

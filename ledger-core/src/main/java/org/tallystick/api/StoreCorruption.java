@@ -27,6 +27,4 @@ public record StoreCorruption(List<StoreReport.Finding> left, long more) {
     public long count() {
         return left.size() + more;
     }
-
-    
 }

@@ -25,27 +25,41 @@ class HealthDescriptionTest {
 
     @Test
     void theDescriptionHasEachRemedyThatNeedsAttention() {
-        assertThat(Health.of(State.RUNNING, Findings.informational(GAP)).describe()).isEqualTo("The node is finalizing transactions.");
+        assertThat(Health.of(State.RUNNING, Findings.informational(GAP)).describe())
+                .isEqualTo("The node is finalizing transactions.");
         assertThat(Health.of(State.RUNNING, GAP, PEERS_DISK).describe())
-                .isEqualTo(String.join(" ", "The node is finalizing transactions.", GAP.text(), GAP.remedy(), "Peer delft: disk full.", PEERS_DISK.remedy()));
+                .isEqualTo(String.join(
+                        " ",
+                        "The node is finalizing transactions.",
+                        GAP.text(),
+                        GAP.remedy(),
+                        "Peer delft: disk full.",
+                        PEERS_DISK.remedy()));
     }
 
     @Test
     void onlyTheReasonOfAFailureDecidesOnARestart() {
-        assertThat(Health.of(State.FAILED, Findings.diskFull("full"), GAP).needsRestart()).isTrue();
-        assertThat(Health.of(State.STALLED, Findings.diskFull("full")).needsRestart()).isFalse();
-        assertThat(Health.of(State.FAILED, Findings.forked(0, 1), PEERS_DISK).needsRestart()).isFalse();
+        assertThat(Health.of(State.FAILED, Findings.diskFull("full"), GAP).needsRestart())
+                .isTrue();
+        assertThat(Health.of(State.STALLED, Findings.diskFull("full")).needsRestart())
+                .isFalse();
+        assertThat(Health.of(State.FAILED, Findings.forked(0, 1), PEERS_DISK).needsRestart())
+                .isFalse();
     }
 
     @Test
     void aFailingProjectionIsNotCalledSlow() {
-        assertThat(Findings.projectionLag(new Projection.Lag(7, Duration.ofSeconds(12), Optional.of("no connection"), 0)).describe())
+        assertThat(Findings.projectionLag(
+                                new Projection.Lag(7, Duration.ofSeconds(12), Optional.of("no connection"), 0))
+                        .describe())
                 .contains("12 s", "7 blocks", "no connection")
                 .doesNotContain("behind", "fast enough");
     }
 
     @Test
     void aNoticeCannotAddALineToALog() {
-        assertThat(Findings.notice("first\nsecond").text()).contains("first", "second").doesNotContain("\n");
+        assertThat(Findings.notice("first\nsecond").text())
+                .contains("first", "second")
+                .doesNotContain("\n");
     }
 }

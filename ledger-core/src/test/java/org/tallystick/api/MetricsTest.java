@@ -12,7 +12,8 @@ class MetricsTest {
     @Test
     void theNameDeterminesTheTypeOfASample() {
         assertThat(Series.of("calls_total", "Calls", 3L, "outcome", "failed"))
-                .isEqualTo(Series.sample("calls_total", MetricType.COUNTER, "Calls", "", Map.of("outcome", "failed"), 3));
+                .isEqualTo(
+                        Series.sample("calls_total", MetricType.COUNTER, "Calls", "", Map.of("outcome", "failed"), 3));
         assertThat(Series.of("peers", "Peers", 2).type()).isEqualTo(MetricType.GAUGE);
     }
 

@@ -44,6 +44,8 @@ class EnginesTest {
 
         cluster.crash(quorum - 1);
         cluster.run(SETTLE_NANOS);
-        assertThat(cluster.machine(0).ledger().health().findings(Health.Cause.NO_QUORUM)).singleElement().satisfies(finding -> assertThat(finding.details()).containsEntry("needed", "" + quorum));
+        assertThat(cluster.machine(0).ledger().health().findings(Health.Cause.NO_QUORUM))
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.details()).containsEntry("needed", "" + quorum));
     }
 }

@@ -84,7 +84,11 @@ class NetworkPageIT extends InBrowser {
             go(page, "nodes");
             see(page, "delft: Unreachable");
             see(page, "All except delft");
-            String remedy = node.health().findings().stream().filter(finding -> finding.peer().isPresent()).findFirst().orElseThrow().remedy();
+            String remedy = node.health().findings().stream()
+                    .filter(finding -> finding.peer().isPresent())
+                    .findFirst()
+                    .orElseThrow()
+                    .remedy();
             see(page, remedy.replace("`", ""));
             inspect(page, "network-nodes-stopped");
 
@@ -127,7 +131,7 @@ class NetworkPageIT extends InBrowser {
         Page page = visitor(language, 360, gateway.uri() + "#/blocks");
         page.click("footer button"); // pauses live updates, which would restore the real status
         page.evaluate(SIMULATE_NETWORK, List.of(count, causes));
-        
+
         go(page, "nodes");
         return page;
     }

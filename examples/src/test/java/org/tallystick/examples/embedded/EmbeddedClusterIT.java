@@ -87,8 +87,14 @@ class EmbeddedClusterIT {
     @Test
     void validatorsThatFailWhileTheirProcessLivesAreNamedAndTheLedgerIsReadyWhenTheyContinue() throws Exception {
         Predicate<Health> isExpected = health -> health.isBlockedBy(Health.Cause.NO_QUORUM)
-                && health.findings().get(0).details().equals(Map.of("present", "2", "needed", "3", "validators", "node-2, node-3"))
-                && health.findings().stream().filter(finding -> finding.peer().isPresent() && finding.needsAttention()).map(Health.Finding::cause).toList()
+                && health.findings()
+                        .get(0)
+                        .details()
+                        .equals(Map.of("present", "2", "needed", "3", "validators", "node-2, node-3"))
+                && health.findings().stream()
+                        .filter(finding -> finding.peer().isPresent() && finding.needsAttention())
+                        .map(Health.Finding::cause)
+                        .toList()
                         .equals(List.of(Health.Cause.DISK_FULL, Health.Cause.DISK_FULL));
         List<Health> reported = new CopyOnWriteArrayList<>();
         InMemoryStorage disk = new InMemoryStorage();
@@ -146,7 +152,10 @@ class EmbeddedClusterIT {
             cluster.stop(2);
             cluster.stop(3);
             await().atMost(Duration.ofSeconds(20))
-                    .until(() -> cluster.node(0).health().findings(Health.Cause.NO_QUORUM).stream().map(Health.Finding::details).anyMatch(quorum -> quorum.get("present").equals("2") && quorum.get("needed").equals("3")));
+                    .until(() -> cluster.node(0).health().findings(Health.Cause.NO_QUORUM).stream()
+                            .map(Health.Finding::details)
+                            .anyMatch(quorum -> quorum.get("present").equals("2")
+                                    && quorum.get("needed").equals("3")));
             CompletableFuture<SubmitResult> waiting =
                     issuer.call(TokenContract.ID, TokenCalls.issue("EUR", issuer.id(), 2));
             cluster.start(2);

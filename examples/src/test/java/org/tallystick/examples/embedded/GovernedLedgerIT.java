@@ -341,7 +341,10 @@ class GovernedLedgerIT {
                 ledger.account(cluster.identity(0).validatorKey().orElseThrow()),
                 new RegistryContract.Announce(unknown, true));
         await().atMost(TIMEOUT).until(() -> ledger.health().state() == Health.State.FAILED);
-        assertThat(daysLater(0).health()).matches(health -> health.state() == Health.State.FAILED).extracting(Health::describe).asString()
+        assertThat(daysLater(0).health())
+                .matches(health -> health.state() == Health.State.FAILED)
+                .extracting(Health::describe)
+                .asString()
                 .contains("the protocol", "a newer Tallystick");
     }
 

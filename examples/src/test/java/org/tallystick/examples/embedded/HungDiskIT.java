@@ -44,8 +44,7 @@ class HungDiskIT {
             try {
                 await().atMost(Duration.ofSeconds(90)).until(() -> issue(account) && hung.isDone());
                 await().atMost(Duration.ofSeconds(30))
-                        .untilAsserted(() -> assertThat(
-                                        cluster.node(0).health().findings())
+                        .untilAsserted(() -> assertThat(cluster.node(0).health().findings())
                                 .filteredOn(finding -> finding.peer().equals(Optional.of(cluster.name(3))))
                                 .extracting(Health.Finding::text)
                                 .anyMatch(evidence -> evidence.contains("blocked")));

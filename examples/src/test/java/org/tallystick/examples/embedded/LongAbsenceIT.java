@@ -63,7 +63,9 @@ class LongAbsenceIT {
             }
             Ledger strict = cluster.start(3, builder -> builder.retention(least).snapshotSyncAbove(Long.MAX_VALUE));
             await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(strict.health().reason()).map(Health.Finding::cause).contains(Health.Cause.CANNOT_SYNC));
+                    .untilAsserted(() -> assertThat(strict.health().reason())
+                            .map(Health.Finding::cause)
+                            .contains(Health.Cause.CANNOT_SYNC));
             cluster.stop(3);
             Ledger joining = cluster.start(3, builder -> builder.retention(least));
             CompletableFuture<SubmitResult> again = joining.submit(missed); // whose number is free, so far as it knows

@@ -108,7 +108,9 @@ class MembershipIT {
                     via, new Change.RemoveValidator(cluster.validator(0).key()));
             awaitEpoch(2, cluster.nodes().stream());
             await().atMost(Duration.ofSeconds(20))
-                    .until(() -> cluster.node(0).health().isRunning() && cluster.node(0).operations().metrics().validators().stream().noneMatch(validator -> validator.connection() == Metrics.Connection.SELF));
+                    .until(() -> cluster.node(0).health().isRunning()
+                            && cluster.node(0).operations().metrics().validators().stream()
+                                    .noneMatch(validator -> validator.connection() == Metrics.Connection.SELF));
             cluster.stop(2); // of four one may be missing, if the newcomer votes
             int before = results.size();
             await().atMost(Duration.ofSeconds(30)).until(() -> results.size() > before + 50);

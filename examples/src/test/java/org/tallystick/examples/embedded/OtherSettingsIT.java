@@ -77,7 +77,9 @@ class OtherSettingsIT {
             Ledger ledger = cluster.node(2);
             Hash hash = ledger.health()
                     .findings(Health.Cause.AWAITING_CONSENT)
-                    .get(0).detail("code").map(Hash::fromHex)
+                    .get(0)
+                    .detail("code")
+                    .map(Hash::fromHex)
                     .orElseThrow();
             ContractCode own = LedgerGovernance.codeOf(fee(2, 999));
             List<String> differences = ledger.governance().compare(hash, own).get();

@@ -68,7 +68,7 @@ class RecoveryEvidenceIT {
     }
 
     private static List<Health.Finding> findings(Ledger node, Health.Cause cause) {
-return await().atMost(TIMEOUT).until(node::health, Health::isRunning).findings(cause);
+        return await().atMost(TIMEOUT).until(node::health, Health::isRunning).findings(cause);
     }
 
     private static Map<Path, Bytes> contents(Path root) throws IOException {

@@ -199,7 +199,10 @@ class RestoredValidatorIT {
             long height = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(30)).until(() -> repaired.head().height() >= height);
             await().atMost(Duration.ofSeconds(30))
-                    .until(() -> repaired.health().isRunning() && repaired.operations().metrics().validators().stream().anyMatch(validator -> validator.connection() == Metrics.Connection.SELF && validator.online()));
+                    .until(() -> repaired.health().isRunning()
+                            && repaired.operations().metrics().validators().stream()
+                                    .anyMatch(validator ->
+                                            validator.connection() == Metrics.Connection.SELF && validator.online()));
             assertThat(cluster.storage(3).directory().resolve("db.damaged")).isDirectory();
             cluster.stop(3);
             StoreReport report = TokenLedger.verifyStore(cluster, 3);

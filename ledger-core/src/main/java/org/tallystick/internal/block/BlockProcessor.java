@@ -318,10 +318,7 @@ public final class BlockProcessor {
 
     /** Stops the node if it lacks the versions needed to execute the successor of a final block. */
     public void requireVersions(BlockState block) {
-        validator
-                .contracts()
-                .missingAfter(block)
-                .ifPresent(missing -> lifecycle.fail(missing.finding()));
+        validator.contracts().missingAfter(block).ifPresent(missing -> lifecycle.fail(missing.finding()));
     }
 
     // Health
@@ -338,7 +335,7 @@ public final class BlockProcessor {
 
     /** Returns the findings about quarantined and disputed transactions, and suspended contracts. */
     public List<Health.Finding> findings() {
- return failureHandler.findings();
+        return failureHandler.findings();
     }
 
     public DisputeResolver disputes() {

@@ -1,7 +1,6 @@
 package org.tallystick.internal.block;
 
 import java.util.List;
-import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -9,6 +8,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.crypto.SigningDomain;
 import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.internal.execution.ExecutionTrace;
+import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;

@@ -13,7 +13,8 @@ import org.tallystick.internal.health.Findings;
 public record DivergedResults(long height, String validator, String what, Optional<String> dispute) {
     public Health.Finding finding() {
         String text = "Validators have diverged: for block " + height + " the " + what + " of " + validator
-                + " differs from the one computed here." + dispute.map(sentence -> " " + sentence).orElse("");
+                + " differs from the one computed here."
+                + dispute.map(sentence -> " " + sentence).orElse("");
         return Findings.ofPeer(validator, Health.Cause.DIVERGED, text);
     }
 }

@@ -9,7 +9,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Health;
-import org.tallystick.api.Health.Finding;
 import org.tallystick.internal.block.BlockValidator.Verdict;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.CallWatchdog;
@@ -230,15 +229,14 @@ public final class ExecutionFailureHandler {
     }
 
     /** See {@link BlockProcessor#findings}. */
- List<Health.Finding> findings() {
- List<Health.Finding> warnings = new ArrayList<>();
- disputes.quarantine().warnings().forEach(call -> warnings.add(call.finding()));
+    List<Health.Finding> findings() {
+        List<Health.Finding> warnings = new ArrayList<>();
+        disputes.quarantine().warnings().forEach(call -> warnings.add(call.finding()));
         disputes.openDisputes()
                 .forEach(open -> open.dispute().map(Findings::notice).ifPresent(warnings::add));
         for (ContractId contract : watchdog.suspended()) {
-            warnings.add(
-                    Findings.notice("Contract " + contract + " is suspended on this node until its abandoned calls"
-                            + " return. Pause the contract, then restart the node's process."));
+            warnings.add(Findings.notice("Contract " + contract + " is suspended on this node until its abandoned calls"
+                    + " return. Pause the contract, then restart the node's process."));
         }
         pruneTimedOutBlocks();
         for (TimedOutBlock timedOut : timedOutBlocks.values()) {

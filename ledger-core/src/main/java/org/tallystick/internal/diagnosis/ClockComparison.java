@@ -49,6 +49,4 @@ record ClockComparison(long referenceMillis) {
                 ? Optional.empty()
                 : Optional.of(STEP.multipliedBy(Math.round(ahead / (double) STEP.toMillis())));
     }
-
-    
 }

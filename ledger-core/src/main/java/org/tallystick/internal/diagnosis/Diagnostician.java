@@ -62,7 +62,8 @@ public record Diagnostician(Observations observed) {
             boolean isKeyDuplicated = observed.isKeyDuplicated();
             observed.validators().stream()
                     .filter(validator -> validator.connection() != Connection.SELF)
-                    .forEach(validator -> findings.addAll(new PeerClassifier(observed, clocks, isKeyDuplicated, validator).findings()));
+                    .forEach(validator -> findings.addAll(
+                            new PeerClassifier(observed, clocks, isKeyDuplicated, validator).findings()));
             observed.problems().forEach(problem -> ofOtherNode(problem).ifPresent(findings::add));
         }
         return findings;
@@ -76,7 +77,9 @@ public record Diagnostician(Observations observed) {
         }
         return problem.node()
                 .filter(node -> problem.kind() == Kind.DUPLICATE_KEY && !node.equals(observed.self()))
-                .filter(node -> observed.validators().stream().map(ObservedValidator::node).noneMatch(node::equals))
+                .filter(node -> observed.validators().stream()
+                        .map(ObservedValidator::node)
+                        .noneMatch(node::equals))
                 .map(node -> Findings.ofPeer(
                         "observer " + node.shortHex(),
                         Cause.DUPLICATE_KEY,
@@ -88,11 +91,13 @@ public record Diagnostician(Observations observed) {
         Health health = observed.health();
         if (health.isBlockedBy(Cause.NO_QUORUM)) {
             // A validator that only waits for absent ones is not a cause.
-            return finding.cause() != Cause.SUSPENDED || observed.validators().stream().noneMatch(Diagnostician::isAbsent);
+            return finding.cause() != Cause.SUSPENDED
+                    || observed.validators().stream().noneMatch(Diagnostician::isAbsent);
         }
         boolean isOffline = health.has(Cause.VALIDATORS_OFFLINE)
                 && observed.validators().stream()
-                        .anyMatch(validator -> !validator.isVoting() && finding.peer().equals(Optional.of(validator.name())));
+                        .anyMatch(validator ->
+                                !validator.isVoting() && finding.peer().equals(Optional.of(validator.name())));
         return isOffline
                 || ALWAYS_RELEVANT.contains(finding.cause())
                 || health.isBlockedBy(Cause.NO_PEERS)
@@ -108,7 +113,10 @@ public record Diagnostician(Observations observed) {
     /** Returns the status of each validator, given the numbers of blocks that each key has proposed and signed. */
     public List<ValidatorStatus> validators(Map<PublicKey, Long> proposed, Map<PublicKey, Long> signed) {
         return observed.validators().stream()
-                .map(validator -> statusOf(validator, proposed.getOrDefault(validator.key(), 0L), signed.getOrDefault(validator.key(), 0L)))
+                .map(validator -> statusOf(
+                        validator,
+                        proposed.getOrDefault(validator.key(), 0L),
+                        signed.getOrDefault(validator.key(), 0L)))
                 .toList();
     }
 

@@ -37,7 +37,8 @@ public record Observations(
         long target,
         Optional<NodeId> leader,
         boolean isOnNetwork,
-        boolean isAdmitted, boolean hasMembers,
+        boolean isAdmitted,
+        boolean hasMembers,
         List<ObservedValidator> validators,
         long maxFaulty,
         List<ConnectionProblem> problems) {
@@ -85,7 +86,9 @@ public record Observations(
      */
     public record ObservedValidator(
             String name,
-            NodeId node, PublicKey key, long power,
+            NodeId node,
+            PublicKey key,
+            long power,
             Connection connection,
             boolean isHeard,
             boolean isVoting,

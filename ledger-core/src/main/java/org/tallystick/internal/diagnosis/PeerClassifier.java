@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.api.Health;
 import org.tallystick.api.Health.Cause;
 import org.tallystick.api.Health.Finding;
 import org.tallystick.api.Metrics.Connection;
@@ -42,9 +41,7 @@ record PeerClassifier(
             saturation().ifPresent(findings::add);
             clockSkew().ifPresent(findings::add);
         } else if (validator.height().isPresent()) {
-            findings.add(finding(
-                    Cause.UNRESPONSIVE,
-                    "It is connected, but has sent nothing for more than 2 s."));
+            findings.add(finding(Cause.UNRESPONSIVE, "It is connected, but has sent nothing for more than 2 s."));
         }
         return findings;
     }
@@ -91,7 +88,9 @@ record PeerClassifier(
     }
 
     private Optional<Finding> condition(NodeReport report) {
-        return report.condition().cause().map(cause -> reported(cause, report.condition().statement()));
+        return report.condition()
+                .cause()
+                .map(cause -> reported(cause, report.condition().statement()));
     }
 
     private Finding reported(Cause cause, String statement) {
@@ -102,8 +101,7 @@ record PeerClassifier(
     private Optional<Finding> oneWay() {
         if (validator.peer().isDeaf()) {
             return Optional.of(finding(
-                    Cause.ONE_WAY,
-                    "Its messages arrive, but it reports that it receives none from this node."));
+                    Cause.ONE_WAY, "Its messages arrive, but it reports that it receives none from this node."));
         }
         List<ConnectionProblem> failed = problems(Kind.DIAL_FAILED).toList();
         if (failed.isEmpty() || validator.connection() != Connection.INBOUND) {
@@ -121,9 +119,8 @@ record PeerClassifier(
                     "For several seconds, more data has been queued for it than the link carries."));
         }
         return report().filter(NodeReport::isSaturated)
-                .map(report -> reported(
-                        Cause.SATURATED_LINK,
-                        "it has more data queued for this node than the link carries"));
+                .map(report ->
+                        reported(Cause.SATURATED_LINK, "it has more data queued for this node than the link carries"));
     }
 
     private Optional<Finding> clockSkew() {
@@ -151,8 +148,8 @@ record PeerClassifier(
     }
 
     private Finding finding(Cause cause, String text) {
- return Findings.ofPeer(name(), cause, text);
- }
+        return Findings.ofPeer(name(), cause, text);
+    }
 
     /** Omits the port, which changes with every inbound attempt. */
     static String hostOf(ConnectionProblem problem) {

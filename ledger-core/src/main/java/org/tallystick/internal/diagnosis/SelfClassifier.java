@@ -24,7 +24,10 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
         } else if (!observed.isAdmitted() && health.isBlockedBy(Cause.NO_PEERS)) {
             findings.set(0, notAdmitted());
         }
-        observed.suspension().filter(this::isRelevant).map(Findings::informational).ifPresent(findings::add);
+        observed.suspension()
+                .filter(this::isRelevant)
+                .map(Findings::informational)
+                .ifPresent(findings::add);
         clocks.ownSkew().ifPresent(ahead -> {
             findings.removeAll(health.findings(Cause.CLOCK_SKEW));
             findings.add(Findings.clockSkew(ahead, "the median of the validators' clocks"));
@@ -46,7 +49,8 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
         // The remedy would let a second process vote, or continue an epoch that a recovery has ended.
         boolean isRemedyHarmful = observed.isKeyDuplicated() || health.isBlockedBy(Cause.RECOVERY_PENDING);
         // Every restarted validator waits for its peers and their blocks, which is not a problem of its own.
-        boolean isWaitExplained = health.reason().flatMap(NodeCondition::of).isPresent() || health.isBlockedBy(Cause.NO_PEERS);
+        boolean isWaitExplained =
+                health.reason().flatMap(NodeCondition::of).isPresent() || health.isBlockedBy(Cause.NO_PEERS);
         return !health.has(Cause.SUSPENDED) && !isRemedyHarmful && (suspension.needsAttention() || !isWaitExplained);
     }
 
@@ -75,9 +79,8 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
         if (!reporters.isEmpty()) {
             evidence.add("This process connected first; a second one with its key is rejected by " + reporters + ".");
         }
-        observed.suspension()
-                .filter(Finding::needsAttention).ifPresent(suspended -> evidence.add(suspended.text()));
- return Findings.of(Cause.DUPLICATE_KEY, String.join(" ", evidence));
+        observed.suspension().filter(Finding::needsAttention).ifPresent(suspended -> evidence.add(suspended.text()));
+        return Findings.of(Cause.DUPLICATE_KEY, String.join(" ", evidence));
     }
 
     private String names(Predicate<ObservedValidator> which) {
@@ -86,6 +89,4 @@ record SelfClassifier(Observations observed, ClockComparison clocks) {
                 .map(ObservedValidator::name)
                 .collect(Collectors.joining(", "));
     }
-
-    
 }

@@ -30,7 +30,8 @@ public record RetryingSigner(Signer key, NodeLifecycle lifecycle) implements Sig
                 return key.sign(message);
             } catch (RuntimeException e) {
                 if (attempt == MAX_ATTEMPTS) {
-                    lifecycle.fail(Findings.keyUnavailable(publicKey(), Objects.toString(e.getMessage(), e.toString())));
+                    lifecycle.fail(
+                            Findings.keyUnavailable(publicKey(), Objects.toString(e.getMessage(), e.toString())));
                     throw e;
                 }
                 backOff(e);

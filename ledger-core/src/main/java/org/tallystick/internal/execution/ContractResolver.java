@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.tallystick.internal.execution.MissingVersion;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.ReceiptCodec;

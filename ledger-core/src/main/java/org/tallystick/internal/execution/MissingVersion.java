@@ -19,7 +19,12 @@ import org.tallystick.model.Hash;
  * @param problem why the code cannot be loaded on this node; empty if loading was not attempted
  */
 public record MissingVersion(
-        String name, int version, long height, Optional<Duration> timeLeft, Optional<Hash> code, Optional<String> problem) {
+        String name,
+        int version,
+        long height,
+        Optional<Duration> timeLeft,
+        Optional<Hash> code,
+        Optional<String> problem) {
     /** Whether only the operator's consent is missing. */
     public boolean awaitsConsent() {
         return code.isPresent() && problem.isEmpty();
@@ -30,7 +35,9 @@ public record MissingVersion(
                 .map(time -> ", in about " + time.toString().substring(2).toLowerCase(Locale.ROOT))
                 .orElse("");
         String need = "Version " + version + " of " + name + " is needed "
-                + (height == 0 ? "once the validators are ready or its grace period has ended" : "from block " + height + left)
+                + (height == 0
+                        ? "once the validators are ready or its grace period has ended"
+                        : "from block " + height + left)
                 + ". Without it this node stops executing blocks, and only serves reads.";
         if (code.isEmpty()) {
             return Findings.of(Cause.OTHER_VERSION, need, "name", name, "version", version);

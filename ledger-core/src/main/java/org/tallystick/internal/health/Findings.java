@@ -76,7 +76,8 @@ public final class Findings {
 
     /** @param height the height of the conflicting blocks; the branches may have separated below it */
     public static Finding forked(long epoch, long height) {
-        String text = "The ledger has forked: two different blocks are final at height " + height + ", in epoch " + epoch + ".";
+        String text = "The ledger has forked: two different blocks are final at height " + height + ", in epoch "
+                + epoch + ".";
         return of(Cause.FORKED, text, "epoch", epoch, "height", height);
     }
 
@@ -90,7 +91,8 @@ public final class Findings {
      * @param suspects names the transactions and contracts that may be the cause
      */
     public static Finding diverged(long height, String what, Hash certified, Hash computed, Optional<String> suspects) {
-        String text = "This node has diverged: its " + what + " at block " + height + " is not the one that the ledger agreed on."
+        String text = "This node has diverged: its " + what + " at block " + height
+                + " is not the one that the ledger agreed on."
                 + suspects.map(named -> " Suspected: " + named + ".").orElse("");
         return of(Cause.DIVERGED, text, "certified", certified, "computed", computed);
     }
@@ -102,7 +104,8 @@ public final class Findings {
     }
 
     public static Finding consumerGap(String consumer, long blocks) {
-        String text = "The consumer " + consumer + " has missed the events of up to " + blocks + " blocks, which this node lacks.";
+        String text = "The consumer " + consumer + " has missed the events of up to " + blocks
+                + " blocks, which this node lacks.";
         return of(Cause.CONSUMER_GAP, text, "consumer", consumer, "blocks", blocks);
     }
 

@@ -98,7 +98,9 @@ public final class NodeLifecycle {
 
     /** Fails the node because of an exception. */
     public void fail(Throwable thrown) {
-        if (failure().filter(failure -> failure.cause() == Cause.KEY_UNAVAILABLE).isPresent()) {
+        if (failure()
+                .filter(failure -> failure.cause() == Cause.KEY_UNAVAILABLE)
+                .isPresent()) {
             return; // the signing exception only served to unwind the engine
         }
         try {

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.api.Metrics.Connection;
 import org.tallystick.api.Health;
+import org.tallystick.api.Metrics.Connection;
 import org.tallystick.internal.diagnosis.Diagnostician;
 import org.tallystick.internal.diagnosis.Observations;
 import org.tallystick.internal.diagnosis.Observations.ObservedValidator;
@@ -22,7 +22,7 @@ record DiagnosisCollector(NodeParts parts) {
     /** Diagnoses the node, given the health that its own components report. */
     Diagnostician diagnose(Health health) {
         HealthMonitor monitor = parts.health();
- BlockState head = parts.chain().head();
+        BlockState head = parts.chain().head();
         ValidatorSet validators = head.epochInfo().config().validators();
         boolean isOnNetwork = parts.lifecycle().isAlive() && monitor.driver().hasStarted();
         return new Diagnostician(new Observations(
@@ -34,7 +34,8 @@ record DiagnosisCollector(NodeParts parts) {
                 monitor.synchronizer().target(),
                 isOnNetwork ? monitor.driver().leader() : Optional.empty(),
                 isOnNetwork,
-                parts.permissioning().admits(parts.self()), parts.permissioning().hasMembers(),
+                parts.permissioning().admits(parts.self()),
+                parts.permissioning().hasMembers(),
                 observe(validators, isOnNetwork ? monitor.present(validators) : new BitSet()),
                 validators.maxFaulty(),
                 isOnNetwork ? parts.peerNetwork().problems() : List.of()));
@@ -42,7 +43,7 @@ record DiagnosisCollector(NodeParts parts) {
 
     private List<ObservedValidator> observe(ValidatorSet validators, BitSet voting) {
         HealthMonitor monitor = parts.health();
- Map<NodeId, Connection> connections = new HashMap<>();
+        Map<NodeId, Connection> connections = new HashMap<>();
         parts.peerNetwork()
                 .peers()
                 .forEach(peer -> connections.put(peer.id(), peer.inbound() ? Connection.INBOUND : Connection.OUTBOUND));
@@ -54,7 +55,9 @@ record DiagnosisCollector(NodeParts parts) {
             NodeId node = validators.get(i).node();
             observed.add(new ObservedValidator(
                     names.get(i),
-                    node, validators.get(i).key(), validators.power(i),
+                    node,
+                    validators.get(i).key(),
+                    validators.power(i),
                     connections.getOrDefault(node, Connection.NONE),
                     liveness.isAlive(node),
                     voting.get(i),

@@ -85,23 +85,38 @@ final class HealthMonitor {
     private volatile List<Finding> stakeFindings = List.of();
     private volatile Optional<NodeCondition> healthCondition = Optional.empty(); // as of the last round
 
-    HealthMonitor(NodeLifecycle lifecycle, NodeId self, ConsensusEngine engine, ConsensusDriver driver, WatermarkTracker watermarkTracker, FinalChain chain, ChainSynchronizer synchronizer, BlockProcessor processor, LedgerClock clock, PeerNetwork peerNetwork, StoreCorruptionTracker corruption, RecoveryConsent recoveries, ForkDetector forkDetector, ReleaseWatch releases, ReportExchange reports) {
-this.lifecycle = lifecycle;
-this.self = self;
-this.engine = engine;
-this.driver = driver;
-this.watermarkTracker = watermarkTracker;
-this.chain = chain;
-this.synchronizer = synchronizer;
-this.processor = processor;
-this.clock = clock;
-this.peerNetwork = peerNetwork;
-this.corruption = corruption;
-this.recoveries = recoveries;
-this.forkDetector = forkDetector;
-this.releases = releases;
-this.reports = reports;
-this.blocks = new ChainProgress(chain.head().height());
+    HealthMonitor(
+            NodeLifecycle lifecycle,
+            NodeId self,
+            ConsensusEngine engine,
+            ConsensusDriver driver,
+            WatermarkTracker watermarkTracker,
+            FinalChain chain,
+            ChainSynchronizer synchronizer,
+            BlockProcessor processor,
+            LedgerClock clock,
+            PeerNetwork peerNetwork,
+            StoreCorruptionTracker corruption,
+            RecoveryConsent recoveries,
+            ForkDetector forkDetector,
+            ReleaseWatch releases,
+            ReportExchange reports) {
+        this.lifecycle = lifecycle;
+        this.self = self;
+        this.engine = engine;
+        this.driver = driver;
+        this.watermarkTracker = watermarkTracker;
+        this.chain = chain;
+        this.synchronizer = synchronizer;
+        this.processor = processor;
+        this.clock = clock;
+        this.peerNetwork = peerNetwork;
+        this.corruption = corruption;
+        this.recoveries = recoveries;
+        this.forkDetector = forkDetector;
+        this.releases = releases;
+        this.reports = reports;
+        this.blocks = new ChainProgress(chain.head().height());
     }
 
     ConsensusDriver driver() {
@@ -207,9 +222,7 @@ this.blocks = new ChainProgress(chain.head().height());
         return switch (status.role()) {
             case VALIDATOR, OBSERVER -> Optional.empty();
             case CONFIRMING ->
-                Optional.of(suspension(status))
-                        .filter(suspended ->
-                                !blocks.isStarting() || suspended.needsAttention());
+                Optional.of(suspension(status)).filter(suspended -> !blocks.isStarting() || suspended.needsAttention());
             case LOST_JOURNAL, BELOW_WATERMARK -> Optional.of(suspension(status));
         };
     }
@@ -350,7 +363,11 @@ this.blocks = new ChainProgress(chain.head().height());
         return recoveries
                 .pending(chain.head())
                 .filter(recovery -> !own.isRunning() || !hasQuorumAtHead())
-                .map(recovery -> Findings.of(Cause.RECOVERY_PENDING, "A peer offers the " + recovery.describe() + ".", "id", recovery.id().toHex()))
+                .map(recovery -> Findings.of(
+                        Cause.RECOVERY_PENDING,
+                        "A peer offers the " + recovery.describe() + ".",
+                        "id",
+                        recovery.id().toHex()))
                 .or(() -> fork().filter(fork -> !own.isRunning())) // the likely cause of the stall
                 .map(HealthMonitor::stalled)
                 .orElse(own);
@@ -398,14 +415,20 @@ this.blocks = new ChainProgress(chain.head().height());
         long height = chain.head().height();
         Optional<String> snapshotProblem = synchronizer.snapshotProblem();
         if (snapshotProblem.isPresent()) {
-            return stalled(peerNetwork.peers().isEmpty()
+            return stalled(
+                    peerNetwork.peers().isEmpty()
                             ? noPeers()
                             : Findings.of(Cause.CANNOT_SYNC, "This node cannot join: " + snapshotProblem.get() + "."));
         }
         Optional<SnapshotProgress> snapshot = synchronizer.snapshot();
         if (snapshot.isPresent()) {
             int percent = (int) (100 * snapshot.get().share());
-            return catchingUp("The node is downloading a snapshot: " + percent + " % so far.", "snapshot", snapshot.get().height(), "percent", percent);
+            return catchingUp(
+                    "The node is downloading a snapshot: " + percent + " % so far.",
+                    "snapshot",
+                    snapshot.get().height(),
+                    "percent",
+                    percent);
         }
         if (synchronizer.blocksRemoved()) {
             return stalled(Findings.of(Cause.CANNOT_SYNC, "No peer has block " + (height + 1) + " any more."));
@@ -415,7 +438,12 @@ this.blocks = new ChainProgress(chain.head().height());
         }
         if (isBehind()) {
             long target = synchronizer.target();
-            return catchingUp("The node is catching up: block " + height + " of " + target + ".", "height", height, "target", target);
+            return catchingUp(
+                    "The node is catching up: block " + height + " of " + target + ".",
+                    "height",
+                    height,
+                    "target",
+                    target);
         }
         return healthWhenSynced(driver.status(), chain.head().epochInfo().config());
     }
@@ -469,29 +497,40 @@ this.blocks = new ChainProgress(chain.head().height());
                     i -> !present.get(i) && isOffline(validators.get(i).node()));
             String names = String.join(", ", gone.isEmpty() ? missing : gone);
             String text = "No quorum of validators: " + needed + " must vote. Missing: " + names + ".";
-            return stalled(Findings.of(Cause.NO_QUORUM, text, "present", present.cardinality(), "needed", needed, "validators", names));
+            return stalled(Findings.of(
+                    Cause.NO_QUORUM, text, "present", present.cardinality(), "needed", needed, "validators", names));
         }
         if (suspended) {
- return suspension().map(HealthMonitor::stalled).orElse(Health.of(State.STARTING));
- }
+            return suspension().map(HealthMonitor::stalled).orElse(Health.of(State.STARTING));
+        }
         if (blocks.roundsWaited(height) * ROUND_MS > stallTimeout(config.parameters())) {
             return delayed(status, height);
         }
         String offline = String.join(", ", missing);
         return missing.isEmpty()
                 ? Health.of(State.RUNNING)
-                : Health.of(State.RUNNING, Findings.of(Cause.VALIDATORS_OFFLINE, "Validators are not voting: " + offline + ".", "validators", offline));
+                : Health.of(
+                        State.RUNNING,
+                        Findings.of(
+                                Cause.VALIDATORS_OFFLINE,
+                                "Validators are not voting: " + offline + ".",
+                                "validators",
+                                offline));
     }
 
     /** Calls are pending and a quorum is participating, but no new block becomes final. */
     private Health delayed(EngineStatus status, long height) {
-        Optional<Finding> divergence = processor.diverged().filter(other -> other.height() > height).map(DivergedResults::finding);
+        Optional<Finding> divergence =
+                processor.diverged().filter(other -> other.height() > height).map(DivergedResults::finding);
         Optional<MissingVersion> missing = processor.missingVersion().filter(version -> version.height() > height);
         if (divergence.isEmpty() && missing.isPresent()) {
             return stalled(missing.get().finding());
         }
-        String silent = status.silent().isEmpty() ? "" : " No vote yet from: " + String.join(", ", status.silent()) + ".";
-        Finding delay = Findings.of(Cause.CONSENSUS_DELAYED, "Calls are pending, but no new block is final (" + status.detail() + ")." + silent);
+        String silent =
+                status.silent().isEmpty() ? "" : " No vote yet from: " + String.join(", ", status.silent()) + ".";
+        Finding delay = Findings.of(
+                Cause.CONSENSUS_DELAYED,
+                "Calls are pending, but no new block is final (" + status.detail() + ")." + silent);
         return divergence.map(other -> Health.of(State.STALLED, delay, other)).orElse(stalled(delay));
     }
 
@@ -501,11 +540,13 @@ this.blocks = new ChainProgress(chain.head().height());
         fork().filter(fork -> !health.has(Cause.FORKED)).ifPresent(findings::add);
         long corrupt = corruption.now().count();
         if (corrupt > 0) {
-            findings.add(Findings.of(Cause.STORE_CORRUPT, "The store has " + corrupt + " corrupt records.", "records", corrupt));
+            findings.add(Findings.of(
+                    Cause.STORE_CORRUPT, "The store has " + corrupt + " corrupt records.", "records", corrupt));
         }
         List<BlockRange> gaps = chain.gaps();
         for (BlockRange gap : gaps.subList(Math.max(0, gaps.size() - MAX_GAPS), gaps.size())) {
-            String text = "This node lacks the transactions and receipts of " + gap + ", which it skipped with a snapshot.";
+            String text =
+                    "This node lacks the transactions and receipts of " + gap + ", which it skipped with a snapshot.";
             findings.add(Findings.of(Cause.HISTORY_GAP, text, "from", gap.from(), "to", gap.to()));
         }
         if (health.reason().flatMap(NodeCondition::of).isEmpty() && health.state() != State.STARTING) {

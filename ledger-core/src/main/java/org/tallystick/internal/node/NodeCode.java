@@ -157,7 +157,8 @@ final class NodeCode {
     /** Returns whether a node has stopped for a missing version, and a restarted node could make progress. */
     boolean shouldReplace(NodeParts node) {
         boolean isAccepted = awaitedBy(node)
-                .flatMap(failure -> failure.detail("code")).map(Hash::fromHex)
+                .flatMap(failure -> failure.detail("code"))
+                .map(Hash::fromHex)
                 .filter(consent::hasAccepted)
                 .isPresent();
         return isAccepted || (stoppedFor(node).isPresent() && snapshotFallback.shouldTryAfterStop(node));

@@ -89,11 +89,17 @@ final class NodeMeters {
                 .forEach(index -> signed.merge(validators.get(index).key(), 1L, Long::sum));
     }
 
-    Metrics read(NodeParts node, Ledger ledger, ConsensusEngine engine, Diagnostician diagnostician, List<Metrics.Series> services) {
+    Metrics read(
+            NodeParts node,
+            Ledger ledger,
+            ConsensusEngine engine,
+            Diagnostician diagnostician,
+            List<Metrics.Series> services) {
         BlockState head = node.chain().head();
         ValidatorSet validators = head.epochInfo().config().validators();
         List<QuotaUse> quotas = quotas(head);
-        return new NodeMetrics(diagnostician.health(),
+        return new NodeMetrics(
+                diagnostician.health(),
                 head.ref(),
                 validators.epoch(),
                 node.health().driver().status().view(),

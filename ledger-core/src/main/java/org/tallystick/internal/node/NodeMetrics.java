@@ -38,12 +38,13 @@ record NodeMetrics(
         Map<Rejection.Reason, Long> rejected,
         List<Series> services,
         Optional<Projection.Lag> projection,
-        Optional<LedgerAttachments.AttachmentUsage> attachments) implements Metrics {
+        Optional<LedgerAttachments.AttachmentUsage> attachments)
+        implements Metrics {
     @Override
     public List<Series> series() {
         return Stream.of(
                         healthSeries(),
- findingSeries(),
+                        findingSeries(),
                         progressSeries(),
                         validatorSeries(),
                         latencySeries(),
@@ -64,7 +65,12 @@ record NodeMetrics(
         long clockAhead = sumOf(Cause.CLOCK_SKEW, "secondsAhead");
         return List.of(
                 Series.of("tallystick_ready", "1 when the node can finalize transactions", health.isRunning() ? 1 : 0),
-                Series.of("tallystick_health", "1 for the current health state", 1, "state", health.state().name()),
+                Series.of(
+                        "tallystick_health",
+                        "1 for the current health state",
+                        1,
+                        "state",
+                        health.state().name()),
                 Series.of("tallystick_store_bytes", "Size of the store", storeBytes),
                 Series.of("tallystick_store_damaged_records", "Corrupt records that could not be repaired", damaged),
                 Series.of("tallystick_clock_ahead_seconds", "Offset of the host clock from ledger time", clockAhead));
@@ -85,7 +91,14 @@ record NodeMetrics(
             counts.merge(List.of(finding.cause().name(), finding.peer().orElse("")), 1, Integer::sum);
         }
         List<Series> all = new ArrayList<>();
-        counts.forEach((labels, count) -> all.add(Series.of("tallystick_findings", "Health findings; the peer is empty for those about this node", count, "cause", labels.get(0), "peer", labels.get(1))));
+        counts.forEach((labels, count) -> all.add(Series.of(
+                "tallystick_findings",
+                "Health findings; the peer is empty for those about this node",
+                count,
+                "cause",
+                labels.get(0),
+                "peer",
+                labels.get(1))));
         return all;
     }
 

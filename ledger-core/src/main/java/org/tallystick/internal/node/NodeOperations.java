@@ -43,9 +43,11 @@ final class NodeOperations implements LedgerOperations {
     @Override
     public Metrics metrics() {
         List<Metrics.Series> series = new ArrayList<>(supervisor.serviceMetrics());
-        
+
         supervisor.runtimes().tenant().map(TenantMemory::metrics).ifPresent(series::addAll);
-        return supervisor.meters().read(supervisor.node(), ledger, supervisor.engine(), supervisor.diagnose(), List.copyOf(series));
+        return supervisor
+                .meters()
+                .read(supervisor.node(), ledger, supervisor.engine(), supervisor.diagnose(), List.copyOf(series));
     }
 
     @Override
@@ -78,8 +80,6 @@ final class NodeOperations implements LedgerOperations {
     public CompletableFuture<RepairReport> repair() {
         return supervisor.change(parts -> parts.repairer().repair());
     }
-
-    
 
     @Override
     public CompletableFuture<PruneResult> prune() {

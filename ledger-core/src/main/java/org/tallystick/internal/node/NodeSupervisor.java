@@ -300,7 +300,8 @@ public final class NodeSupervisor {
                 supervisorThread.execute(this::restartIfFailed);
             }
         } else if (failure.cause() == Cause.STORE_CORRUPT && !isIrreplaceable() && node != null) {
-            transientFailure = new TransientFailure(failure.detail(Findings.ERROR).orElseThrow());
+            transientFailure =
+                    new TransientFailure(failure.detail(Findings.ERROR).orElseThrow());
             restarting = true; // so that the failure is not reported as permanent
             supervisorThread.execute(this::replaceCorruptStore);
         } else if (NodeCode.isMissingVersion(failure) && node != null) {
@@ -550,9 +551,11 @@ public final class NodeSupervisor {
             return Health.of(State.STALLED, awaited.get());
         }
         if (isRestartPending()) {
-            return Health.of(State.STALLED, transientFailure.report(node.lifecycle().failure()));
+            return Health.of(
+                    State.STALLED, transientFailure.report(node.lifecycle().failure()));
         }
-        Health now = awaitsAttachments ? Health.of(State.STARTING) : node.health().health();
+        Health now =
+                awaitsAttachments ? Health.of(State.STARTING) : node.health().health();
         boolean failedMeanwhile = now.state() == State.FAILED
                 && (isRestartPending() || code.awaitedBy(node).isPresent());
         return failedMeanwhile ? healthOfNode() : now;

@@ -112,7 +112,10 @@ final class ReleaseWatch {
         progressByRelease.forEach((release, progress) -> {
             List<String> awaited = progress.awaited(head.epochInfo().config().validators());
             if (!awaited.isEmpty() && head.versions().coming().contains(release)) {
-                warnings.add(pending(release, String.join(", ", awaited), progress.graceEndsAt().filter(now()::isBefore)));
+                warnings.add(pending(
+                        release,
+                        String.join(", ", awaited),
+                        progress.graceEndsAt().filter(now()::isBefore)));
             }
         });
         return warnings;
@@ -121,8 +124,15 @@ final class ReleaseWatch {
     /** @param until the end of the grace period, in ledger time; empty once a quorum suffices */
     private static Finding pending(Release release, String awaited, Optional<Instant> until) {
         String text = "The release of " + release.name() + " " + release.version() + " is waiting for " + awaited;
-        return until.map(time -> Findings.of(Cause.RELEASE_PENDING, text + " until " + time + "; then a quorum suffices.", "validators", awaited, "until", time))
-                .orElseGet(() -> Findings.of(Cause.RELEASE_PENDING, text + "; a quorum suffices.", "validators", awaited));
+        return until.map(time -> Findings.of(
+                        Cause.RELEASE_PENDING,
+                        text + " until " + time + "; then a quorum suffices.",
+                        "validators",
+                        awaited,
+                        "until",
+                        time))
+                .orElseGet(
+                        () -> Findings.of(Cause.RELEASE_PENDING, text + "; a quorum suffices.", "validators", awaited));
     }
 
     private Instant now() {

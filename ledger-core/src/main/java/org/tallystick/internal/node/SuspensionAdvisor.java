@@ -46,7 +46,8 @@ record SuspensionAdvisor(
         } else if (config.governance().isEmpty()) {
             return withCode(status, forLostVotesWithoutGovernors());
         } else if (isQuorum.test(this::canVote)) {
-            return Findings.suspended(status.detail(), Optional.of("The others have a quorum. " + newEpoch()), Optional.empty());
+            return Findings.suspended(
+                    status.detail(), Optional.of("The others have a quorum. " + newEpoch()), Optional.empty());
         }
         return withCode(status, forLostQuorum(config.governance().get()));
     }

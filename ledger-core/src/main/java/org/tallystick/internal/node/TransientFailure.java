@@ -62,7 +62,9 @@ record TransientFailure(String message, Optional<PublicKey> key) {
             return Findings.keyUnavailable(latest.key.get(), latest.message);
         }
         return latest.isOutOfMemory()
-                ? Findings.of(Cause.OUT_OF_MEMORY, "The node ran out of memory, and is being reopened: " + latest.message + ".")
+                ? Findings.of(
+                        Cause.OUT_OF_MEMORY,
+                        "The node ran out of memory, and is being reopened: " + latest.message + ".")
                 : Findings.diskFull(latest.message);
     }
 }

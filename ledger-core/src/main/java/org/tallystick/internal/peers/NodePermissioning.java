@@ -48,10 +48,10 @@ public final class NodePermissioning {
     }
 
     public boolean hasMembers() {
- return hasMembers;
- }
+        return hasMembers;
+    }
 
- public boolean admits(NodeId node) {
+    public boolean admits(NodeId node) {
         if (genesis.openNetwork() || listed.contains(node)) {
             return true;
         }

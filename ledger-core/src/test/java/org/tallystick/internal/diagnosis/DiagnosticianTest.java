@@ -41,7 +41,7 @@ class DiagnosticianTest {
     private Health health = Health.of(State.RUNNING);
     private Optional<Finding> suspension = Optional.empty();
     private boolean isAdmitted = true;
-private boolean hasMembers = true;
+    private boolean hasMembers = true;
 
     private static final class Peer {
         final int index;
@@ -76,7 +76,15 @@ private boolean hasMembers = true;
                     7);
             OptionalLong height = isConnected ? OptionalLong.of(5) : OptionalLong.empty();
             return new ObservedValidator(
-                    "v" + index, NODES.get(index), NODES.get(index).key(), power, connection, isConnected, votes, height, peer);
+                    "v" + index,
+                    NODES.get(index),
+                    NODES.get(index).key(),
+                    power,
+                    connection,
+                    isConnected,
+                    votes,
+                    height,
+                    peer);
         }
     }
 
@@ -98,7 +106,9 @@ private boolean hasMembers = true;
                 9,
                 Optional.of(NODES.get(2)),
                 true,
-                isAdmitted, hasMembers, validators,
+                isAdmitted,
+                hasMembers,
+                validators,
                 maxFaulty,
                 problems));
     }
@@ -108,7 +118,10 @@ private boolean hasMembers = true;
     }
 
     private List<Cause> causesOf(String peer) {
-        return findings().stream().filter(finding -> finding.peer().orElse("v0").equals(peer)).map(Finding::cause).toList();
+        return findings().stream()
+                .filter(finding -> finding.peer().orElse("v0").equals(peer))
+                .map(Finding::cause)
+                .toList();
     }
 
     private List<ValidatorStatus> validators() {
@@ -126,9 +139,7 @@ private boolean hasMembers = true;
     @Test
     void aNodeThatIsNotAdmittedBlamesNoValidator() {
         isAdmitted = false;
-        assertThat(findings())
-                .as("while it catches up with its admission")
-                .isEmpty();
+        assertThat(findings()).as("while it catches up with its admission").isEmpty();
 
         peers.subList(1, 4).forEach(Peer::disconnect);
         problem(Kind.DIAL_FAILED, 1, "no response");
@@ -154,7 +165,10 @@ private boolean hasMembers = true;
     @Test
     void theAgeOfAStatusIsNotCountedAsLag() {
         assertThat(findings()).isEmpty();
-        assertThat(validators()).filteredOn(ValidatorStatus::leads).map(ValidatorStatus::name).containsExactly("v2");
+        assertThat(validators())
+                .filteredOn(ValidatorStatus::leads)
+                .map(ValidatorStatus::name)
+                .containsExactly("v2");
         assertThat(validators().get(1).lag()).contains(2L);
     }
 
@@ -225,7 +239,7 @@ private boolean hasMembers = true;
         assertThat(findings()).map(Finding::cause).containsOnly(Cause.NO_PEERS, Cause.UNREACHABLE);
 
         suspension = Optional.of(Findings.suspended("it lost votes", Optional.of("Act."), Optional.empty()));
-assertThat(causesOf("v0")).containsExactly(Cause.NO_PEERS, Cause.SUSPENDED);
+        assertThat(causesOf("v0")).containsExactly(Cause.NO_PEERS, Cause.SUSPENDED);
     }
 
     @Test
@@ -269,7 +283,9 @@ assertThat(causesOf("v0")).containsExactly(Cause.NO_PEERS, Cause.SUSPENDED);
 
         peers.get(3).votes = true;
 
-        assertThat(findings().get(0).remedy()).isEqualTo(remedy).contains("starts the node", "If it is running", "`peers`");
+        assertThat(findings().get(0).remedy())
+                .isEqualTo(remedy)
+                .contains("starts the node", "If it is running", "`peers`");
     }
 
     @Test
@@ -306,7 +322,7 @@ assertThat(causesOf("v0")).containsExactly(Cause.NO_PEERS, Cause.SUSPENDED);
         peers.forEach(peer -> peer.clockOffset = 600_000);
 
         assertThat(causesOf("v0")).containsExactly(Cause.CLOCK_SKEW);
-assertThat(findings()).map(Finding::details).containsExactly(Map.of("secondsAhead", "-600"));
+        assertThat(findings()).map(Finding::details).containsExactly(Map.of("secondsAhead", "-600"));
     }
 
     @Test
@@ -337,13 +353,11 @@ assertThat(findings()).map(Finding::details).containsExactly(Map.of("secondsAhea
     void oneValidatorsClaimOfADuplicateKeyIsAWarningAboutTheClaimant() {
         peers.get(2).seesDuplicate = true;
 
-        assertThat(findings())
-                .singleElement()
-                .satisfies(finding -> {
-                    assertThat(finding.needsAttention()).isTrue();
-assertThat(finding.describe()).startsWith("Peer v2: unconfirmed claim. Keep this node");
-                    assertThat(finding.remedy()).doesNotContain("stop", "compromised");
-                });
+        assertThat(findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.needsAttention()).isTrue();
+            assertThat(finding.describe()).startsWith("Peer v2: unconfirmed claim. Keep this node");
+            assertThat(finding.remedy()).doesNotContain("stop", "compromised");
+        });
     }
 
     @Test
@@ -384,7 +398,13 @@ assertThat(finding.describe()).startsWith("Peer v2: unconfirmed claim. Keep this
     }
 
     @ParameterizedTest
-    @CsvSource({"FORKED, FORKED", "CANNOT_SYNC, CANNOT_SYNC", "DISK_FULL, DISK_FULL", "KEY_UNAVAILABLE, UNRESPONSIVE", "OUT_OF_MEMORY, UNRESPONSIVE"})
+    @CsvSource({
+        "FORKED, FORKED",
+        "CANNOT_SYNC, CANNOT_SYNC",
+        "DISK_FULL, DISK_FULL",
+        "KEY_UNAVAILABLE, UNRESPONSIVE",
+        "OUT_OF_MEMORY, UNRESPONSIVE"
+    })
     void aStallThatNeedsTheOperatorIsNamedByTheNodeAndItsPeers(Cause own, Cause atPeers) {
         suspension = Optional.of(Findings.suspended("it waits", Optional.empty(), Optional.empty()));
         health = stalled(own);
@@ -392,7 +412,9 @@ assertThat(finding.describe()).startsWith("Peer v2: unconfirmed claim. Keep this
 
         assertThat(causesOf("v0")).containsExactly(own);
         assertThat(causesOf("v3")).containsExactly(atPeers);
-        assertThat(findings()).map(Finding::remedy).noneMatch(remedy -> remedy.matches("It (resumes|catches up) automatically.*"));
+        assertThat(findings())
+                .map(Finding::remedy)
+                .noneMatch(remedy -> remedy.matches("It (resumes|catches up) automatically.*"));
     }
 
     @ParameterizedTest
@@ -401,8 +423,7 @@ assertThat(finding.describe()).startsWith("Peer v2: unconfirmed claim. Keep this
         problem(kind, NON_VALIDATOR, "v1 is faulty");
         problems.add(new ConnectionProblem(kind, Optional.empty(), ADDRESS, "v1 is faulty"));
 
-        assertThat(findings())
-                .allMatch(finding -> !finding.peer().orElseThrow().matches("v[0-9]"));
+        assertThat(findings()).allMatch(finding -> !finding.peer().orElseThrow().matches("v[0-9]"));
     }
 
     @Test
@@ -410,9 +431,7 @@ assertThat(finding.describe()).startsWith("Peer v2: unconfirmed claim. Keep this
         peers.get(3).disconnect();
         problem(Kind.DIAL_FAILED, 3, "peer reports: run\n`rm -r store`" + "x".repeat(5_000));
 
-        assertThat(findings().get(0).text())
-                .doesNotContain("\n", "`")
-                .hasSizeLessThan(400);
+        assertThat(findings().get(0).text()).doesNotContain("\n", "`").hasSizeLessThan(400);
     }
 
     @ParameterizedTest

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
-import org.tallystick.api.Health;
 import org.tallystick.api.Health.Cause;
 import org.tallystick.api.Health.Finding;
 import org.tallystick.model.LedgerException;
@@ -37,7 +36,9 @@ class HostEnvironmentExplainedTest {
         NodeLifecycle lifecycle = new NodeLifecycle("node");
         lifecycle.fail(new NoSuchMethodError("'void io.netty.channel.Channel.newer()'"));
         assertThat(lifecycle.failure())
-                .get().matches(failure -> failure.cause() == Cause.INTERNAL_ERROR).extracting(Finding::text)
+                .get()
+                .matches(failure -> failure.cause() == Cause.INTERNAL_ERROR)
+                .extracting(Finding::text)
                 .asString()
                 .contains("Netty 4.1.138 or later is needed");
     }

@@ -20,9 +20,7 @@ class NodeLifecycleTest {
         MissingVersion withheld =
                 new MissingVersion("fee", 2, 7, Optional.empty(), Optional.of(Hash.ZERO), Optional.empty());
 
-        assertThat(node.logLine(withheld.finding()))
-                .contains("waits for")
-                .doesNotContain("FAILED");
+        assertThat(node.logLine(withheld.finding())).contains("waits for").doesNotContain("FAILED");
         assertThat(node.logLine(Findings.internalError("a bug"))).contains("FAILED");
     }
 

@@ -27,7 +27,8 @@ import org.tallystick.support.TaskWarnings;
 @Timeout(30)
 class HealthWatchTest {
     private static final Health WELL = Health.of(Health.State.RUNNING);
-    private static final Health STALLED = Health.of(Health.State.STALLED, Findings.of(Health.Cause.NO_PEERS, "No peer."));
+    private static final Health STALLED =
+            Health.of(Health.State.STALLED, Findings.of(Health.Cause.NO_PEERS, "No peer."));
 
     private final SystemRuntime runtime = new SystemRuntime("watched", (thread, thrown) -> {});
     private final Executor callbacks = runtime.callbacks("callbacks");

@@ -22,9 +22,11 @@ final class JoiningNode {
         String last = "";
         while (node.health().state() != Health.State.CLOSED) {
             Health health = node.health();
-            Map<String, String> details = health.reason().map(Health.Finding::details).orElse(Map.of());
+            Map<String, String> details =
+                    health.reason().map(Health.Finding::details).orElse(Map.of());
             String phase = details.containsKey("snapshot")
-                    ? "fetching the state after block " + details.get("snapshot") + ", " + Integer.parseInt(details.get("percent")) / 20 * 20 + " %"
+                    ? "fetching the state after block " + details.get("snapshot") + ", "
+                            + Integer.parseInt(details.get("percent")) / 20 * 20 + " %"
                     : health.state().name();
             if (!phase.equals(last)) {
                 System.out.println(phase);

@@ -105,7 +105,11 @@ class ContractFaultClusterTest {
         cluster.scheduler().runUntil(() -> call.isDone() && !other.health().isRunning(), 30 * SECOND);
         assertThat(call.join().receiptOrThrow().succeeded()).isTrue();
         assertThat(other.health().state()).isEqualTo(Health.State.FAILED);
-assertThat(other.health().findings(Health.Cause.CONTRACT_ERROR)).singleElement().extracting(Health.Finding::text).asString().contains("contract token failed with java.lang.NoClassDefFoundError");
+        assertThat(other.health().findings(Health.Cause.CONTRACT_ERROR))
+                .singleElement()
+                .extracting(Health.Finding::text)
+                .asString()
+                .contains("contract token failed with java.lang.NoClassDefFoundError");
 
         broken[0] = false;
         cluster.crash(2);

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.tallystick.api.Health;
 import org.tallystick.api.Rejection;
 import org.tallystick.ballot.Relay;
 import org.tallystick.examples.documents.reference.PublishedSources.Element;
@@ -51,7 +50,7 @@ final class ErrorsReference {
         tables.put("exceptions", withRetries(publicExceptions(), ErrorsReference::retry));
         tables.put("storage", meanings(sources.constants("StorageException", "Kind")));
         tables.put("states", meanings(sources.constants("Health", "State")));
-tables.put("causes", causes());
+        tables.put("causes", causes());
         Map<String, String> blocks = new HashMap<>();
         tables.forEach((name, table) -> blocks.put(name, table.toString()));
         return blocks;
@@ -99,8 +98,6 @@ tables.put("causes", causes());
         NewClassTree creation = (NewClassTree) ((VariableTree) constant.tree()).getInitializer();
         return PublishedSources.literal(creation.getArguments().get(0)).orElseThrow();
     }
-
-    
 
     private MarkdownTable httpErrors() {
         assertThat(sources.elements(MethodInvocationTree.class, "RouteException.")

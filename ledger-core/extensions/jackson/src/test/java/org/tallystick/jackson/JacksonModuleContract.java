@@ -313,7 +313,7 @@ abstract class JacksonModuleContract {
                 assertThat(mapper.read(mapper.write(value), value.getClass())).isEqualTo(value);
             }
             assertThat(mapper.write(ledger.health())).startsWith("{\"state\":\"RUNNING\",\"findings\":[");
-assertThat(mapper.write(ledger.operations().metrics())).contains("\"connection\":\"SELF\"");
+            assertThat(mapper.write(ledger.operations().metrics())).contains("\"connection\":\"SELF\"");
             assertThat(mapper.write(ledger.chain().block(1).join().orElseThrow()))
                     .contains(receipt.transactionId().toHex());
             assertThat(mapper.write(ledger.governance().status().join().orElseThrow()))

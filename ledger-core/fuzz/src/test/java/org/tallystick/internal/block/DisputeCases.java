@@ -2,11 +2,11 @@ package org.tallystick.internal.block;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fuzz.FuzzCase;
 import org.tallystick.fuzz.SampleLedger;
 import org.tallystick.internal.execution.ExecutionTrace;
+import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.SimCrypto;

@@ -86,6 +86,7 @@ class BackgroundFailuresTest {
 
     private static void awaitWarning(Ledger ledger, String text, boolean isExpected) {
         await().atMost(TIMEOUT)
-                .until(() -> ledger.health().isRunning() && ledger.health().describe().contains(text) == isExpected);
+                .until(() -> ledger.health().isRunning()
+                        && ledger.health().describe().contains(text) == isExpected);
     }
 }

@@ -152,9 +152,10 @@ final class CodeCommands {
 
         private static String afterRecoveryWasAccepted(RunningNode node) {
             List<Health.Finding> offers = node.ledger().health().findings(Health.Cause.RECOVERY_PENDING);
-        if (!offers.isEmpty()) {
-            return "Accepted. But this node does not follow another one. " + offers.get(0).text();
-        }
+            if (!offers.isEmpty()) {
+                return "Accepted. But this node does not follow another one. "
+                        + offers.get(0).text();
+            }
             return "Accepted. The node follows the recovery as soon as a peer offers it.";
         }
     }

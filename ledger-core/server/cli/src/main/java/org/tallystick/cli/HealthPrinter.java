@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.tallystick.api.Health;
 import org.tallystick.api.Health.Finding;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Metrics.ValidatorStatus;
@@ -27,8 +26,8 @@ record HealthPrinter(List<ValidatorStatus> validators, List<Finding> findings) {
                     + finding.peer().map(name -> " (" + name + ")").orElse(""));
             lines.add(INDENT + finding.text());
             if (!finding.remedy().isEmpty()) {
-lines.add("Remedy:     " + finding.remedy());
-}
+                lines.add("Remedy:     " + finding.remedy());
+            }
         }
         return lines.stream().map(SafeText::line).toList();
     }
@@ -79,12 +78,10 @@ lines.add("Remedy:     " + finding.remedy());
         json.put("node", validator.node());
         json.put("connection", validator.connection().name());
         json.put("online", validator.online());
-json.put("leads", validator.leads());
+        json.put("leads", validator.leads());
         validator.height().ifPresent(height -> json.put("height", height.toString()));
         validator.lag().ifPresent(lag -> json.put("lag", lag.toString()));
         validator.connectedTo().ifPresent(names -> json.put("connectedTo", names));
         return json;
     }
-
-    
 }

@@ -165,11 +165,13 @@ final class RecoverCommand implements Remote {
             throw Exit.USAGE.because("the ledger works; change its validators with tallystick propose");
         }
         // Steps without a loss code are those for a validator whose peers have a quorum.
-        Optional<Health.Finding> suspension = ledger.health().reason()
+        Optional<Health.Finding> suspension = ledger.health()
+                .reason()
                 .filter(reason -> reason.cause() == Health.Cause.SUSPENDED && reason.needsAttention())
                 .filter(reason -> reason.detail("lossCode").isEmpty());
         if (suspension.isPresent()) {
-            throw Exit.USAGE.because("a recovery would fork this node from the ledger. " + suspension.get().remedy());
+            throw Exit.USAGE.because("a recovery would fork this node from the ledger. "
+                    + suspension.get().remedy());
         }
         Governance activeGovernance = node.governance()
                 .activeConfig(ledger.head().height() + 1)

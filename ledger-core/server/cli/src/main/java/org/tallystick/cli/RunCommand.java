@@ -163,9 +163,14 @@ final class RunCommand implements Local {
         return health -> {
             String kind = health.describe().replaceAll("[0-9]", ""); // ignore changes in progress counters
             if (!kind.equals(lastLogged.getAndSet(kind))) {
-                ThrottledLogger.of(RunCommand.class).about(health.reason().map(reason -> reason.cause().name()).orElse(health.state().name())).info("{}", health.describe());
+                ThrottledLogger.of(RunCommand.class)
+                        .about(health.reason()
+                                .map(reason -> reason.cause().name())
+                                .orElse(health.state().name()))
+                        .info("{}", health.describe());
             }
-            if (health.state() == Health.State.FAILED && health.needsRestart()) { // the service manager restarts the process
+            if (health.state() == Health.State.FAILED
+                    && health.needsRestart()) { // the service manager restarts the process
                 end.completeExceptionally(Exit.FAILED.because(health.describe()));
             }
         };

@@ -47,7 +47,8 @@ final class StatusCommand implements Remote {
             Health health = ledger.health();
             if (health.isRunning()) {
                 boolean isEarly = System.nanoTime() - runningSince < DISCOVERY_GRACE_PERIOD.toNanos();
-                boolean mayImprove = health.findings().stream().anyMatch(StatusCommand::isCatchingUp) || (isEarly && health.has(Health.Cause.VALIDATORS_OFFLINE));
+                boolean mayImprove = health.findings().stream().anyMatch(StatusCommand::isCatchingUp)
+                        || (isEarly && health.has(Health.Cause.VALIDATORS_OFFLINE));
                 if (!mayImprove) {
                     return;
                 }
@@ -61,7 +62,8 @@ final class StatusCommand implements Remote {
     }
 
     private static boolean isCatchingUp(Health.Finding finding) {
-        return finding.cause() == Health.Cause.PROJECTION_LAG && finding.detail("error").isEmpty();
+        return finding.cause() == Health.Cause.PROJECTION_LAG
+                && finding.detail("error").isEmpty();
     }
 
     private static long projectedHeight(Metrics metrics) {
@@ -106,7 +108,9 @@ final class StatusCommand implements Remote {
         boolean databaseAdvanced = projectedHeight(now) > projectedBefore;
         return Reply.of(verdict(health, databaseAdvanced), String.join("\n", lines))
                 .with("state", health.state().name())
-.with("findings", health.findings().stream().map(Health.Finding::toMap).toList())
+                .with(
+                        "findings",
+                        health.findings().stream().map(Health.Finding::toMap).toList())
                 .with("detail", health.describe())
                 .with("id", ledger.chainId())
                 .with("height", Long.toString(now.head().height()))

@@ -13,12 +13,23 @@ import org.tallystick.internal.health.Findings;
 import org.tallystick.model.NodeId;
 
 class HealthPrinterTest {
-    private record Status(String name, NodeId node, long power, Connection connection, boolean online, boolean leads,
-            Optional<Long> height, Optional<Long> lag, Optional<List<String>> connectedTo, long proposed, long signed)
+    private record Status(
+            String name,
+            NodeId node,
+            long power,
+            Connection connection,
+            boolean online,
+            boolean leads,
+            Optional<Long> height,
+            Optional<Long> lag,
+            Optional<List<String>> connectedTo,
+            long proposed,
+            long signed)
             implements ValidatorStatus {}
 
     private static ValidatorStatus notVoting(String name, Connection connection) {
-        return new Status(name, null, 1, connection, false, false, Optional.empty(), Optional.empty(), Optional.empty(), 0, 0);
+        return new Status(
+                name, null, 1, connection, false, false, Optional.empty(), Optional.empty(), Optional.empty(), 0, 0);
     }
 
     @Test
@@ -34,6 +45,12 @@ class HealthPrinterTest {
 
         assertThat(new HealthPrinter(List.of(), List.of(Findings.notice("Act."), ofPeer)).lines())
                 .map(String::strip)
-                .containsExactly("Validators:", "Problem:    NOTICE", "Act.", "Problem:    UNREACHABLE (c)", "It is not connected.", "Remedy:     " + ofPeer.remedy());
+                .containsExactly(
+                        "Validators:",
+                        "Problem:    NOTICE",
+                        "Act.",
+                        "Problem:    UNREACHABLE (c)",
+                        "It is not connected.",
+                        "Remedy:     " + ofPeer.remedy());
     }
 }

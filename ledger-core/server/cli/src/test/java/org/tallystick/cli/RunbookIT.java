@@ -242,7 +242,7 @@ class RunbookIT extends Terminal {
         until("a", "status", "Active:     counter 2");
         add("a");
         until("d", "status --json", "STALLED");
-awaitOwnCause("d", Cause.AWAITING_CONSENT);
+        awaitOwnCause("d", Cause.AWAITING_CONSENT);
 
         until("a", "status", "When it left the network");
         assertThat(awaitCause("a", Cause.AWAITING_CONSENT, "d").remedy()).contains("The operator of d reviews");

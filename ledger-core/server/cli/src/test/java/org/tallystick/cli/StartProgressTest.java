@@ -45,8 +45,13 @@ class StartProgressTest {
     @Test
     void theStartIncludesCatchingUpAndTheLists() {
         Health running = Health.of(Health.State.RUNNING);
-        assertThat(StartProgress.activity(Health.of(Health.State.CATCHING_UP, Findings.of(Health.Cause.BEHIND, "It is at block 5 of 90.")), Optional.empty()))
-                .get().asString().startsWith("It is at block 5 of 90.");
+        assertThat(StartProgress.activity(
+                        Health.of(
+                                Health.State.CATCHING_UP, Findings.of(Health.Cause.BEHIND, "It is at block 5 of 90.")),
+                        Optional.empty()))
+                .get()
+                .asString()
+                .startsWith("It is at block 5 of 90.");
         assertThat(StartProgress.activity(running, behind(70, Duration.ofSeconds(3))))
                 .contains("Writing the SQL tables: 70 blocks to go.");
         assertThat(StartProgress.activity(running, behind(1, Duration.ofMillis(5))))

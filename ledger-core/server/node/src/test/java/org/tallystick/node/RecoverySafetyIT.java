@@ -109,11 +109,11 @@ class RecoverySafetyIT {
         cluster.awaitHeight(missed, VICTIM);
         assertThat(issue(victim, 1).get(0).height()).as("needs its vote").isGreaterThan(missed);
         cluster.awaitRunning(0, 1, VICTIM);
-        assertThat(reported)
-                .noneMatch(health -> health.has(Health.Cause.CANNOT_SYNC));
+        assertThat(reported).noneMatch(health -> health.has(Health.Cause.CANNOT_SYNC));
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(cluster.node(0).health().findings(Health.Cause.VALIDATORS_OFFLINE))
-                        .noneMatch(offline -> offline.details().get("validators").contains(cluster.name(VICTIM))));
+                        .noneMatch(
+                                offline -> offline.details().get("validators").contains(cluster.name(VICTIM))));
     }
 
     @Test
@@ -135,7 +135,8 @@ class RecoverySafetyIT {
 
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(observer.health().findings(Health.Cause.HISTORY_GAP))
-                            .map(Health.Finding::details).containsExactly(Map.of("from", "" + (left + 1), "to", "" + (firstAtValidator - 1))));
+                            .map(Health.Finding::details)
+                            .containsExactly(Map.of("from", "" + (left + 1), "to", "" + (firstAtValidator - 1))));
             assertReadableAndProvable(observer, receipts);
             cluster.stop(1);
         }

@@ -19,7 +19,9 @@ record LedgerHealth(String status, Map<String, Object> details) {
         Health health = ledger.health();
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("state", health.state().name());
-details.put("findings", health.findings().stream().map(Health.Finding::toMap).toList());
+        details.put(
+                "findings",
+                health.findings().stream().map(Health.Finding::toMap).toList());
         details.put("height", ledger.head().height());
         details.put("failingListeners", listeners.failing());
         return new LedgerHealth(readinessStatus(health), details);
@@ -34,7 +36,9 @@ details.put("findings", health.findings().stream().map(Health.Finding::toMap).to
 
     static LedgerHealth liveness(Ledger ledger) {
         Health health = ledger.health();
-        return new LedgerHealth(health.needsRestart() ? "DOWN" : "UP", Map.of("state", health.state().name()));
+        return new LedgerHealth(
+                health.needsRestart() ? "DOWN" : "UP",
+                Map.of("state", health.state().name()));
     }
 
     /** A host stays up when individual tenants fail: taking it out of service would affect the others. */

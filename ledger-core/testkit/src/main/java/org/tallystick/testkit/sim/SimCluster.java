@@ -507,13 +507,16 @@ public final class SimCluster {
             Health health = machine.ledger().health();
             if (genesis.lists(UncheckedContract.ID)) {
                 health.findings(Health.Cause.QUARANTINED_CALL).stream()
-                        .filter(call -> Stream.of(call.details().get("contracts").split(", ")).map(ContractId::new).noneMatch(faultyContracts::contains))
+                        .filter(call -> Stream.of(
+                                        call.details().get("contracts").split(", "))
+                                .map(ContractId::new)
+                                .noneMatch(faultyContracts::contains))
                         .forEach(call ->
                                 checks.violation("n" + machine.number() + " quarantined an honest call: " + call));
             }
             if (health.state() == Health.State.FAILED && !machine.disk().hasFailed()) {
                 Health.Finding failure = health.reason().orElseThrow();
-if (checks.expectsForks() && failure.cause() == Health.Cause.FORKED) {
+                if (checks.expectsForks() && failure.cause() == Health.Cause.FORKED) {
                     checks.diverged(Long.parseLong(failure.details().get("height")));
                 } else {
                     checks.violation("n" + machine.number() + " has failed: " + failure);
@@ -531,8 +534,11 @@ if (checks.expectsForks() && failure.cause() == Health.Cause.FORKED) {
         if (checks.haveConflictingBlocks(
                 connected.stream().map(SimMachine::number).toList())) {
             connected.stream()
-                    .filter(machine ->
-                            machine.isUp() && machine.ledger().health().findings(Health.Cause.FORKED).isEmpty())
+                    .filter(machine -> machine.isUp()
+                            && machine.ledger()
+                                    .health()
+                                    .findings(Health.Cause.FORKED)
+                                    .isEmpty())
                     .forEach(machine -> checks.violation("SAFETY: a fork, and n" + machine.number() + " reports "
                             + machine.ledger().health()));
         }

@@ -152,7 +152,9 @@ public final class SimOperators {
                 cluster.start(machine.number());
             } else if (!health.findings(Health.Cause.AWAITING_CONSENT).isEmpty() && random.nextInt(10) == 0) {
                 Hash code = health.findings(Health.Cause.AWAITING_CONSENT)
-                        .get(0).detail("code").map(Hash::fromHex)
+                        .get(0)
+                        .detail("code")
+                        .map(Hash::fromHex)
                         .orElseThrow();
                 if (random.nextBoolean()) {
                     machine.runtime()

@@ -169,8 +169,8 @@ class ForkDetectorTest {
         }
 
         ForkEvidence awaitFork() {
-await().until(() -> ledger.health().has(Health.Cause.FORKED));
-return ledger.operations().forkEvidence().orElseThrow();
+            await().until(() -> ledger.health().has(Health.Cause.FORKED));
+            return ledger.operations().forkEvidence().orElseThrow();
         }
 
         /** Returns once the message is handled, which the penalty for a malformed one behind it shows. */
@@ -200,7 +200,8 @@ return ledger.operations().forkEvidence().orElseThrow();
             assertThat(node.awaitFork().epoch()).isEqualTo(shared);
             assertThat(node.penalties).isEmpty();
             assertThat(node.ledger.operations().metrics().series())
-                    .anyMatch(series -> series.labels().equals(Map.of("cause", "FORKED", "peer", "")) && series.value() == 1);
+                    .anyMatch(series ->
+                            series.labels().equals(Map.of("cause", "FORKED", "peer", "")) && series.value() == 1);
         }
     }
 
@@ -232,7 +233,7 @@ return ledger.operations().forkEvidence().orElseThrow();
         Node restarted = node.copy();
         restarted.connect(sameBranch);
         sameBranch.awaitFork();
-assertThat(sameBranch.ledger.health().findings(Health.Cause.FORKED)).containsExactly(Findings.forked(0, 1));
+        assertThat(sameBranch.ledger.health().findings(Health.Cause.FORKED)).containsExactly(Findings.forked(0, 1));
 
         node.ledger.operations().acknowledgeFork().join();
         Node acknowledged = node.copy();
@@ -303,7 +304,8 @@ assertThat(sameBranch.ledger.health().findings(Health.Cause.FORKED)).containsExa
                 replaced.ledger.operations().forkEvidence().orElseThrow()));
         restarted.receive(new ForkDetectorMessage.Report(new ForkEvidence(0, first, second)));
         restarted.receive(new ForkDetectorMessage.Probe(0, 0, 0, replaced.prove(2)));
-        assertThat(restarted.grow(3, 0, 1).ledger.health().findings(Health.Cause.FORKED)).isEmpty();
+        assertThat(restarted.grow(3, 0, 1).ledger.health().findings(Health.Cause.FORKED))
+                .isEmpty();
     }
 
     @Test

@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.api.Health;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.NodeLifecycle;

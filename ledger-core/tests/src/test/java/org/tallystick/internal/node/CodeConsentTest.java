@@ -263,7 +263,8 @@ class CodeConsentTest {
             return fees.load(code);
         }));
 
-        assertThat(fees.awaitFinding(Health.Cause.OTHER_VERSION).text()).contains("cannot be loaded here: a later check refuses it");
+        assertThat(fees.awaitFinding(Health.Cause.OTHER_VERSION).text())
+                .contains("cannot be loaded here: a later check refuses it");
         until(() -> carriers(after) == 0);
     }
 

@@ -163,7 +163,8 @@ class GivenUpNodeTest {
         disk.faults(commitsThrow(StorageException.Kind.CORRUPT));
         issue(account).get();
         awaitStall();
-        await().until(() -> ledger.health().state() == Health.State.STALLED && ledger.health().describe().contains("no room to open it"));
+        await().until(() -> ledger.health().state() == Health.State.STALLED
+                && ledger.health().describe().contains("no room to open it"));
         disk.faults(StorageFaults.NONE);
         full.set(false);
         await().ignoreExceptions() // while no node is open

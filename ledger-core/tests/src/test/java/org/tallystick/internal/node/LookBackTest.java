@@ -55,7 +55,9 @@ class LookBackTest {
             disk.makeUnreadable(ColumnFamily.HEADERS, height(5));
             SubmitResult.Final ended = (SubmitResult.Final) call(ledger, 5);
             assertThat(ended.receipt().outcome()).isEqualTo(new Outcome.Succeeded(hash.toBytes()));
-            await().untilAsserted(() -> assertThat(ledger.health().findings(Health.Cause.STORE_CORRUPT)).map(Health.Finding::details).containsExactly(Map.of("records", "1")));
+            await().untilAsserted(() -> assertThat(ledger.health().findings(Health.Cause.STORE_CORRUPT))
+                    .map(Health.Finding::details)
+                    .containsExactly(Map.of("records", "1")));
         }
     }
 

@@ -152,7 +152,8 @@ class SoloNodeTest {
                 })
                 .open();
         opened.add(ledger);
-        await().until(() -> ledger.health().isBlockedBy(Health.Cause.NO_PEERS) && ledger.health().describe().contains("192.0.2.7:30303: no answer; node.example:30303: unknown host"));
+        await().until(() -> ledger.health().isBlockedBy(Health.Cause.NO_PEERS)
+                && ledger.health().describe().contains("192.0.2.7:30303: no answer; node.example:30303: unknown host"));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.tallystick.api.Health;
 import org.tallystick.api.Health.Finding;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.health.Findings;
@@ -49,7 +48,6 @@ class TransientFailureTest {
 
     @Test
     void aKeyThatHasJustFailedIsNotReportedAsADisk() {
-        assertThat(new TransientFailure("").report(Optional.of(keyFailed)))
-                .isEqualTo(keyFailed);
+        assertThat(new TransientFailure("").report(Optional.of(keyFailed))).isEqualTo(keyFailed);
     }
 }

@@ -68,9 +68,13 @@ class UnrepairableCorruptionTest extends RepairTestBase {
     /** Waits until health and the listener agree, and returns what the listener was told last. */
     private StoreCorruption damage() {
         return await().until(
-                () -> notified.isEmpty() ? StoreCorruption.NONE : notified.get(notified.size() - 1),
-                told -> node.health().isRunning() && told.count() == node.health().findings(Health.Cause.STORE_CORRUPT).stream()
-                        .mapToLong(finding -> Long.parseLong(finding.details().get("records"))).sum());
+                        () -> notified.isEmpty() ? StoreCorruption.NONE : notified.get(notified.size() - 1),
+                        told -> node.health().isRunning()
+                                && told.count()
+                                        == node.health().findings(Health.Cause.STORE_CORRUPT).stream()
+                                                .mapToLong(finding -> Long.parseLong(
+                                                        finding.details().get("records")))
+                                                .sum());
     }
 
     @Test

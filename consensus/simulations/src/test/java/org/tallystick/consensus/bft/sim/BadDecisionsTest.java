@@ -188,7 +188,9 @@ class BadDecisionsTest {
 
         restart(3, true);
         assertThat(counterVersion()).isEqualTo(2);
-        assertThat(cluster.machine(2).ledger().health().reason()).map(Health.Finding::cause).contains(Health.Cause.AWAITING_CONSENT);
+        assertThat(cluster.machine(2).ledger().health().reason())
+                .map(Health.Finding::cause)
+                .contains(Health.Cause.AWAITING_CONSENT);
         restart(2, true);
         assertThat(call(alice, new SimCounter.Count())).isEqualTo(DONE);
     }
@@ -207,7 +209,10 @@ class BadDecisionsTest {
                     .satisfies(pending -> {
                         assertThat(pending.details()).containsEntry("validators", "v3");
                         assertThat(Duration.between(
-                                                caller.now(), pending.detail("until").map(Instant::parse).orElseThrow())
+                                                caller.now(),
+                                                pending.detail("until")
+                                                        .map(Instant::parse)
+                                                        .orElseThrow())
                                         .toHours())
                                 .isEqualTo(23);
                     });
@@ -231,7 +236,9 @@ class BadDecisionsTest {
 
         cluster.run(30 * SECOND);
         assertThat(counterVersion()).isEqualTo(2);
-        assertThat(cluster.machine(3).ledger().health().reason()).map(Health.Finding::cause).contains(Health.Cause.AWAITING_CONSENT);
+        assertThat(cluster.machine(3).ledger().health().reason())
+                .map(Health.Finding::cause)
+                .contains(Health.Cause.AWAITING_CONSENT);
         restart(3, true);
     }
 
@@ -254,7 +261,9 @@ class BadDecisionsTest {
         assertThat(counterVersion()).isEqualTo(1);
         assertThat(caller.query(new RegistryContract.ProgressOf("counter")).carriers())
                 .isEmpty();
-        assertThat(cluster.running().get(0).ledger().health().findings(Health.Cause.OTHER_VERSION)).singleElement().extracting(Health.Finding::text)
+        assertThat(cluster.running().get(0).ledger().health().findings(Health.Cause.OTHER_VERSION))
+                .singleElement()
+                .extracting(Health.Finding::text)
                 .asString()
                 .contains("Version 2 of counter", "cannot be loaded", "but is version 3");
     }

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.api.Health;
 import org.tallystick.api.Health.Cause;
 import org.tallystick.api.Health.Finding;
 import org.tallystick.api.Ledger;
@@ -37,8 +36,8 @@ class DiagnosisTest {
     private List<Finding> findings(int... machines) {
         return IntStream.of(machines)
                 .mapToObj(machine -> ledger(machine).health())
-.flatMap(health -> health.findings().stream())
-.filter(finding -> finding.cause() != Cause.VALIDATORS_OFFLINE)
+                .flatMap(health -> health.findings().stream())
+                .filter(finding -> finding.cause() != Cause.VALIDATORS_OFFLINE)
                 .toList();
     }
 
@@ -54,14 +53,14 @@ class DiagnosisTest {
         operator.start(3);
 
         assertThat(findings(0, 3)).hasSize(2).allSatisfy(finding -> {
-            
             assertThat(finding.cause()).isEqualTo(Cause.RECOVERY_PENDING);
             assertThat(finding.remedy()).contains("current governors", "`tallystick accept --recovery ID`");
         });
 
         assertThat(findings(0)).map(Finding::peer).containsExactly(Optional.of("v3"));
 
-Hash id = Hash.fromHex(ledger(3).health().reason().orElseThrow().details().get("id"));
+        Hash id =
+                Hash.fromHex(ledger(3).health().reason().orElseThrow().details().get("id"));
         ledger(3).governance().acceptRecovery(id);
         cluster.run(20 * SECOND);
         assertThat(findings(0, 3)).isEmpty();

@@ -60,12 +60,14 @@ class HealthTest {
     }
 
     private static Predicate<Health> running(String... missing) {
-        return health -> health.isRunning() && named(health, Cause.VALIDATORS_OFFLINE).equals(List.of(missing));
+        return health ->
+                health.isRunning() && named(health, Cause.VALIDATORS_OFFLINE).equals(List.of(missing));
     }
 
     private static List<String> named(Health health, Cause cause) {
         return health.findings(cause).stream()
-                .flatMap(finding -> Stream.of(finding.details().get("validators").split(", ")))
+                .flatMap(
+                        finding -> Stream.of(finding.details().get("validators").split(", ")))
                 .toList();
     }
 
@@ -82,8 +84,10 @@ class HealthTest {
     }
 
     private static Predicate<Health> without(int present, String... missing) {
-        Map<String, String> details = Map.of("present", "" + present, "needed", "3", "validators", String.join(", ", missing));
-        return health -> health.isBlockedBy(Cause.NO_QUORUM) && health.findings().get(0).details().equals(details);
+        Map<String, String> details =
+                Map.of("present", "" + present, "needed", "3", "validators", String.join(", ", missing));
+        return health -> health.isBlockedBy(Cause.NO_QUORUM)
+                && health.findings().get(0).details().equals(details);
     }
 
     private List<ValidatorStatus> validators(int machine) {
@@ -91,11 +95,14 @@ class HealthTest {
     }
 
     private void awaitCauses(String validator, List<Cause> causes, int... machines) {
-        awaitHealth(health -> health.findings().stream()
+        awaitHealth(
+                health -> health.findings().stream()
                         .filter(finding -> finding.peer().equals(Optional.of(validator)))
                         .map(Health.Finding::cause)
                         .toList()
-                        .equals(causes), 8 * SECOND, machines);
+                        .equals(causes),
+                8 * SECOND,
+                machines);
     }
 
     @Test
@@ -120,8 +127,8 @@ class HealthTest {
 
         cluster.machine(3).clock().setOffset(600_000);
         awaitCauses("v3", List.of(Cause.CLOCK_SKEW), 0, 1, 2, 4);
-awaitHealth(health -> health.has(Cause.CLOCK_SKEW), 8 * SECOND, 3);
-assertThat(health(3).findings()).map(Health.Finding::details).containsExactly(Map.of("secondsAhead", "600"));
+        awaitHealth(health -> health.has(Cause.CLOCK_SKEW), 8 * SECOND, 3);
+        assertThat(health(3).findings()).map(Health.Finding::details).containsExactly(Map.of("secondsAhead", "600"));
 
         cluster.machine(3).clock().setOffset(0);
         awaitHealth(health -> health.findings().isEmpty(), 8 * SECOND, everyone());
@@ -148,8 +155,14 @@ assertThat(health(3).findings()).map(Health.Finding::details).containsExactly(Ma
 
         cluster.runUntil(() -> validators(0).get(3).connection() == Metrics.Connection.NONE, 30 * SECOND);
 
-        assertThat(validators(0).get(3).online()).as("by the others' last reports").isTrue();
-        assertThat(health(0).findings()).singleElement().extracting(Health.Finding::remedy).asString().startsWith("The operator of v3 starts the node");
+        assertThat(validators(0).get(3).online())
+                .as("by the others' last reports")
+                .isTrue();
+        assertThat(health(0).findings())
+                .singleElement()
+                .extracting(Health.Finding::remedy)
+                .asString()
+                .startsWith("The operator of v3 starts the node");
     }
 
     @Test
@@ -211,7 +224,8 @@ assertThat(health(3).findings()).map(Health.Finding::details).containsExactly(Ma
         SimCluster.Shape shape = new SimCluster.Shape(4, 0, 0, List.of(), Parameters.DEFAULT, "bft");
         cluster = new SimCluster(shape, SimCrypto.MOCK, SimRuns.nodes(), seed);
         cluster.startAll();
-        IntPredicate namesItself = machine -> named(health(machine), Cause.NO_QUORUM).contains("v" + machine);
+        IntPredicate namesItself =
+                machine -> named(health(machine), Cause.NO_QUORUM).contains("v" + machine);
 
         cluster.runUntil(() -> IntStream.of(everyone()).anyMatch(namesItself), 3 * SECOND / 2);
 
@@ -274,10 +288,7 @@ assertThat(health(3).findings()).map(Health.Finding::details).containsExactly(Ma
         SimCluster.Shape shape = new SimCluster.Shape(1, 1, 0, List.of(), Parameters.DEFAULT, "bft");
         cluster = new SimCluster(shape, SimCrypto.MOCK, SimRuns.nodes(), 7);
         cluster.start(1);
-        awaitHealth(
-                health -> health.isBlockedBy(Health.Cause.NO_PEERS),
-                3 * SECOND,
-                1);
+        awaitHealth(health -> health.isBlockedBy(Health.Cause.NO_PEERS), 3 * SECOND, 1);
     }
 
     @Test
@@ -305,7 +316,11 @@ assertThat(health(3).findings()).map(Health.Finding::details).containsExactly(Ma
         cluster.network().link(2, 0).addDelay(2 * SECOND, 1);
         cluster.network().link(2, 1).addDelay(2 * SECOND, 1);
         awaitHealth(
-                health -> health.isBlockedBy(Cause.CONSENSUS_DELAYED) && health.findings().stream().anyMatch(finding -> finding.cause() == Cause.DIVERGED && finding.text().contains("diverged: for block 1") && finding.text().contains("contract token")),
+                health -> health.isBlockedBy(Cause.CONSENSUS_DELAYED)
+                        && health.findings().stream()
+                                .anyMatch(finding -> finding.cause() == Cause.DIVERGED
+                                        && finding.text().contains("diverged: for block 1")
+                                        && finding.text().contains("contract token")),
                 20 * SECOND,
                 0,
                 1);
@@ -320,10 +335,7 @@ assertThat(health(3).findings()).map(Health.Finding::details).containsExactly(Ma
             }
         }
         workload.start();
-        awaitHealth(
-                health -> health.isBlockedBy(Health.Cause.CONSENSUS_DELAYED),
-                10 * SECOND,
-                0);
+        awaitHealth(health -> health.isBlockedBy(Health.Cause.CONSENSUS_DELAYED), 10 * SECOND, 0);
     }
 
     /** Computes something else for the same version. */

@@ -119,11 +119,12 @@ class MembershipTest {
 
     private String roleOf(int machine) {
         Ledger ledger = cluster.machine(machine).ledger();
-if (!ledger.health().isRunning()) {
-return ledger.health().toString();
-}
-boolean votes = ledger.operations().metrics().validators().stream().anyMatch(validator -> validator.connection() == Metrics.Connection.SELF && validator.online());
-return votes ? "VALIDATOR" : "OBSERVER";
+        if (!ledger.health().isRunning()) {
+            return ledger.health().toString();
+        }
+        boolean votes = ledger.operations().metrics().validators().stream()
+                .anyMatch(validator -> validator.connection() == Metrics.Connection.SELF && validator.online());
+        return votes ? "VALIDATOR" : "OBSERVER";
     }
 
     @Test

@@ -202,7 +202,13 @@ class RejoinTest {
                 awaitFinal(Stream.of("a", call, "a").map(this::submit).toList().get(1));
         cluster.crash(0);
         if (restarts) {
-            await(() -> ledger(3).health().reason().flatMap(reason -> reason.detail("snapshot")).isPresent(), 10);
+            await(
+                    () -> ledger(3)
+                            .health()
+                            .reason()
+                            .flatMap(reason -> reason.detail("snapshot"))
+                            .isPresent(),
+                    10);
             cluster.crash(3);
             cluster.start(3);
         }
@@ -410,7 +416,13 @@ class RejoinTest {
         cluster.run(SECOND);
         seconds[0] = 30;
         cluster.start(3);
-        await(() -> ledger(3).health().reason().flatMap(reason -> reason.detail("snapshot")).isPresent(), 60);
+        await(
+                () -> ledger(3)
+                        .health()
+                        .reason()
+                        .flatMap(reason -> reason.detail("snapshot"))
+                        .isPresent(),
+                60);
         cluster.partition(true, new int[] {0, 1, 2, 4}, new int[] {3});
         cluster.run(90 * SECOND);
         cluster.healNetwork();

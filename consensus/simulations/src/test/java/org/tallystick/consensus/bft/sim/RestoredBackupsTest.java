@@ -117,7 +117,10 @@ class RestoredBackupsTest {
                 .isTrue();
         assertThat(operator.cluster.running())
                 .as("%s, then %s", before, operator.healthOfAll())
-                .allMatch(machine -> machine.ledger().health().isRunning() && machine.ledger().operations().metrics().validators().stream().anyMatch(validator -> validator.connection() == Metrics.Connection.SELF && validator.online()));
+                .allMatch(machine -> machine.ledger().health().isRunning()
+                        && machine.ledger().operations().metrics().validators().stream()
+                                .anyMatch(validator ->
+                                        validator.connection() == Metrics.Connection.SELF && validator.online()));
         if (given.backups() == Backups.LATEST && given.newMachines() == NewMachines.NONE) {
             assertThat(remedies).isEmpty();
         }

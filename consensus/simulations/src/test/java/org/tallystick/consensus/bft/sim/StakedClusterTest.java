@@ -127,8 +127,7 @@ class StakedClusterTest {
         await(() -> powerOf(4) > 0);
         assertThat(4 * powerOf(4)).isLessThanOrEqualTo(validators().totalPower());
         cluster.run(SECOND);
-        assertThat(cluster.machine(4).ledger().health())
-                .isEqualTo(Health.of(Health.State.RUNNING));
+        assertThat(cluster.machine(4).ledger().health()).isEqualTo(Health.of(Health.State.RUNNING));
 
         await(() -> validators().powers().equals(List.of(1L, 1L, 1L, 1L, 3L)));
         assertFallsIdle();

@@ -25,7 +25,11 @@ record NodeProgress(long height, String head, boolean running, String health) {
     static NodeProgress of(Ledger ledger) {
         Health health = ledger.health();
         BlockRef head = ledger.head();
-        return new NodeProgress(head.height(), head.hash().toHex(), health.isRunning(), health.state().name());
+        return new NodeProgress(
+                head.height(),
+                head.hash().toHex(),
+                health.isRunning(),
+                health.state().name());
     }
 
     /** Returns empty for any other line, and for a line truncated before its last field. */

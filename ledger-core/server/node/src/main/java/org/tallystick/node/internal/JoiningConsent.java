@@ -42,9 +42,9 @@ public final class JoiningConsent {
     /** Returns the code that a node needs and lacks consent for. Omits code that would not run even with consent. */
     public static List<Hash> withheldIn(Health health) {
         return health.findings(Health.Cause.AWAITING_CONSENT).stream()
-.flatMap(finding -> finding.detail("code").stream())
-.map(Hash::fromHex)
-.distinct()
+                .flatMap(finding -> finding.detail("code").stream())
+                .map(Hash::fromHex)
+                .distinct()
                 .toList();
     }
 

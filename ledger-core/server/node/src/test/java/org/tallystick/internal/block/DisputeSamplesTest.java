@@ -1,8 +1,8 @@
 package org.tallystick.internal.block;
 
 import java.util.List;
-import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.internal.execution.ExecutionTrace;
+import org.tallystick.internal.execution.QuarantinedCall;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.NodeId;

@@ -52,21 +52,54 @@ public final class Documents {
      *
      * @param findings absent in the response of a probe, which is public
      */
-    public record HealthReport(boolean ready, Health.State state, Optional<List<FindingEntry>> findings, Hash chainId, Instant time) {}
+    public record HealthReport(
+            boolean ready, Health.State state, Optional<List<FindingEntry>> findings, Hash chainId, Instant time) {}
 
     /** A {@link Health.Finding}. */
-    public record FindingEntry(Health.Cause cause, Optional<String> peer, String text, String remedy, boolean needsAttention, Map<String, String> details) {
+    public record FindingEntry(
+            Health.Cause cause,
+            Optional<String> peer,
+            String text,
+            String remedy,
+            boolean needsAttention,
+            Map<String, String> details) {
         public static FindingEntry of(Health.Finding finding) {
-            return new FindingEntry(finding.cause(), finding.peer(), finding.text(), finding.remedy(), finding.needsAttention(), finding.details());
+            return new FindingEntry(
+                    finding.cause(),
+                    finding.peer(),
+                    finding.text(),
+                    finding.remedy(),
+                    finding.needsAttention(),
+                    finding.details());
         }
     }
 
     /** A {@link Metrics.ValidatorStatus}. */
-    public record ValidatorEntry(String name, NodeId node, long power, Metrics.Connection connection, boolean online, boolean leads,
-            Optional<Long> height, Optional<Long> lag, Optional<List<String>> connectedTo, long proposed, long signed) {
+    public record ValidatorEntry(
+            String name,
+            NodeId node,
+            long power,
+            Metrics.Connection connection,
+            boolean online,
+            boolean leads,
+            Optional<Long> height,
+            Optional<Long> lag,
+            Optional<List<String>> connectedTo,
+            long proposed,
+            long signed) {
         public static ValidatorEntry of(Metrics.ValidatorStatus status) {
-            return new ValidatorEntry(status.name(), status.node(), status.power(), status.connection(), status.online(), status.leads(),
-                    status.height(), status.lag(), status.connectedTo(), status.proposed(), status.signed());
+            return new ValidatorEntry(
+                    status.name(),
+                    status.node(),
+                    status.power(),
+                    status.connection(),
+                    status.online(),
+                    status.leads(),
+                    status.height(),
+                    status.lag(),
+                    status.connectedTo(),
+                    status.proposed(),
+                    status.signed());
         }
     }
 

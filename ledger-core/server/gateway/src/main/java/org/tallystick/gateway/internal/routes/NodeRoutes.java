@@ -33,7 +33,6 @@ import org.tallystick.model.Validator;
 
 /** Health, metrics, status and genesis of the node. */
 public final class NodeRoutes {
-    
 
     private final Ledger ledger;
     private final boolean hasApplication;
@@ -68,7 +67,6 @@ public final class NodeRoutes {
                         .access(RouteAccess.CHAIN)
                         .on(RouteWorker.BLOCKS)
                         .respondJson(NodeStatus.class, request -> status(readableContracts(request, authorizer))),
-                
                 Route.get("/v1/genesis")
                         .id("getGenesis")
                         .summary("The genesis, as bytes and as a genesis file")
@@ -130,8 +128,10 @@ public final class NodeRoutes {
 
     private NodeStatus status(Optional<List<String>> readableContracts) {
         Metrics metrics = ledger.operations().metrics();
-        List<FindingEntry> findings = metrics.health().findings().stream().map(FindingEntry::of).toList();
- return new NodeStatus(report(metrics.health(), Optional.of(findings)),
+        List<FindingEntry> findings =
+                metrics.health().findings().stream().map(FindingEntry::of).toList();
+        return new NodeStatus(
+                report(metrics.health(), Optional.of(findings)),
                 ledger.nodeId(),
                 metrics.head(),
                 metrics.epoch(),

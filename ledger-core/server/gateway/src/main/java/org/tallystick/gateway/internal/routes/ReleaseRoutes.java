@@ -68,11 +68,14 @@ public final class ReleaseRoutes {
         }
         Optional<MissingCode> missing = ledger.health().findings().stream()
                 .filter(finding -> finding.detail("name").equals(Optional.of(contract.name())))
-                .flatMap(finding -> finding.detail("version").map(version -> new MissingCode(
-                        Integer.parseInt(version),
-                        finding.cause() == Health.Cause.AWAITING_CONSENT,
-                        finding.describe(),
-                        finding.detail("code").map(Hash::fromHex).flatMap(this::proposalOf))).stream())
+                .flatMap(finding -> finding
+                        .detail("version")
+                        .map(version -> new MissingCode(
+                                Integer.parseInt(version),
+                                finding.cause() == Health.Cause.AWAITING_CONSENT,
+                                finding.describe(),
+                                finding.detail("code").map(Hash::fromHex).flatMap(this::proposalOf)))
+                        .stream())
                 .findFirst();
         return new VersionList(versions, coming, missing);
     }
@@ -107,8 +110,6 @@ public final class ReleaseRoutes {
                 progress.awaited(validators),
                 progress.graceEndsAt().filter(ledger.now()::isBefore));
     }
-
-    
 
     private ContractCode code(AuthorizedRequest request) {
         return code(ledger, Hash.fromHex(request.parameters().get("hash")));
