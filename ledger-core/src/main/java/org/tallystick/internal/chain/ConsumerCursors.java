@@ -12,6 +12,7 @@ import org.tallystick.api.Retention;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.ColumnFamily;
@@ -172,8 +173,8 @@ public final class ConsumerCursors {
      *
      * @param skippedByProjection the projection's current count, if it is known
      */
-    public List<Health.ConsumerGap> gaps(OptionalLong skippedByProjection, BlockRanges unavailable) {
-        List<Health.ConsumerGap> gaps = new ArrayList<>();
+    public List<Health.Finding> gaps(OptionalLong skippedByProjection, BlockRanges unavailable) {
+        List<Health.Finding> gaps = new ArrayList<>();
         cursors.forEach((name, cursor) -> {
             // The projection's position is polled, so its count may include the blocks that it seems to need.
             long blocks = name.equals(PROJECTION)
@@ -182,7 +183,7 @@ public final class ConsumerCursors {
                             skippedByProjection.orElse(cursor.missed()) - cursor.acknowledged())
                     : unacknowledged(cursor, unavailable);
             if (blocks > 0) {
-                gaps.add(new Health.ConsumerGap(name, blocks));
+                gaps.add(Findings.consumerGap(name, blocks));
             }
         });
         return gaps;

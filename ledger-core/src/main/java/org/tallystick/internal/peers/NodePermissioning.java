@@ -47,6 +47,10 @@ public final class NodePermissioning {
         refresh();
     }
 
+    public boolean hasMembers() {
+        return hasMembers;
+    }
+
     public boolean admits(NodeId node) {
         if (genesis.openNetwork() || listed.contains(node)) {
             return true;

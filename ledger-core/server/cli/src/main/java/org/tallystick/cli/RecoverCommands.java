@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
@@ -166,11 +167,14 @@ final class RecoverCommands {
             if (ledger.health().isRunning()) {
                 throw Exit.USAGE.because("the ledger works; change its validators with tallystick propose");
             }
-            if (ledger.health() instanceof Health.Stalled stalled
-                    && stalled.report() instanceof Health.StallReport.VotingSuspended suspended
-                    && suspended.lossCode().isEmpty()
-                    && !suspended.remedy().isEmpty()) {
-                throw Exit.USAGE.because("a recovery would fork this node from the ledger. " + suspended.remedy());
+            // Steps without a loss code are those for a validator whose peers have a quorum.
+            Optional<Health.Finding> suspension = ledger.health()
+                    .reason()
+                    .filter(reason -> reason.cause() == Health.Cause.SUSPENDED && reason.needsAttention())
+                    .filter(reason -> reason.detail("lossCode").isEmpty());
+            if (suspension.isPresent()) {
+                throw Exit.USAGE.because("a recovery would fork this node from the ledger. "
+                        + suspension.get().remedy());
             }
             Governance activeGovernance = node.governance()
                     .activeConfig(ledger.head().height() + 1)
@@ -227,10 +231,10 @@ final class RecoverCommands {
         }
 
         private static String afterRecoveryWasAccepted(RunningNode node) {
-            if (node.ledger().health() instanceof Health.Stalled stalled
-                    && stalled.report() instanceof Health.StallReport.RecoveryPending pending) {
-                return "Accepted. But a peer offers another one, which this node does not follow: "
-                        + pending.recovery().describe() + ".";
+            List<Health.Finding> offers = node.ledger().health().findings(Health.Cause.RECOVERY_PENDING);
+            if (!offers.isEmpty()) {
+                return "Accepted. But this node does not follow another one. "
+                        + offers.get(0).text();
             }
             return "Accepted. The node follows the recovery as soon as a peer offers it.";
         }

@@ -106,7 +106,7 @@ class DirectoryErrorsTest extends Terminal {
         aloneIn(home).builder(List.of()).open().close();
         Files.delete(home.resolve("store/db/sequence"));
 
-        assertThat(type("a", "verify")).satisfies(result -> {
+        assertThat(type("a", "store verify")).satisfies(result -> {
             assertThat(result.exit()).isEqualTo(Exit.DAMAGED);
             assertThat(result.out() + result.err()).contains("\n  the file ").doesNotContain("BadLog");
         });
@@ -127,7 +127,7 @@ class DirectoryErrorsTest extends Terminal {
         try (Ledger restored = settings.builder(List.of()).open()) {
             Health health = await().pollInterval(Duration.ofMillis(5))
                     .atMost(Duration.ofSeconds(60))
-                    .until(restored::health, now -> !(now instanceof Health.Starting));
+                    .until(restored::health, now -> now.state() != Health.State.STARTING);
 
             assertThat(health.describe()).contains("This validator does not vote", "signing watermark");
         }
