@@ -1,6 +1,5 @@
 package org.tallystick.api;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -111,17 +110,6 @@ public interface Ledger extends LedgerClient {
         return chain().subscribe(
                         from, new EventFilter<>(state(), state().codec(type).id(), type, from, listener));
     }
-
-    /**
-     * Starts a keeper that submits a contract's due calls while this node is in sync.
-     *
-     * @param account the sender; at most 256 calls are in flight
-     * @param every the mean polling interval; at least 10 ms
-     * @param report receives each call's result, sequentially; may block
-     * @throws IllegalArgumentException if this node has no contract with the query
-     */
-    Keeper keeper(
-            AccountClient account, Duration every, Keeper.DueQueryFactory dueQuery, Consumer<CallResult<?>> report);
 
     /** Returns the governance API: proposals, previews and recovery. */
     LedgerGovernance governance();

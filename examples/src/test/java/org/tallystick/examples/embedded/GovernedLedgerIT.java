@@ -15,13 +15,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -32,10 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Health;
-import org.tallystick.api.Keeper;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
 import org.tallystick.api.LedgerGovernance;
@@ -62,7 +57,6 @@ import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.contracts.entitlement.PaymentRecords.Confirm;
-import org.tallystick.contracts.entitlement.PaymentRecords.Due;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
 import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
@@ -494,25 +488,11 @@ class GovernedLedgerIT {
         daysLater(0);
         AccountClient shop = newAccount(1);
         PaymentId payment = new Reservations(cluster, SCHEME).reserve(shop);
-        daysLater(15);
-        Queue<CallResult<?>> log = new ConcurrentLinkedQueue<>();
-        List<Keeper> keepers = new ArrayList<>();
 
-        for (Ledger ledger : cluster.nodes()) {
-            AccountClient account = ledger.account(newKey());
-            Keeper keeper = ledger.keeper(account, Duration.ofSeconds(1), Due::new, log::add);
-            keepers.add(keeper);
-        }
+        Ledger ledger = daysLater(15);
 
-        await().atMost(TIMEOUT)
-                .until(() ->
-                        log.stream().anyMatch(result -> result.receiptOrThrow().succeeded()));
-        keepers.forEach(Keeper::close);
-        assertThat(log).allMatch(result -> result.call().equals(new Confirm(payment)));
-        assertThat(cluster.node(0)
-                        .query(new BalanceOf(new Payee(SCHEME, shop.id())))
-                        .get()
-                        .owed())
-                .isEqualTo(Amount.of(9_000));
+        BalanceOf balance = new BalanceOf(new Payee(SCHEME, shop.id()));
+        await().atMost(TIMEOUT).until(() -> !ledger.query(balance).get().owed().isZero());
+        assertThat(ledger.query(balance).get().owed()).isEqualTo(Amount.of(9_000));
     }
 }

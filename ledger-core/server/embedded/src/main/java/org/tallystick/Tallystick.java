@@ -3,22 +3,18 @@ package org.tallystick;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.CallResult;
 import org.tallystick.api.Health;
 import org.tallystick.api.HistoryQuery;
-import org.tallystick.api.Keeper;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
@@ -299,12 +295,6 @@ public final class Tallystick implements Ledger {
     @Override
     public <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
         return node.history(query);
-    }
-
-    @Override
-    public Keeper keeper(
-            AccountClient sender, Duration every, Keeper.DueQueryFactory dueQuery, Consumer<CallResult<?>> report) {
-        return node.keeper(sender, every, dueQuery, report);
     }
 
     @Override

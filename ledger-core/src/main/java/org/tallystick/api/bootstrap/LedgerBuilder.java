@@ -296,8 +296,8 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Enables the {@link org.tallystick.api.Keeper}, which submits the due calls of all active contracts and executes timelocked proposals. It
-     * needs no contract classes. The account pays for the calls, but is not their sender.
+     * Enables the keeper, a background task that submits the calls returned by each contract's {@code Due(Instant now)} query, and
+     * executes timelocked proposals. It needs no contract classes. The account pays for the calls, but is not their sender.
      *
      * @param account supplies the signing account, as in {@code ledger -> ledger.account(key)}; invoked when the first call is
      *     due, and may block. An exception becomes a health warning.

@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
-import org.tallystick.api.Keeper;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics;
@@ -60,7 +59,7 @@ public final class DueCallKeeper implements LedgerService {
     private final AtomicLong failed = new AtomicLong();
     private volatile int due;
     private volatile LedgerNode ledger;
-    private volatile Keeper polling;
+    private volatile PollingKeeper polling;
     private AccountClient account; // guarded by this
 
     /**

@@ -1,19 +1,15 @@
 package org.tallystick.internal.node;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.CallResult;
 import org.tallystick.api.Health;
 import org.tallystick.api.HistoryQuery;
-import org.tallystick.api.Keeper;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
@@ -28,7 +24,6 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.contract.Call;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.FeePolicy;
@@ -55,8 +50,6 @@ import org.tallystick.proof.VerificationResult;
  * components: each asks for the current {@link NodeParts}. Thread-safe; every method runs on the caller's thread.
  */
 final class LedgerNode implements Ledger {
-    private static final int MAX_CALLS_IN_FLIGHT_PER_KEEPER = 256;
-
     private final NodeSupervisor supervisor;
     private final SigningBackend signing;
     private final AccountLanes lanes;
@@ -174,21 +167,6 @@ final class LedgerNode implements Ledger {
     @Override
     public Instant now() {
         return Instant.ofEpochMilli(parts().clock().now());
-    }
-
-    @Override
-    public Keeper keeper(
-            AccountClient account, Duration every, Keeper.DueQueryFactory dueQuery, Consumer<CallResult<?>> report) {
-        state.codec(dueQuery.dueAt(now()).getClass()); // fail early on an unknown query, rather than in every round
-        return PollingKeeper.start(
-                account::call,
-                MAX_CALLS_IN_FLIGHT_PER_KEEPER,
-                every,
-                () -> health().isRunning()
-                        ? query(dueQuery.dueAt(now())).thenApply(List::<Call<?>>copyOf)
-                        : CompletableFuture.completedFuture(List.of()),
-                report,
-                keeperEnvironment());
     }
 
     @Override

@@ -14,7 +14,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.tallystick.api.CallResult;
-import org.tallystick.api.Keeper;
 import org.tallystick.contract.Call;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -22,12 +21,12 @@ import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.TaskWarnings;
-import org.tallystick.support.ThrottledLogger;
 
-/** Periodically queries the due calls and submits them. One round runs at a time, on the callback threads. */
-public final class PollingKeeper implements Keeper {
-    private static final ThrottledLogger LOG = ThrottledLogger.of(PollingKeeper.class);
-
+/**
+ * Periodically queries the due calls and submits them. One round runs at a time, on the callback threads. A call that stays due
+ * is retried with exponential backoff of up to one hour.
+ */
+public final class PollingKeeper implements AutoCloseable {
     /** A round fails while the node restarts, so this many consecutive failures are not reported. */
     private static final int TOLERATED_FAILURES = 2;
 
@@ -69,7 +68,7 @@ public final class PollingKeeper implements Keeper {
     }
 
     /** Starts a keeper, which runs until it or the ledger is closed. */
-    public static Keeper start(
+    public static PollingKeeper start(
             Function<Call<?>, CompletableFuture<? extends CallResult<?>>> send,
             int maxConcurrent,
             Duration every,
@@ -98,7 +97,7 @@ public final class PollingKeeper implements Keeper {
         for (Call<?> call : distinct) {
             if (made < maxConcurrent && !closed && shouldAttempt(roundsDue.merge(call, 1L, Long::sum))) {
                 made++;
-                reported = reported.thenAcceptBoth(send.apply(call), (before, result) -> notifyListener(result));
+                reported = reported.thenAcceptBoth(send.apply(call), (before, result) -> report.accept(result));
             }
         }
         return reported;
@@ -106,14 +105,6 @@ public final class PollingKeeper implements Keeper {
 
     private boolean shouldAttempt(long round) {
         return Long.bitCount(round) == 1 || round % Math.max(1, 3_600_000 / intervalMillis) == 0;
-    }
-
-    private void notifyListener(CallResult<?> result) {
-        try {
-            report.accept(result);
-        } catch (RuntimeException | Error e) { // an application's listener must not fail the node
-            LOG.error("the listener of a keeper threw an exception", SafeText.thrown(e));
-        }
     }
 
     @Override

@@ -10,8 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
-import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Town;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
@@ -47,22 +45,6 @@ class BackgroundFailuresTest {
             assertWarnsWhileFailing(
                     ledger, "The background task that archives fails with java.lang.StackOverflowError");
             task.close();
-        }
-    }
-
-    @Test
-    void aFailingKeeperIsAWarningUntilItSucceeds() {
-        try (Ledger ledger = Town.node(directory).open()) {
-            ledger.keeper(
-                    ledger.account(PrivateKey.fromSeed(new byte[32])),
-                    Duration.ofMillis(20),
-                    now -> {
-                        work();
-                        return new GovernanceContract.Due(now, 1);
-                    },
-                    result -> {});
-
-            assertWarnsWhileFailing(ledger, "submits a keeper's due calls");
         }
     }
 
