@@ -1,4 +1,4 @@
-package org.tallystick.cli;
+package org.tallystick.node.internal;
 
 import java.io.IOException;
 import java.nio.file.Files;
