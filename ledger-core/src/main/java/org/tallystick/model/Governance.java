@@ -1,5 +1,6 @@
 package org.tallystick.model;
 
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,17 @@ public record Governance(List<Governor> governors, int threshold, int recoveryTh
     /** Creates a governance configuration with no execution delay. */
     public Governance(List<Governor> governors, int threshold, int recoveryThreshold) {
         this(governors, threshold, recoveryThreshold, 0);
+    }
+
+    /** Returns the default for a new ledger: a majority of these governors, in any order, decides and recovers without delay. */
+    public static Governance byMajority(List<Governor> governors) {
+        int majority = governors.size() / 2 + 1;
+        return new Governance(
+                governors.stream()
+                        .sorted(Comparator.comparing(Governor::account))
+                        .toList(),
+                majority,
+                majority);
     }
 
     /**

@@ -23,6 +23,9 @@ public record PowSettings(int depth, int intervalMs, int halfLifeMs, int anchorT
     private static final int MAX_INTERVAL = 3_600_000;
     private static final int MAX_HALF_LIFE = 1_000_000_000;
 
+    /** Final after six confirmations of about half a second each, with little CPU time. */
+    private static final PowSettings DEFAULT = of(6, 500, 30_000, 200_000);
+
     /** Checks the bounds. */
     public PowSettings {
         check("depth", depth, 1, MAX_DEPTH);
@@ -67,13 +70,14 @@ public record PowSettings(int depth, int intervalMs, int halfLifeMs, int anchorT
     }
 
     /**
-     * Reads the settings from a ledger's parameters.
+     * Reads the settings from a ledger's parameters. The defaults are a depth of 6, an interval of 500 ms, a half-life of 30 s
+     * and 200,000 tries, which suit only a test network.
      *
-     * @throws IllegalArgumentException if the settings are missing or not valid for this engine
+     * @throws IllegalArgumentException if the settings are not valid for this engine
      */
     public static PowSettings of(Parameters parameters) {
         if (parameters.engineSettings().size() == 0) {
-            throw new IllegalArgumentException("pow needs engine settings: depth, interval, half-life and target");
+            return DEFAULT;
         }
         CanonicalReader in = CanonicalReader.of(parameters.engineSettings());
         try {

@@ -41,6 +41,7 @@ import org.tallystick.examples.municipality.demo.SharedClock;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.LightClient;
@@ -74,8 +75,8 @@ final class AttackedCluster implements AutoCloseable {
 
     AttackedCluster(Path directory) throws IOException {
         nodes = LocalCluster.in(directory)
-                .builtInContracts(AccessContract.ID)
                 .contract(new Poll())
+.setting(Setting.KEEPER, "false") // the test sends the due calls
                 .found();
         try {
             clock = new SharedClock(directory);

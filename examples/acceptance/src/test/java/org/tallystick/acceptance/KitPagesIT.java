@@ -25,11 +25,7 @@ import org.tallystick.application.bootstrap.Mandate;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.accounts.AccountsContract;
-import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
-import org.tallystick.contract.attachments.AttachmentsContract;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
@@ -80,8 +76,6 @@ class KitPagesIT extends InBrowser {
                         .names(ORGANISATION)
                         .contract(new DossierContract())
                         .genesis(Genesis.Builder::closedNetwork)
-                        .builtInContracts(
-                                TokenContract.ID, AttachmentsContract.ID, AccountsContract.ID, ApprovalsContract.ID)
                         .found();
                 NodeSettings settings = settingsOf(cluster)) {
             start(cluster, settings);

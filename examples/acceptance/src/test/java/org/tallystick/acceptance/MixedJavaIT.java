@@ -31,7 +31,6 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.examples.claims.SchoolCosts;
@@ -42,6 +41,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.PublicKey;
+import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.testkit.ContractTestHarness;
@@ -118,7 +118,6 @@ class MixedJavaIT {
                 .names(TOWN, "neighbour", "province", "state")
                 .governors("council")
                 .genesis(Genesis.Builder::closedNetwork)
-                .builtInContracts(AttachmentsContract.ID)
                 .contract(new Guestbook())
                 .contract(new Voucher())
                 .contract(new SchoolCosts())
@@ -126,6 +125,7 @@ class MixedJavaIT {
                 .contract(new Offers())
                 .contract(new Auction())
                 .contract(new Idioms())
+.setting(Setting.KEEPER, "false") // the test sends the due calls
                 .found();
     }
 

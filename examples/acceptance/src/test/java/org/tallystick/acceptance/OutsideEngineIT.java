@@ -118,7 +118,6 @@ class OutsideEngineIT {
                 "found",
                 "lab",
                 "ledger/card.json",
-                "--any-account",
                 "--engine",
                 ENGINE,
                 "--engine-jar",

@@ -22,10 +22,7 @@ import org.tallystick.application.signin.OpenIdProvider;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.accounts.AccountsContract;
-import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
@@ -57,7 +54,6 @@ final class StaffRoomNode implements AutoCloseable {
                 .validators(1)
                 .names(ORGANISATION)
                 .contract(new DossierContract())
-                .builtInContracts(AttachmentsContract.ID, AccountsContract.ID, ApprovalsContract.ID)
                 .genesis(Genesis.Builder::closedNetwork)
                 .found();
         this.listen = "127.0.0.1:" + cluster.reservePort();

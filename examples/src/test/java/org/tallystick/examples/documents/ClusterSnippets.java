@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import org.tallystick.contract.governance.Change;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.cluster.LocalCluster;
 
@@ -17,7 +16,6 @@ final class ClusterSnippets {
                 .validators(4)
                 .nonMembers(1)
                 .names("assen", "breda", "cuijk", "delft", "ede")
-                .builtInContracts(TokenContract.ID)
                 .genesis(Genesis.Builder::closedNetwork)
                 .found();
         return cluster;

@@ -41,6 +41,7 @@ import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.api.bootstrap.LedgerStores;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.bft.BftEngine;
@@ -308,10 +309,10 @@ class GovernedLedgerIT {
     void aContractIsAddedAndTheProtocolRaisedUpToWhatTheNodesKnow() throws Exception {
         createNetwork(1, 1, genesis -> {});
         Ledger ledger = daysLater(0);
-        cluster.decide(Release.builtIn(AccountsContract.ID));
+        cluster.decide(Release.builtIn(BridgeContract.ID));
         await().atMost(TIMEOUT)
                 .until(() ->
-                        ledger.query(new RegistryContract.AllVersions()).get().versionOf("accounts") == 1);
+                        ledger.query(new RegistryContract.AllVersions()).get().versionOf("bridge") == 1);
         List<Signer> both = List.of(newKey(), newKey());
         AccountClient alice = ledger.account(both.get(0));
         call(
@@ -409,7 +410,7 @@ class GovernedLedgerIT {
 
     @Test
     void delegatesReplaceALostKey() throws Exception {
-        createNetwork(1, 1, genesis -> genesis.contract(AccountsContract.ID, AccountsContract.VERSION));
+        createNetwork(1, 1, genesis -> {});
         Ledger ledger = daysLater(0);
         PrivateKey key = newKey();
         PrivateKey newKey = newKey();

@@ -27,9 +27,9 @@ import org.tallystick.testkit.TokenCalls;
 final class TokenLedger {
     private TokenLedger() {}
 
-    /** A cluster with the contracts for roles and tokens. */
+    /** A cluster with the default ledger. */
     static LocalCluster.Builder in(Path directory) {
-        return LocalCluster.in(directory).builtInContracts(AccessContract.ID, TokenContract.ID);
+        return LocalCluster.in(directory);
     }
 
     /** An account that has made no call yet. */

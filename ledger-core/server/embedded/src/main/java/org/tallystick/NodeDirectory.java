@@ -95,7 +95,7 @@ final class NodeDirectory implements AutoCloseable {
         } else {
             Genesis.Builder genesis = settings.genesisBuilderWithApplication(network, contracts);
             MemberCard card = cardOrNewKeys(name);
-            genesis.validator(card.validator()).governance(new Governance(List.of(card.governor()), 1, 1));
+            genesis.validator(card.validator()).governance(Governance.byMajority(List.of(card.governor())));
             customizer.accept(genesis);
             GenesisFile.save(genesisFile(), genesis.build());
         }

@@ -29,7 +29,6 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
@@ -80,11 +79,10 @@ final class TransferNodes implements AutoCloseable {
 
     TransferNodes(Path directory, int count, LedgerService... services) {
         // The first client is a governor, so that it gets the gateway's reserved capacity.
-        Governance governance = new Governance(List.of(new Governor("first", payees.get(0), key(0).publicKey())), 1, 1);
+        Governance governance = Governance.byMajority(List.of(new Governor("first", payees.get(0), key(0).publicKey())));
         cluster = LocalCluster.in(directory)
                 .network("gateway")
                 .validators(count)
-                .builtInContracts(TokenContract.ID, AttachmentsContract.ID)
                 .contract(new Grants())
                 .genesis(genesis -> genesis.governance(governance))
                 .found();

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.cluster.ChildJvm;
@@ -41,7 +40,6 @@ final class CustodianProcess {
                 .names("node0", "node1", "node2", "node3", "node4")
                 .governors("council")
                 .genesis(Genesis.Builder::closedNetwork)
-                .builtInContracts(AttachmentsContract.ID)
                 .contract(new Grants())
                 .found();
     }

@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.tallystick.api.bootstrap.LedgerStores;
@@ -47,6 +48,7 @@ import picocli.CommandLine;
             "Custodians are killed, restored from backups and replaced. Half of the attachments must stay readable."
         })
 final class ErasureSoak implements Callable<Integer> {
+    private static final Pattern KEYS_AND_SETTINGS = Pattern.compile("passphrase|.*[.](p12|json|properties)");
     private static final int MIN_ORDERS = 10;
     private static final int ORDERS_PER_KILL = 10;
     private static final Duration MAX_KILL_DELAY = Duration.ofMillis(800);
@@ -245,8 +247,13 @@ final class ErasureSoak implements Callable<Integer> {
     /** Restores the store from the backup. If a copy is given, also restores the attachments and vault from that time. */
     private void restore(CustodianProcess node, Optional<Path> copy) throws IOException, InterruptedException {
         node.kill();
-        AtomicFiles.deleteTree(node.home);
+        for (String name : AtomicFiles.namesIn(node.home)) {
+            if (!KEYS_AND_SETTINGS.matcher(name).matches()) {
+                AtomicFiles.deleteTree(node.home.resolve(name));
+            }
+        }
         if (copy.isPresent()) {
+            AtomicFiles.deleteTree(node.home);
             Files.move(copy.get(), node.home);
             AtomicFiles.deleteTree(node.home.resolve("store"));
         }

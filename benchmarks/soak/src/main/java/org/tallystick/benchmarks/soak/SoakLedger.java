@@ -3,7 +3,6 @@ package org.tallystick.benchmarks.soak;
 import java.nio.file.Path;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.bootstrap.LedgerBuilder;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.node.cluster.LocalCluster;
@@ -23,8 +22,6 @@ final class SoakLedger {
                 .network("soak")
                 .validators(validators)
                 .observers(observers)
-                .governors()
-                .builtInContracts(TokenContract.ID)
                 .genesis(genesis -> genesis.contract(ContractRefs.of(new FillContract())))
                 .found();
     }

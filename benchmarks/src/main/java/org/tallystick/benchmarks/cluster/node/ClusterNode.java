@@ -15,7 +15,6 @@ import org.tallystick.benchmarks.cluster.control.ControlHandler;
 import org.tallystick.benchmarks.cluster.control.NodeSocket;
 import org.tallystick.benchmarks.cluster.counters.MeteredStorage;
 import org.tallystick.consensus.registry.EngineRegistry;
-import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.cluster.LocalCluster;
@@ -95,9 +94,7 @@ public final class ClusterNode {
     }
 
     private static LedgerBuilder builder(LocalCluster cluster, int index, SignatureProvider crypto, int explorerPort) {
-        Identity identity =
-                Identity.openOrCreate(ClusterSetup.keyFile(cluster, index), ClusterSetup.passphrase(cluster));
-        LedgerBuilder builder = cluster.builder(index).identity(identity).signatures(crypto);
+        LedgerBuilder builder = cluster.builder(index).signatures(crypto);
         if (isHosted()) {
             builder.transport(HostedNode.transport(index));
         }

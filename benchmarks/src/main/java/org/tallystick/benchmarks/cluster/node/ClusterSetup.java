@@ -6,18 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
-import org.tallystick.internal.crypto.RandomPassphrases;
-import org.tallystick.model.Parameters;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.node.internal.EngineJarFiles;
@@ -25,18 +20,12 @@ import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.support.AtomicFiles;
 
 /**
- * A benchmark's {@link LocalCluster} and its additional files: node key files, governor keys for import into a browser, and the
- * account count.
+ * A benchmark's {@link LocalCluster} and its additional files: governor keys for import into a browser, and the account count.
  */
 public final class ClusterSetup {
     private static final String ACCOUNTS_FILE = "accounts";
     private static final int DEFAULT_EXPLORER_PORT = 8640;
     private static final int GOVERNORS = 3;
-
-    /** The maximum view timeout is lowered, because all nodes share one machine. */
-    private static final Parameters PARAMETERS = Parameters.DEFAULT.toBuilder()
-            .viewTimeout(Duration.ofSeconds(1), Duration.ofSeconds(3))
-            .build();
 
     private final Path directory;
     private final LocalCluster cluster;
@@ -64,7 +53,7 @@ public final class ClusterSetup {
      * Resumes the cluster in a directory, or creates one if the directory is missing or empty. The caller closes {@link
      * #cluster()}.
      *
-     * @param withExplorer whether the first node serves the block explorer; a new ledger then gets governors, if its engine allows them
+     * @param withExplorer whether the first node serves the block explorer
      * @param isOpen whether it is a network with fees and stake
      * @param contract the workload's, unless it is built in; a new ledger gets its code in the genesis
      */
@@ -88,23 +77,21 @@ public final class ClusterSetup {
             Optional<OpenNetwork> open =
                     isNew && isOpen ? Optional.of(OpenNetwork.create(directory)) : OpenNetwork.in(directory);
             UnpackedLibraries.unpack(libraries(directory));
-            EngineJarFiles.replace(directory, engine.jars());
             int allAccounts = raiseAccountCount(directory, accounts);
-            boolean governed = isOpen || (withExplorer && engine.engine().supportsReconfiguration());
             LocalCluster cluster = createCluster(
                     directory,
                     engine,
                     nodes,
-                    governed,
                     contract,
                     builder -> open.ifPresent(network -> builder.validators(OpenNetwork.genesisValidators(nodes))
                             .nonMembers(nodes - OpenNetwork.genesisValidators(nodes))
                             .genesis(genesis -> network.amend(genesis, nodes, allAccounts))));
+            EngineJarFiles.replace(directory, engine.jars());
             int explorerPort = withExplorer ? cluster.reservePort(DEFAULT_EXPLORER_PORT) : ClusterNode.NO_EXPLORER;
             ClusterSetup setup =
                     new ClusterSetup(directory, cluster, engine.engine().faultModel(), allAccounts, explorerPort, open);
             if (isNew) {
-                setup.exportKeys(governed);
+                setup.exportKeys();
             }
             return setup;
         } catch (UncheckedIOException e) {
@@ -169,20 +156,14 @@ public final class ClusterSetup {
             Path directory,
             ClusterEngine engine,
             int nodes,
-            boolean governed,
             Optional<Contract<?>> contract,
             Consumer<LocalCluster.Builder> change) {
         LocalCluster.Builder builder = LocalCluster.in(directory)
                 .network("tallystick-cluster")
                 .validators(nodes)
                 .names(numbered("node", nodes))
-                .governors(numbered("Governor ", governed ? GOVERNORS : 0))
-                .engine(engine.engine())
-                .builtInContracts(TokenContract.ID)
-                .genesis(genesis -> genesis.parameters(engine.adjust(PARAMETERS)));
-        if (governed) {
-            builder.builtInContracts(AccessContract.ID);
-        }
+                .governors(numbered("Governor ", GOVERNORS))
+                .engine(engine.engine());
         contract.ifPresent(builder::contract);
         change.accept(builder);
         return builder.found();
@@ -194,11 +175,8 @@ public final class ClusterSetup {
                 .toArray(String[]::new);
     }
 
-    private void exportKeys(boolean governed) throws IOException {
-        for (int node = 0; node < cluster.size(); node++) {
-            Files.createDirectories(cluster.directory(node));
-            cluster.exportIdentity(node, keyFile(cluster, node), passphrase(cluster));
-        }
+    private void exportKeys() throws IOException {
+        boolean governed = cluster.genesis().governance().isPresent();
         for (int governor = 0; governed && governor < GOVERNORS; governor++) {
             export(cluster.governorKey(governor), governorKey(governor));
         }
@@ -210,20 +188,6 @@ public final class ClusterSetup {
     private static void export(PrivateKey key, Path file) throws IOException {
         byte[] pem = key.toPem(SecretAccess.granted()).getBytes(StandardCharsets.UTF_8);
         AtomicFiles.createOwnerOnly(file, pem, new SecureRandom());
-    }
-
-    /** A node loads its keys from a file, because that is part of the real startup time. */
-    static Path keyFile(LocalCluster cluster, int node) {
-        return cluster.directory(node).resolve("keys.p12");
-    }
-
-    /** Has the form of the passphrase that {@code tallystick init} generates. */
-    static char[] passphrase(LocalCluster cluster) {
-        return RandomPassphrases.from(secret(cluster, "key files")).toCharArray();
-    }
-
-    private static byte[] secret(LocalCluster cluster, String purpose) {
-        return cluster.accountKey(purpose).seed(SecretAccess.granted());
     }
 
     static Path libraries(Path directory) {
@@ -256,7 +220,7 @@ public final class ClusterSetup {
                 .errorsTo(log(node));
     }
 
-    /** The key file of a governor, from 0; exists only if the cluster was created with the block explorer. */
+    /** The key file of a governor, from 0; exists only if the engine allows governors. */
     public Path governorKey(int index) {
         return directory.resolve("governor" + (index + 1) + ".pem");
     }
@@ -278,7 +242,7 @@ public final class ClusterSetup {
 
     /** The secret from which the load accounts' keys are derived. */
     public byte[] accountSecret() {
-        return open.map(network -> network.secret().toArray()).orElseGet(() -> secret(cluster, "load"));
+        return open.map(network -> network.secret().toArray()).orElseGet(() -> cluster.accountKey("load").seed(SecretAccess.granted()));
     }
 
     /** The number of accounts, including those from earlier runs. */

@@ -35,11 +35,9 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract.GrantToGuest;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.access.AccessContract.Terms;
-import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.attachments.AttachmentRecords;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
@@ -86,8 +84,7 @@ public final class KitFixture implements AutoCloseable {
                 .validators(1)
                 .observers(organisations.length - 1)
                 .names(organisations)
-                .genesis(Genesis.Builder::closedNetwork)
-                .builtInContracts(AttachmentsContract.ID, AccountsContract.ID, ApprovalsContract.ID);
+                .genesis(Genesis.Builder::closedNetwork);
         applications.get().contracts().forEach(builder::contract);
         this.cluster = builder.found();
         Stream.of(organisations).forEach(unused -> ports.add(cluster.reservePort()));

@@ -32,7 +32,9 @@ class SkippedEventsTest {
                 fixture.decide(List.of(new MembersContract.AdmitOrganisation("member-" + i)));
             }
             club.operations().prune(Retention.ofBlocks(Retention.MIN_BLOCKS)).join();
-            Files.move(fixture.stop(1).resolve("store"), directory.resolve("lost"));
+            Path node = fixture.stop(1);
+            Files.move(node.resolve("store"), directory.resolve("lost"));
+            Files.delete(node.resolve("store.witness"));
             fixture.withSnapshots()
                     .database(place -> SqlProjection.embedded(directory.resolve("empty database")))
                     .start(1);

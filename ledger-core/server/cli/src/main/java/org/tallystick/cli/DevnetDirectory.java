@@ -16,24 +16,28 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.tallystick.api.GenesisFile;
-import org.tallystick.cli.TestNetworkWriter.Node;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.NodeId;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
 import org.tallystick.node.cluster.PortReservations;
 import org.tallystick.node.internal.EngineJarFiles;
 import org.tallystick.node.internal.MemberCard;
+import org.tallystick.node.internal.TestNetworkWriter;
+import org.tallystick.node.internal.TestNetworkWriter.Node;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 
@@ -230,7 +234,7 @@ final class DevnetDirectory implements AutoCloseable {
         return Files.readString(path.resolve(Setting.PASSPHRASE_FILE.preset()));
     }
 
-    /** Writes an open network: any node may connect, and any account may call. */
+    /** Writes the network, its test accounts and its launcher. */
     void create(int validators, ConsensusEngine engine, List<Path> engineJars, List<ContractRef> contracts)
             throws IOException {
         deleteUnfinishedNetwork();
@@ -239,14 +243,17 @@ final class DevnetDirectory implements AutoCloseable {
         Path accounts = AtomicFiles.createOwnerOnlyDirectory(path.resolve(ACCOUNTS_DIRECTORY));
         for (String name : ACCOUNTS) {
             Path file = accounts.resolve(name + ".p12");
-            export(name, TestNetworkWriter.writeNewKey(file, NodeSettings.ACCOUNT_KEY, passphrase));
+            export(name, KeyFile.openOrCreate(file, NodeSettings.ACCOUNT_KEY, passphrase.toCharArray()));
         }
         Map<String, String> addresses = new LinkedHashMap<>();
         for (int number = 1; number <= validators; number++) {
             addresses.put(NODE_PREFIX + number, LOOPBACK + ports.reserve());
         }
+        List<NodeId> spareNodes = IntStream.rangeClosed(validators + 1, MAX_NODES)
+                .mapToObj(number -> new NodeId(nodeKey(passphrase, NODE_PREFIX + number).publicKey()))
+                .toList();
         writer().engine(engine, engineJars)
-                .genesis(Genesis.Builder::openNetwork)
+                .genesis(genesis -> spareNodes.forEach(genesis::node))
                 .genesis(genesis -> contracts.forEach(genesis::contract))
                 .write(addresses.keySet().stream()
                         .map(name -> node(name, addresses))
@@ -272,7 +279,15 @@ final class DevnetDirectory implements AutoCloseable {
     }
 
     private TestNetworkWriter writer() throws IOException {
-        return new TestNetworkWriter(path, NETWORK).sharedPassphrase(passphrase());
+        String passphrase = passphrase();
+        return new TestNetworkWriter(path, NETWORK)
+                .sharedPassphrase(passphrase)
+                .keys(name -> TestNetworkWriter.Keys.withNodeKey(nodeKey(passphrase, name)));
+    }
+
+    /** Derived, so that the genesis can admit the nodes that are added later. */
+    private static PrivateKey nodeKey(String passphrase, String node) {
+        return PrivateKey.fromSeed(Sha256.hash(Bytes.utf8(passphrase + " " + node)).toArray());
     }
 
     /** @param addresses the peer-to-peer addresses of this node and its peers, by name */
@@ -347,7 +362,11 @@ final class DevnetDirectory implements AutoCloseable {
 
     /** Writes the directory of a further node, and returns its name. */
     synchronized String addNode() throws IOException {
-        if (nodeNames().size() >= MAX_NODES) {
+        int last = nodeDirectories().stream()
+                .mapToInt(DevnetDirectory::numberOf)
+                .max()
+                .orElse(0);
+        if (last >= MAX_NODES) {
             throw Exit.USAGE.because("a devnet has at most " + MAX_NODES + " nodes");
         }
         Map<String, String> addresses = new LinkedHashMap<>();
@@ -355,10 +374,6 @@ final class DevnetDirectory implements AutoCloseable {
             Optional.ofNullable(SettingsFile.read(path.resolve(peer)).get(Setting.LISTEN.key()))
                     .ifPresent(address -> addresses.put(peer, address));
         }
-        int last = nodeDirectories().stream()
-                .mapToInt(DevnetDirectory::numberOf)
-                .max()
-                .orElse(0);
         String name = NODE_PREFIX + (last + 1);
         addresses.put(name, LOOPBACK + ports.reserve());
         writer().writeNode(node(name, addresses));

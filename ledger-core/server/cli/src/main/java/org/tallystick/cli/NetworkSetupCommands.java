@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -46,6 +45,7 @@ import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.MemberCard;
+import org.tallystick.node.internal.SettingsTemplate;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
@@ -217,8 +217,8 @@ final class NetworkSetupCommands {
         @CommandLine.Mixin
         private EnginePluginOption engineJars;
 
-        @Option(names = "--any-account", description = "Let accounts make calls without being admitted.")
-        private boolean anyAccount;
+        @Option(names = "--closed", description = "Let only admitted accounts make calls.")
+        private boolean closed;
 
         @Option(
                 names = "--out",
@@ -234,28 +234,22 @@ final class NetworkSetupCommands {
             ConsensusEngine chosen = chosenEngine(settings.engines());
             Genesis.Builder builder = settings.genesisBuilderWithApplication(network, engine, List.of());
             jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(builder::contract);
-            List<Governor> governors = new ArrayList<>();
             List<MemberCard> cards = new ArrayList<>();
             for (Path file : files) {
                 MemberCard card = MemberCard.read(file);
                 cards.add(card);
                 builder.validator(card.validator());
-                governors.add(card.governor());
             }
-            governors.sort(Comparator.comparing(Governor::account));
-            int majority = files.size() / 2 + 1;
-            int deciding = Objects.requireNonNullElse(threshold, majority);
-            int recovering = Math.max(deciding, majority);
             Optional<Economy> economy = economyOptions.of(cards);
             economy.ifPresent(builder::economy);
-            if (!anyAccount && economy.isEmpty()) {
-                builder = builder.closedNetwork();
+            if (closed) {
+                builder.closedNetwork();
             }
             if (chosen.supportsReconfiguration()) {
-                builder.governance(new Governance(governors, deciding, recovering));
-            } else if (!anyAccount || economy.isPresent() || threshold != null) {
-                throw Exit.USAGE.because("a ledger with the engine " + engine + " has no governors; add --any-account,"
-                        + " and leave out --threshold and the options for fees and stake");
+                builder.governance(governanceOf(cards));
+            } else if (closed || economy.isPresent() || threshold != null) {
+                throw Exit.USAGE.because("a ledger with the engine " + engine + " has no governors; leave out --closed,"
+                        + " --threshold and the options for fees and stake");
             }
             Genesis genesis = builder.parameters(withTimeZone(timeZone)).build();
             chosen.require(genesis.validators(), genesis.parameters());
@@ -276,6 +270,14 @@ final class NetworkSetupCommands {
             Hash id = GenesisCodec.chainId(genesis);
             String next = "\nSend " + out + " to all members, and confirm its chain id over a separate channel:\n" + id;
             return new Reply(Exit.OK, reply.text() + next, reply.json()).with("id", id);
+        }
+
+        private Governance governanceOf(List<MemberCard> cards) {
+            Governance majority = Governance.byMajority(
+                    cards.stream().map(MemberCard::governor).toList());
+            return threshold == null
+                    ? majority
+                    : new Governance(majority.governors(), threshold, Math.max(threshold, majority.threshold()));
         }
 
         private ConsensusEngine chosenEngine(EngineRegistry engines) {

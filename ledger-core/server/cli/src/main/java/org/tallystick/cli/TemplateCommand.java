@@ -72,8 +72,8 @@ final class TemplateCommand implements Local {
     @CommandLine.Mixin
     private JarOptions jarOptions;
 
-    @Option(names = "--any-account", description = "Let accounts make calls without being admitted.")
-    private boolean anyAccount;
+    @Option(names = "--closed", description = "Let only admitted accounts make calls.")
+    private boolean closed;
 
     @Override
     public Reply run(TallystickCli program) throws IOException {
@@ -89,7 +89,7 @@ final class TemplateCommand implements Local {
                 new ArrayList<>(roles.stream().map(TemplateCommand::role).toList());
         Genesis model;
         if (extend) {
-            if (timeZone != null || heartbeat != null || !jars.isEmpty() || anyAccount) {
+            if (timeZone != null || heartbeat != null || !jars.isEmpty() || closed) {
                 throw Exit.USAGE.because("--extend adds members and roles; for other rules write a new template");
             }
             LedgerTemplate before = LedgerTemplate.load(file);
@@ -111,10 +111,10 @@ final class TemplateCommand implements Local {
     private Genesis model(TallystickCli program, Member any) throws IOException {
         Genesis.Builder model = program.settings().genesisBuilderWithApplication("template", List.of());
         jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(model::contract);
-        return (anyAccount ? model : model.closedNetwork())
+        return (closed ? model.closedNetwork() : model)
                 .parameters(parameters())
                 .validator(any.validator())
-                .governance(new Governance(List.of(any.governor()), 1, 1))
+                .governance(Governance.byMajority(List.of(any.governor())))
                 .build();
     }
 

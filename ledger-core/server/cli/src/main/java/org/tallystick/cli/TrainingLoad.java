@@ -31,7 +31,6 @@ final class TrainingLoad {
     static void run(Path directory, Duration duration) {
         try (LocalCluster cluster = LocalCluster.in(directory)
                 .validators(2)
-                .builtInContracts(TokenContract.ID)
                 .found()
                 .startAll()) {
             List<AccountClient> accounts = IntStream.range(0, ACCOUNTS)

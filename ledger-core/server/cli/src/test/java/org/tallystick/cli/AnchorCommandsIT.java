@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -36,7 +37,6 @@ import org.tallystick.anchor.server.AnchorRoutes;
 import org.tallystick.anchor.service.AnchorService;
 import org.tallystick.anchor.witness.FakeTimeStampAuthority;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.access.AccessContract;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Receipt;
@@ -44,6 +44,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Notebook;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.support.AtomicFiles;
 
 /** Anchored proofs on a ledger of real nodes, whose members all rewrite its history in the last test. */
 @Timeout(400)
@@ -77,7 +78,6 @@ class AnchorCommandsIT {
                 .governors("Board")
                 .contract(new Notebook())
                 .contract(new Anchors())
-                .builtInContracts(AccessContract.ID)
                 .found();
         startValidators();
         promise = write(1, "we owe 900");
@@ -251,7 +251,9 @@ class AnchorCommandsIT {
 
         cluster.stopAll();
         for (int index = 0; index < VALIDATORS; index++) {
-            Files.move(cluster.directory(index), directory.resolve("thrown-away-" + index));
+            for (String data : List.of("store", "store.witness", "watermarks", "anchors")) {
+ AtomicFiles.deleteTree(cluster.directory(index).resolve(data));
+ }
         }
         startValidators();
         Receipt forged = write(1, "we owe 9");

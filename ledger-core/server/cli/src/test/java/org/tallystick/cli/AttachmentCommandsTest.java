@@ -28,9 +28,7 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Personal;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -85,7 +83,6 @@ class AttachmentCommandsTest {
                 .validators(1)
                 .names("town")
                 .governors("council")
-                .builtInContracts(AccessContract.ID, AttachmentsContract.ID)
                 .contract(new Costs())
                 .found()) {
             Ledger ledger = cluster.start(0);

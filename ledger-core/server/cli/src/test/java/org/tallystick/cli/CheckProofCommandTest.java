@@ -71,7 +71,6 @@ class CheckProofCommandTest {
                 .network("guests\u001b[8m\n")
                 .validators(1)
                 .contract(new Notebook())
-                .builtInContracts(AccessContract.ID, ApprovalsContract.ID)
                 .found();
         ledger = cluster.start(0);
         AccountClient guest = ledger.account(cluster.accountKey("guest"));

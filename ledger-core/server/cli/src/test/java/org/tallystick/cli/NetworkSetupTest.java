@@ -26,8 +26,8 @@ class NetworkSetupTest extends Terminal {
         String found = "found towns a/card.json b/card.json c/card.json --engine ";
 
         assertThat(type("a", found + "paxos").err()).contains("bft, poa, pow", "--engine-jar");
-        assertThat(type("a", found + "poa").err()).contains("has no governors; add --any-account");
-        assertThat(ok("a", found + "poa --any-account"))
+        assertThat(type("a", found + "poa --closed").err()).contains("has no governors; leave out --closed");
+        assertThat(ok("a", found + "poa"))
                 .contains("1 may fail", "Engine:", "Your card is in it")
                 .doesNotContain("Governors");
     }
@@ -36,7 +36,7 @@ class NetworkSetupTest extends Terminal {
     void addressesTravelFromTheCardsToTheSettingsAndDoNotChangeTheChainId() throws Exception {
         ok("a", "init a --address a.example:7000");
         ok("b", "init b --listen 10.0.0.2:7001");
-        String id = member("id", "a", "found towns a/card.json b/card.json");
+        String id = member("id", "a", "found --closed towns a/card.json b/card.json");
 
         assertThat(settingsOf("a")).containsEntry("listen", "0.0.0.0:7000").containsEntry("peers", "10.0.0.2:7001");
         assertThat(ok("b", "join genesis.json " + id)).contains("Peers:      a.example:7000\n", "unchanged");
@@ -58,7 +58,7 @@ class NetworkSetupTest extends Terminal {
         assertThat(type("a", "init a --address 0.0.0.0:7000").err()).contains("that other nodes dial");
         assertThat(type("a", "init a --accept-code").err()).contains("--join");
         ok("a", "init a --address a.example:7000");
-        String id = member("id", "a", "found towns a/card.json");
+        String id = member("id", "a", "found --closed towns a/card.json");
         for (String file : new String[] {"genesis.json", "a/card.json"}) {
             Path path = directory.resolve(file);
             Files.writeString(
@@ -66,7 +66,7 @@ class NetworkSetupTest extends Terminal {
         }
 
         assertThat(type("b", "init b --join genesis.json " + id).err()).contains("expected HOST:PORT");
-        assertThat(type("b", "found towns a/card.json --out other.json").err()).contains("expected HOST:PORT");
+        assertThat(type("b", "found --closed towns a/card.json --out other.json").err()).contains("expected HOST:PORT");
         assertThat(type("b", "init b --join a/genesis.json " + "0".repeat(64)).exit())
                 .isEqualTo(Exit.OTHER_LEDGER);
         assertThat(directory.resolve("b")).doesNotExist();
@@ -78,13 +78,13 @@ class NetworkSetupTest extends Terminal {
         ok("impostor", "init a");
         Path joined = directory.resolve("a/genesis.json");
 
-        assertThat(ok("a", "found towns impostor/card.json --out 0.json")).contains("has not joined");
+        assertThat(ok("a", "found --closed towns impostor/card.json --out 0.json")).contains("has not joined");
         assertThat(joined).doesNotExist();
 
-        ok("a", "found twons a/card.json --out 1.json");
-        ok("a", "found towns a/card.json --out 2.json");
+        ok("a", "found --closed twons a/card.json --out 1.json");
+        ok("a", "found --closed towns a/card.json --out 2.json");
         Files.createDirectory(directory.resolve("a/store"));
-        assertThat(ok("a", "found other a/card.json --out 3.json")).contains("stays in the other ledger");
+        assertThat(ok("a", "found --closed other a/card.json --out 3.json")).contains("stays in the other ledger");
         assertThat(GenesisFile.load(joined).network()).isEqualTo("towns");
     }
 }

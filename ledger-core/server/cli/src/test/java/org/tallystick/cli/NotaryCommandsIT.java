@@ -31,7 +31,6 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.Retention;
 import org.tallystick.contract.ContractCodec;
-import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.model.Hash;
@@ -93,7 +92,6 @@ class NotaryCommandsIT {
                 .observers(1)
                 .names("first", "second")
                 .governors("Board")
-                .builtInContracts(AccessContract.ID)
                 .contract(new Anchors())
                 .found();
         cluster.start(0);

@@ -9,6 +9,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.node.internal.SettingsTemplate;
 
 class SettingsTemplateTest {
     @Test

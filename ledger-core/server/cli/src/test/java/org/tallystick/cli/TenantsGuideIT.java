@@ -110,7 +110,7 @@ class TenantsGuideIT extends Terminal {
 
         ok(
                 "breda",
-                "template later.json assen/card.json=a:1 breda/card.json=b:1 --time-zone Europe/Amsterdam --jar app.jar");
+                "template --closed later.json assen/card.json=a:1 breda/card.json=b:1 --time-zone Europe/Amsterdam --jar app.jar");
         List<String> agreed = outputs.get("breda found").lines().toList();
         assertThat(ok("breda", "tenant found pair later.json assen breda --dry-run")
                         .lines())

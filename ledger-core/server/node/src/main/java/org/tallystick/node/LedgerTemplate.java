@@ -145,11 +145,8 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
      */
     public Genesis genesis(String name, Collection<String> founders) {
         List<Member> chosen = chosen(founders);
-        List<Governor> governors = chosen.stream()
-                .map(Member::governor)
-                .sorted(Comparator.comparing(Governor::account))
-                .toList();
-        int majority = chosen.size() / 2 + 1;
+        Governance majority =
+                Governance.byMajority(chosen.stream().map(Member::governor).toList());
         long delay = model.governance().orElseThrow().delayMs();
         return new Genesis(
                 TenantNames.require(name),
@@ -161,7 +158,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
                 model.parameters(),
                 model.contracts(),
                 model.accounts(),
-                Optional.of(new Governance(governors, majority, majority, delay)));
+                Optional.of(new Governance(majority.governors(), majority.threshold(), majority.recoveryThreshold(), delay)));
     }
 
     /** Returns the named members, sorted by name. */

@@ -449,7 +449,11 @@ public final class NodeSettings implements AutoCloseable {
         return identity;
     }
 
-    /** Returns a genesis builder with the BFT engine, the built-in contracts, and the code of the given contracts. */
+    /**
+     * Returns the builder of the default genesis, from which every way of creating a ledger starts. It has the BFT engine, the
+     * default parameters, the built-in contracts and the code of the given contracts. Only listed nodes may connect, and any
+     * account may call. Add the validators, and {@link Governance#byMajority}.
+     */
     public static Genesis.Builder genesisBuilder(String network, List<Contract<?>> contracts) {
         return genesisBuilder(network, BftEngine.NAME, contracts);
     }
@@ -499,8 +503,7 @@ public final class NodeSettings implements AutoCloseable {
 
     private static Genesis singleNodeGenesis(Genesis.Builder genesis, Validator validator, PublicKey governor) {
         return genesis.validator(validator)
-                .governance(
-                        new Governance(List.of(new Governor(DEVELOPER, AccountCodec.idOf(governor), governor)), 1, 1))
+                .governance(Governance.byMajority(List.of(new Governor(DEVELOPER, AccountCodec.idOf(governor), governor))))
                 .build();
     }
 

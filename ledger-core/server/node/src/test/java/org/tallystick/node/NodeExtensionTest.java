@@ -248,7 +248,7 @@ class NodeExtensionTest {
                 assertThat(signboardOf(attached)).isEqualTo("open");
             }
         }
-        assertThatThrownBy(() -> builder.setting(Setting.KEEP_BLOCKS, "256"))
+        assertThatThrownBy(() -> builder.setting(Setting.LISTEN, ANY_PORT))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -179,7 +179,7 @@ class RecoverySafetyIT {
     }
 
     private LocalCluster.Builder ledger() {
-        return LocalCluster.in(directory).builtInContracts(TokenContract.ID);
+        return LocalCluster.in(directory);
     }
 
     private NettyTransport transport(int index) {

@@ -45,6 +45,7 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.fixtures.LedgerRules;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.SettingException;
 import org.tallystick.support.AtomicFiles;
@@ -68,6 +69,20 @@ class StarterTest {
                         "tallystick.development=true",
                         "tallystick.directory=" + directory,
                         "tallystick.listen=127.0.0.1:0");
+    }
+
+    @Test
+    @Tag("slow")
+    void developmentModeCreatesTheDefaultLedger() {
+        host().withPropertyValues("tallystick.projection=false").run(context -> assertThat(LedgerRules.of(context.getBean(Ledger.class).genesis())).isEqualTo(LedgerRules.DEFAULT));
+    }
+
+    @Test
+    @Tag("slow")
+    void theInMemoryLedgerIsTheDefaultLedger() {
+        try (Ledger ledger = new InMemoryLedger().inMemoryLedgerBuilder(List.of()).open()) {
+            assertThat(LedgerRules.of(ledger.genesis())).isEqualTo(LedgerRules.DEFAULT);
+        }
     }
 
     record Clerk(JdbcTemplate sql, AtomicLong failsAt) {

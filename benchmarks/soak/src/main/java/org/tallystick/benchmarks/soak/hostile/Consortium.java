@@ -22,7 +22,6 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.QuotaRecords;
 import org.tallystick.contract.members.QuotaRecords.Quota;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.gateway.AccessToken;
@@ -65,7 +64,6 @@ final class Consortium implements AutoCloseable {
                 .network("hostile")
                 .names(NAMES.toArray(String[]::new))
                 .genesis(Genesis.Builder::closedNetwork)
-                .builtInContracts(TokenContract.ID)
                 .contract(new Grants())
                 .found();
         int last = cluster.size() - 1;

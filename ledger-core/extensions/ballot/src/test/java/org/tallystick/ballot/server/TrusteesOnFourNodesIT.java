@@ -42,6 +42,7 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Amount;
+import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.LocalCluster;
 
 /** Four nodes with sockets and disks, each with its trustee. */
@@ -61,8 +62,8 @@ class TrusteesOnFourNodesIT {
     void oneRestartsDuringTheCeremonyAndMissesTheVoteWhileAnotherLosesItsSeed() throws Exception {
         try (LocalCluster created = LocalCluster.in(directory)
                 .validators(4)
-                .builtInContracts(AccessContract.ID)
                 .contract(new Poll())
+.setting(Setting.KEEPER, "false") // the test sends the due calls
                 .found()) {
             cluster = created;
             IntStream.range(0, 4).forEach(this::start);

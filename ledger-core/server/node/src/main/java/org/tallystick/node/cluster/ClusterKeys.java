@@ -1,14 +1,14 @@
 package org.tallystick.node.cluster;
 
-import java.util.Optional;
-import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.Bytes;
+import org.tallystick.node.internal.TestNetworkWriter;
 
 /**
- * All keys of a cluster, derived from one secret. Every process that knows the secret has the same keys, and needs no key files.
+ * All keys of a cluster, derived from one secret. Every process that knows it has the keys without opening their files.
  *
  * @param secret random bytes in hexadecimal
  */
@@ -21,24 +21,19 @@ record ClusterKeys(String secret) {
         return new ClusterKeys(Bytes.wrap(secret).toHex());
     }
 
-    Identity identity(int node) {
-        return Identity.of(key("node " + node), Optional.of(key("validator " + node)));
-    }
-
-    PrivateKey governor(int governor) {
-        return key("governor " + governor);
-    }
-
-    PrivateKey recovery(int governor) {
-        return key("recovery " + governor);
+    /** Returns the keys of a node or a governor. */
+    TestNetworkWriter.Keys of(String name) {
+        return new TestNetworkWriter.Keys(
+                key("node " + name), key("validator " + name), key("organisation " + name), key("recovery " + name));
     }
 
     PrivateKey account(String name) {
         return key("account " + name);
     }
 
-    char[] vaultPassphrase(int node) {
-        return Bytes.wrap(derive("vault " + node)).toHex().toCharArray();
+    /** Has the generated form, which needs no key stretching, so the key files open quickly. */
+    String passphrase() {
+        return RandomPassphrases.from(derive("passphrase"));
     }
 
     private PrivateKey key(String purpose) {

@@ -5,26 +5,23 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.tallystick.api.ContractRefs;
-import org.tallystick.api.GenesisFile;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
-import org.tallystick.contract.Contract;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Genesis;
-import org.tallystick.model.Governance;
-import org.tallystick.model.Governor;
+import org.tallystick.node.Setting;
+import org.tallystick.node.SettingsFile;
+import org.tallystick.node.internal.TestNetworkWriter;
+import org.tallystick.node.internal.TestNetworkWriter.Role;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.support.AtomicFiles;
 
 /** Holds the options of a {@link LocalCluster.Builder} and creates the network from them. */
 final class ClusterPlan {
-    static final String GENESIS_FILE = "genesis.json";
-
     private static final int DEFAULT_VALIDATORS = 4;
 
     String network = "local";
@@ -34,43 +31,92 @@ final class ClusterPlan {
     Optional<List<String>> names = Optional.empty();
     Optional<List<String>> governors = Optional.empty();
     ConsensusEngine engine = new BftEngine();
-    List<Contract<?>> extensionContracts = List.of();
+    final Map<Setting, String> settings = new HashMap<>(Map.of(Setting.ACCEPT_DECIDED_CODE, "true"));
     final List<Consumer<Genesis.Builder>> genesisChanges = new ArrayList<>();
 
     /** Writes the files for a new cluster, or reserves the ports of the existing cluster in the directory. */
     void createOrResume(Path directory, PortReservations ports) throws IOException {
-        if (ClusterFile.existsIn(directory)) {
-            resume(directory, ports);
-        } else {
-            createNetwork(directory, ports);
+        Path genesis = directory.resolve(TestNetworkWriter.GENESIS_FILE);
+        boolean isNew = !ClusterFile.existsIn(directory);
+        if (isNew && Files.exists(genesis)) {
+            throw new FileAlreadyExistsException(genesis.toString(), null, "it is the genesis of another ledger");
         }
+        ClusterFile file = isNew ? newFile(ports) : resumedFile(directory, ports);
+        Files.createDirectories(directory);
+        file.save(directory); // first, so that an interrupted creation can be resumed
+        if (Files.exists(genesis)) {
+            updateSettings(directory, file);
+            return;
+        } else if (!isNew) {
+            deleteUnfinishedNodes(directory, file);
+        }
+        writeNetwork(directory, file);
     }
 
-    private void createNetwork(Path directory, PortReservations ports) throws IOException {
+    private ClusterFile newFile(PortReservations ports) {
         List<String> nodeNames = nodeNames();
         List<Integer> reserved = nodeNames.stream().map(name -> ports.reserve()).toList();
-        ClusterFile file = new ClusterFile(ClusterKeys.random(), nodeNames, governorNames(), reserved);
-        Genesis genesis = genesis(file);
-        Files.createDirectories(directory);
-        Path genesisFile = directory.resolve(GENESIS_FILE);
-        if (Files.exists(genesisFile)) {
-            throw new FileAlreadyExistsException(genesisFile.toString(), null, "it is the genesis of another ledger");
-        }
-        file.save(directory); // first, so that an interrupted creation can be resumed
-        GenesisFile.save(genesisFile, genesis);
+        return new ClusterFile(ClusterKeys.random(), nodeNames, governorNames(), reserved);
     }
 
-    private void resume(Path directory, PortReservations ports) throws IOException {
+    private ClusterFile resumedFile(Path directory, PortReservations ports) {
         ClusterFile file = ClusterFile.load(directory);
         if (!file.names().equals(nodeNames())) {
             throw new IllegalArgumentException(
                     "the cluster in " + directory + " has the nodes " + file.names() + ", not " + nodeNames());
         }
-        List<Integer> reserved = file.ports().stream().map(ports::reserve).toList();
-        file.withPorts(reserved).save(directory);
-        if (!Files.exists(directory.resolve(GENESIS_FILE))) {
-            GenesisFile.save(directory.resolve(GENESIS_FILE), genesis(file));
+        return file.withPorts(file.ports().stream().map(ports::reserve).toList());
+    }
+
+    private void writeNetwork(Path directory, ClusterFile file) throws IOException {
+        TestNetworkWriter writer = new TestNetworkWriter(directory, network)
+                .engine(engine, List.of())
+                .sharedPassphrase(file.keys().passphrase())
+                .keys(file.keys()::of)
+                .governors(file.governors().stream()
+                        .map(name -> file.keys().of(name).card(name).governor())
+                        .toList());
+        genesisChanges.forEach(writer::genesis);
+        writer.write(IntStream.range(0, file.names().size())
+                .mapToObj(node -> new TestNetworkWriter.Node(file.names().get(node), roleOf(node), settingsOf(file, node)))
+                .toList());
+    }
+
+    /** A node that has run is kept, and makes the writer fail. */
+    private static void deleteUnfinishedNodes(Path directory, ClusterFile file) throws IOException {
+        for (String name : file.names()) {
+            if (Files.notExists(directory.resolve(name).resolve(Setting.WATERMARKS.preset()))) {
+                AtomicFiles.deleteTree(directory.resolve(name));
+            }
         }
+    }
+
+    /** Keeps any other values in the nodes' files. A node whose directory was deleted stays lost. */
+    private void updateSettings(Path directory, ClusterFile file) throws IOException {
+        for (int node = 0; node < file.names().size(); node++) {
+            Path home = directory.resolve(file.names().get(node));
+            if (Files.exists(home)) {
+                Map<String, String> values = SettingsFile.read(home);
+                settingsOf(file, node).forEach((setting, value) -> values.put(setting.key(), value));
+                SettingsFile.write(home, values);
+            }
+        }
+    }
+
+    private Role roleOf(int node) {
+        if (node < validators) {
+            return Role.VALIDATOR;
+        }
+        return node < validators + observers ? Role.OBSERVER : Role.NON_MEMBER;
+    }
+
+    private Map<Setting, String> settingsOf(ClusterFile file, int node) {
+        List<String> addresses = new ArrayList<>(
+                file.ports().stream().map(port -> "127.0.0.1:" + port).toList());
+        Map<Setting, String> values = new HashMap<>(settings);
+        values.put(Setting.LISTEN, addresses.remove(node));
+        values.put(Setting.PEERS, String.join(",", addresses));
+        return values;
     }
 
     private List<String> nodeNames() {
@@ -91,34 +137,5 @@ final class ClusterPlan {
             return List.of();
         }
         return governors.orElseGet(() -> nodeNames().subList(0, validators));
-    }
-
-    private Genesis genesis(ClusterFile file) {
-        Genesis.Builder genesis = Genesis.builder(network, engine.name(), SystemRuntime.CLOCK.instant());
-        for (int node = 0; node < validators; node++) {
-            genesis.validator(file.keys().identity(node).validator(file.names().get(node)));
-        }
-        for (int node = validators; node < validators + observers; node++) {
-            genesis.node(file.keys().identity(node).nodeId());
-        }
-        if (!file.governors().isEmpty()) {
-            genesis.governance(governance(file));
-        }
-        extensionContracts.forEach(contract -> genesis.contract(ContractRefs.of(contract)));
-        genesisChanges.forEach(change -> change.accept(genesis));
-        return genesis.build();
-    }
-
-    private static Governance governance(ClusterFile file) {
-        List<Governor> seats = new ArrayList<>();
-        for (int index = 0; index < file.governors().size(); index++) {
-            seats.add(new Governor(
-                    file.governors().get(index),
-                    AccountCodec.idOf(file.keys().governor(index).publicKey()),
-                    file.keys().recovery(index).publicKey()));
-        }
-        seats.sort(Comparator.comparing(Governor::account));
-        int majority = seats.size() / 2 + 1;
-        return new Governance(seats, majority, majority);
     }
 }

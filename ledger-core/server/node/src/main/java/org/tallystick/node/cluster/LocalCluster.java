@@ -3,17 +3,14 @@ package org.tallystick.node.cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -22,31 +19,28 @@ import org.tallystick.api.ContractRefs;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.LedgerService;
 import org.tallystick.api.bootstrap.LedgerBuilder;
-import org.tallystick.codec.GenesisCodec;
 import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.Identity;
-import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.node.FileWatermarkStore;
 import org.tallystick.model.ContractCode;
-import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Validator;
+import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.p2p.NettyTransport;
+import org.tallystick.node.internal.TestNetworkWriter;
+import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.KeyVault;
-import org.tallystick.spi.storage.SigningWatermark;
-import org.tallystick.storage.attachments.FileAttachmentStore;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
- * A local test network: real stores, real connections on 127.0.0.1, and the keys of all governors.
+ * A local test network: the default ledger, ordinary node directories, real connections on 127.0.0.1, and the keys of all
+ * governors.
  *
  * <pre>{@code
  * try (LocalCluster cluster = LocalCluster.in(directory).contract(new Guestbook()).found().startAll()) {
@@ -72,29 +66,20 @@ public final class LocalCluster implements AutoCloseable {
     private final Genesis genesis;
     private final Optional<ConsensusEngine> engine;
     private final List<Contract<?>> contracts;
-    private final boolean hasSeparateOperators;
     private final Duration timeout;
     private final PortReservations ports;
     private final StartedNodes started;
-    private final Set<String> unusedKeys = ConcurrentHashMap.newKeySet(); // by node name
-    private final ClusterSettings settings;
 
-    private LocalCluster(Builder builder, PortReservations ports, boolean isNew) {
+    private LocalCluster(Builder builder, PortReservations ports) {
         this.directory = builder.directory;
         this.file = ClusterFile.load(directory);
-        this.genesis = GenesisFile.load(directory.resolve(ClusterPlan.GENESIS_FILE));
+        this.genesis = GenesisFile.load(directory.resolve(TestNetworkWriter.GENESIS_FILE));
         this.engine = Optional.of(builder.plan.engine)
-                .filter(chosen -> chosen.name().equals(genesis.engine()))
-                .or(() -> EngineRegistry.load().find(genesis.engine()));
+                .filter(chosen -> chosen.name().equals(genesis.engine()));
         this.contracts = List.copyOf(builder.contracts);
-        this.hasSeparateOperators = builder.hasSeparateOperators;
         this.timeout = builder.timeout;
         this.ports = ports;
         this.started = new StartedNodes(file.names(), timeout);
-        this.settings = ClusterSettings.load(directory);
-        if (isNew) {
-            unusedKeys.addAll(file.names());
-        }
     }
 
     /** Returns a builder for a cluster that stores all its files in the given directory. */
@@ -114,7 +99,7 @@ public final class LocalCluster implements AutoCloseable {
      * @throws UncheckedIOException if the directory has no cluster
      */
     public static LocalCluster attach(Path directory) {
-        return new LocalCluster(new Builder(directory), new PortReservations(), false);
+        return new LocalCluster(new Builder(directory), new PortReservations());
     }
 
     /**
@@ -150,12 +135,10 @@ public final class LocalCluster implements AutoCloseable {
 
     /**
      * Starts a node in a separate process and returns immediately, stopping it first if it is running. The node logs to
-     * {@code node.log} in its directory. It requires an engine that {@link EngineRegistry#load()} finds, and accepts all
-     * code that the governors release.
+     * {@code node.log} in its directory. It requires an engine that {@link EngineRegistry#load()} finds.
      */
     public ChildJvm spawn(int index) {
         stop(index);
-        markUnusedKeys(index);
         AtomicReference<NodeProgress> progress = new AtomicReference<>(NodeProgress.STARTING);
         try {
             ChildJvm child = SpawnedNodeMain.command(directory(index))
@@ -287,45 +270,38 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Returns a new, fully configured builder for a node that the caller opens and closes itself. If the genesis lists the
-     * {@code attachments} contract, the node stores attachments in the {@code attachments} subdirectory. If the cluster has
-     * {@linkplain Builder#setting settings}, the node has its extensions and gateway.
+     * Returns a new, fully configured builder for a node that the caller opens and closes itself. It follows the settings
+     * in the node's directory, as {@code tallystick run} does, but has no SQL projection.
      */
     public LedgerBuilder builder(int index) {
-        markUnusedKeys(index);
-        List<InetSocketAddress> peers = IntStream.range(0, size())
-                .filter(peer -> peer != index)
-                .mapToObj(this::address)
-                .toList();
-        LedgerBuilder builder = new LedgerBuilder()
-                .genesis(genesis)
-                .identity(identity(index))
-                .storage(storage(index))
-                .watermarks(directory(index).resolve("watermarks"))
-                .transport(NettyTransport.listen(address(index)).bootstrap(peers));
-        engine.ifPresent(builder::engine);
-        contracts.forEach(builder::contract);
-        if (!hasSeparateOperators) {
-            builder.acceptDecidedCode();
-        }
-        if (genesis.lists(AttachmentsContract.ID)) {
-            builder.attachments(FileAttachmentStore.at(directory(index).resolve("attachments")), vault(index));
-        }
-        settings.installInto(builder, contracts, directory(index), () -> organisationKey(index));
-        return builder;
-    }
-
-    /** Tells a new node that its keys have never signed, so that a quorum suffices for the first start. */
-    private void markUnusedKeys(int index) {
-        if (unusedKeys.remove(name(index)) && !Files.exists(directory(index))) {
-            new FileWatermarkStore(directory(index).resolve("watermarks"))
-                    .write(GenesisCodec.chainId(genesis), SigningWatermark.UNUSED);
+        NodeSettings settings = settings(index);
+        try {
+            LedgerBuilder builder = settings.builder(contracts).service(new SettingsCloser(settings));
+            engine.ifPresent(builder::engine);
+            return settings.addServices(builder, Optional.empty());
+        } catch (RuntimeException e) {
+            settings.close();
+            throw e;
         }
     }
 
-    private PrivateKey organisationKey(int index) {
-        int governor = file.governors().indexOf(name(index));
-        return governor < 0 ? accountKey(name(index)) : governorKey(governor);
+    private NodeSettings settings(int index) {
+        try {
+            return NodeSettings.load(directory(index), Map.of());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the settings of " + name(index), e);
+        }
+    }
+
+    /** Added before the extensions' services, so that it closes after them. */
+    private record SettingsCloser(NodeSettings settings) implements LedgerService {
+        @Override
+        public void start(Ledger ledger) {}
+
+        @Override
+        public void close() {
+            settings.close();
+        }
     }
 
     /** Returns the genesis, which is also stored as {@code genesis.json} in the cluster's directory. */
@@ -343,7 +319,7 @@ public final class LocalCluster implements AutoCloseable {
         return file.names().get(index);
     }
 
-    /** Returns a node's data directory, which does not exist until the node first starts. */
+    /** Returns a node's directory, with its keys, settings and data. */
     public Path directory(int index) {
         return directory.resolve(name(index));
     }
@@ -353,12 +329,14 @@ public final class LocalCluster implements AutoCloseable {
      * node is stopped.
      */
     public RocksDbStorage storage(int index) {
-        return RocksDbStorage.at(directory(index).resolve("store"));
+        try (NodeSettings settings = settings(index)) {
+ return settings.storage();
+ }
     }
 
     /** Returns the vault holding a node's attachment root key, stored in the file {@code vault}. */
     public KeyVault vault(int index) {
-        return FileKeyVault.at(directory(index).resolve("vault"), file.keys().vaultPassphrase(index));
+        return FileKeyVault.at(directory(index).resolve(TenantFiles.VAULT), file.keys().passphrase().toCharArray());
     }
 
     /** Returns a node's peer-to-peer listen address. */
@@ -378,7 +356,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Returns a node's keys. Observers and non-members also have a validator key, so that the governors can promote them. */
     public Identity identity(int index) {
-        return file.keys().identity(Objects.checkIndex(index, size()));
+        return file.keys().of(name(index)).identity();
     }
 
     /** Returns a node's validator entry, for use in the genesis or a proposal. */
@@ -386,33 +364,14 @@ public final class LocalCluster implements AutoCloseable {
         return identity(index).validator(name(index));
     }
 
-    /**
-     * Exports a node's keys to a new file, so that an application can open its own node using {@link Identity#openOrCreate}.
-     *
-     * @throws org.tallystick.crypto.KeyFileException if the file exists or cannot be written
-     */
-    public void exportIdentity(int index, Path keyFile, char[] passphrase) {
-        Identity identity = identity(index);
-        KeyFile.create(
-                keyFile,
-                Map.of(
-                        "node",
-                        identity.nodeKey(),
-                        "validator",
-                        identity.validatorKey().orElseThrow()),
-                passphrase);
-    }
-
     /** Returns a governor's account key. Governor indexes start at 0. */
     public PrivateKey governorKey(int governor) {
-        return file.keys()
-                .governor(Objects.checkIndex(governor, file.governors().size()));
+        return file.keys().of(file.governors().get(governor)).account();
     }
 
     /** Returns a governor's key for signing recoveries. */
     public PrivateKey recoveryKey(int governor) {
-        return file.keys()
-                .recovery(Objects.checkIndex(governor, file.governors().size()));
+        return file.keys().of(file.governors().get(governor)).recovery();
     }
 
     /** Derives an account key from a name. The key is identical in all processes of this cluster and unique to the cluster. */
@@ -428,11 +387,11 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Builder for a cluster. The default is four validators, each of which is a governor. Not thread-safe. */
     public static final class Builder {
+        private static final Set<Setting> CONTROLLED_SETTINGS = Set.of(Setting.DIRECTORY, Setting.GENESIS, Setting.LISTEN, Setting.PEERS, Setting.PROJECTION, Setting.TENANTS);
+
         private final Path directory;
         private final ClusterPlan plan = new ClusterPlan();
         private final List<Contract<?>> contracts = new ArrayList<>();
-        private final Map<Setting, String> settings = new HashMap<>();
-        private boolean hasSeparateOperators;
         private Duration timeout = DEFAULT_TIMEOUT;
 
         private Builder(Path directory) {
@@ -490,11 +449,6 @@ public final class LocalCluster implements AutoCloseable {
             return genesis(genesis -> genesis.contract(ContractRefs.of(contract)));
         }
 
-        /** Adds version 1 of the given built-in contracts, such as {@code TokenContract.ID}, to the genesis. */
-        public Builder builtInContracts(ContractId... ids) {
-            return genesis(genesis -> List.of(ids).forEach(id -> genesis.contract(id, 1)));
-        }
-
         /** Adds a genesis customiser, such as {@code Genesis.Builder::closedNetwork}. Customisers apply in the order added. */
         public Builder genesis(Consumer<Genesis.Builder> change) {
             plan.genesisChanges.add(change);
@@ -502,26 +456,24 @@ public final class LocalCluster implements AutoCloseable {
         }
 
         /**
-         * Sets a setting of an extension or of the gateway on all nodes, including spawned ones. A cluster with any setting
-         * installs the {@link org.tallystick.node.NodeExtension}s on the class path, and a new one has their contracts in its
-         * genesis. A node's account is that of the governor with its name, and otherwise {@link LocalCluster#accountKey} of its
-         * name. Give {@link Setting#GATEWAY_LISTEN} the port 0, and look the gateway up with {@link Ledger#service}.
+         * Sets a setting on all nodes, including spawned ones. A new cluster's genesis has the contracts that the
+         * {@link org.tallystick.node.NodeExtension}s need with these settings. A node's account is that of the governor with its
+         * name, if there is one. Give {@link Setting#GATEWAY_LISTEN} the port 0, and look the gateway up with {@link Ledger#service}.
          *
-         * @throws IllegalArgumentException for any other setting of the node, which the cluster controls
+         * @throws IllegalArgumentException for {@code directory}, {@code genesis}, {@code listen}, {@code peers}, {@code projection}
+         *     and {@code tenants}
          */
         public Builder setting(Setting setting, String value) {
-            if (Setting.builtIn().contains(setting) && !setting.key().startsWith("gateway.")) {
-                throw new IllegalArgumentException(
-                        "a cluster takes only settings of extensions and of the gateway, not " + setting);
+            if (CONTROLLED_SETTINGS.contains(setting)) {
+                throw new IllegalArgumentException("the cluster controls the setting " + setting.key() + "; leave it out");
             }
-            settings.put(setting, Objects.requireNonNull(value, "value"));
+            plan.settings.put(setting, Objects.requireNonNull(value, "value"));
             return this;
         }
 
-        /** Makes each node in this JVM run only code that its own operator consents to. By default, nodes run all released code. */
+        /** Makes each node run only code that its own operator consents to. By default, nodes run all released code. */
         public Builder separateOperators() {
-            hasSeparateOperators = true;
-            return this;
+            return setting(Setting.ACCEPT_DECIDED_CODE, "false");
         }
 
         /** Sets the timeout for the {@code await} methods and for each governance call. Default: two minutes. */
@@ -532,7 +484,7 @@ public final class LocalCluster implements AutoCloseable {
 
         /**
          * Creates the network and reserves the ports, without starting any node. An existing cluster in the directory is
-         * resumed with its genesis and keys, and with its previous ports where they are free.
+         * resumed with its genesis, keys and settings, and with its previous ports where they are free.
          *
          * @throws IllegalArgumentException if the names do not fit the numbers of nodes or the cluster in the directory
          * @throws UncheckedIOException if the directory cannot be written
@@ -540,12 +492,8 @@ public final class LocalCluster implements AutoCloseable {
         public LocalCluster found() {
             PortReservations ports = new PortReservations();
             try {
-                ClusterSettings chosen = new ClusterSettings(settings);
-                plan.extensionContracts = chosen.contractsBesides(contracts, directory);
-                boolean isNew = !ClusterFile.existsIn(directory);
                 plan.createOrResume(directory, ports);
-                chosen.save(directory);
-                return new LocalCluster(this, ports, isNew);
+                return new LocalCluster(this, ports);
             } catch (IOException e) {
                 ports.close();
                 throw new UncheckedIOException("cannot create a cluster in " + directory, e);

@@ -11,10 +11,11 @@ import org.tallystick.node.Setting;
  * Generates the settings file that {@code init} writes: every setting with its description, mostly commented out. The
  * application and key locations are copied from the environment, because the member card depends on them.
  */
-final class SettingsTemplate {
+public final class SettingsTemplate {
     private SettingsTemplate() {}
 
-    static String of(NodeSettings settings, String listen) {
+    /** Returns the file with the given listen address. */
+    public static String of(NodeSettings settings, String listen) {
         return of(settings, Map.of(Setting.LISTEN, listen));
     }
 

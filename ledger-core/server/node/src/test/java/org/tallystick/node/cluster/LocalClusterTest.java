@@ -9,17 +9,22 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.AppendOnlyLog;
+import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.poa.PoaEngine;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.Identity;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Notebook;
 
 /** Tests network creation and single-node clusters. {@link LocalClusterIT} covers multiple nodes and processes. */
@@ -37,8 +42,7 @@ class LocalClusterTest {
         LocalCluster.Builder builder = LocalCluster.in(directory)
                 .observers(1)
                 .nonMembers(1)
-                .network("towns")
-                .builtInContracts(TokenContract.ID);
+                .network("towns");
         try (LocalCluster cluster = builder.found()) {
             Genesis genesis = cluster.genesis();
             Governance governance = genesis.governance().orElseThrow();
@@ -79,7 +83,7 @@ class LocalClusterTest {
     }
 
     @Test
-    void aCreationThatWasKilledBetweenItsTwoFilesIsResumed() throws IOException {
+    void aCreationThatWasKilledBeforeItsLastFileIsResumed() throws IOException {
         Object validators;
         try (LocalCluster first = LocalCluster.in(directory).found()) {
             validators = first.genesis().validators();
@@ -107,15 +111,31 @@ class LocalClusterTest {
     }
 
     @Test
-    void anApplicationOpensTheExportedIdentity() {
-        try (LocalCluster cluster = oneValidator().found()) {
-            Path keyFile = directory.resolve("node.p12");
-            char[] passphrase = "a passphrase".toCharArray();
+    void aNodeHasAnOrdinaryDirectory() throws IOException {
+        try (LocalCluster cluster = oneValidator().found();
+                NodeSettings settings = NodeSettings.load(cluster.directory(0), Map.of())) {
+            assertThat(settings.genesis()).isEqualTo(cluster.genesis());
+            assertThat(settings.validator("node-0")).isEqualTo(cluster.validator(0));
+            assertThat(settings.account().publicKey()).isEqualTo(cluster.governorKey(0).publicKey());
+            assertThat(settings.recoveryKey(false).publicKey()).isEqualTo(cluster.recoveryKey(0).publicKey());
+        }
+    }
 
-            cluster.exportIdentity(0, keyFile, passphrase);
+    @Test
+    void theLogTheKeyValueStoreAndTheTokenNeedNoSetup() {
+        try (LocalCluster cluster = LocalCluster.in(directory).validators(1).found().startAll()) {
+            Ledger ledger = cluster.node(0);
+            AccountClient alice = ledger.account(cluster.accountKey("alice"));
 
-            assertThat(Identity.openOrCreate(keyFile, passphrase).validator("node-0"))
-                    .isEqualTo(cluster.validator(0));
+            AppendOnlyLog log = ledger.log("orders").as(alice);
+long index = log.append("3 lamps").join();
+KeyValueStore prices = ledger.keyValueStore("prices").as(alice);
+prices.put("lamp", "120").join();
+alice.call(new TokenContract.Issue("EUR", alice.id(), Amount.of(5))).join();
+
+assertThat(log.prove(index).join().verify(ledger.lightClient()).text()).isEqualTo("3 lamps");
+assertThat(prices.get("lamp").join().orElseThrow().text()).isEqualTo("120");
+assertThat(ledger.query(new TokenContract.BalanceOf(TokenContract.assetId(alice.id(), "EUR"), alice.id())).join()).isEqualTo(Amount.of(5));
         }
     }
 

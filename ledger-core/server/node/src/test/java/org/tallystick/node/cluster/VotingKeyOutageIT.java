@@ -40,7 +40,7 @@ class VotingKeyOutageIT {
     @Test
     void theOthersContinueAndItVotesAgainWithoutEquivocation(@TempDir Path directory) {
         try (LocalCluster cluster =
-                LocalCluster.in(directory).builtInContracts(TokenContract.ID).found()) {
+                LocalCluster.in(directory).found()) {
             Identity identity = cluster.identity(3);
             AtomicInteger signaturesLeft = new AtomicInteger(Integer.MAX_VALUE);
             Ledger unlucky = cluster.start(

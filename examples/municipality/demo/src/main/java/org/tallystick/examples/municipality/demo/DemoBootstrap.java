@@ -3,7 +3,6 @@ package org.tallystick.examples.municipality.demo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,18 +17,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.DossierContract;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.accounts.AccountsContract;
-import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TownSubject;
@@ -37,13 +30,10 @@ import org.tallystick.examples.municipality.app.TownApplication;
 import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.demo.DemoTopology.DemoMember;
 import org.tallystick.examples.municipality.register.PolicyRegister;
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Parameters;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.cluster.LocalCluster;
-import org.tallystick.support.AtomicFiles;
 
 /**
  * Bootstraps the demo network, following {@code docs/run-a-town.md}. Every step is idempotent.
@@ -54,8 +44,6 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
     /** The folder beside the nodes' directories to which they deliver e-mail. */
     static final String MAIL_FOLDER = "mail";
 
-    private static final String PASSPHRASE = "demo town";
-
     /** Creates the network, or resumes the one in the directory. */
     static DemoBootstrap in(Path directory, DemoTopology topology, Instant now) {
         TownApplication application = new TownApplication();
@@ -65,7 +53,6 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
                 .observers(topology.members().size() - DemoTopology.VALIDATORS)
                 .names(topology.ids().toArray(String[]::new))
                 .governors(topology.governors().toArray(String[]::new))
-                .builtInContracts(AccountsContract.ID, ApprovalsContract.ID, AttachmentsContract.ID)
                 .genesis(Genesis.Builder::closedNetwork)
                 .genesis(genesis -> genesis.timestamp(now))
                 .genesis(application::amendGenesis)
@@ -75,7 +62,7 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
         return new DemoBootstrap(topology, cluster.found());
     }
 
-    /** Writes an organisation's keys, genesis and settings. The gateway reuses its previous port if available. */
+    /** Completes an organisation's settings. The gateway reuses its previous port if available. */
     void install(String name, Path home) {
         try {
             writeFiles(topology.member(name), home);
@@ -117,21 +104,6 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
             settings.put("projection", "false");
         }
         DemoTownNode.set(home, settings);
-        GenesisFile.save(home.resolve("genesis.json"), cluster.genesis());
-        if (!Files.exists(home.resolve("node.p12"))) {
-            AtomicFiles.replaceOwnerOnly(
-                    AtomicFiles.createDirectories(home).resolve("passphrase"),
-                    out -> out.write(Bytes.utf8(PASSPHRASE).toArray()));
-            cluster.exportIdentity(index, home.resolve("node.p12"), PASSPHRASE.toCharArray());
-        }
-        boolean hasAccount = servesPolls || member.id().equals(DemoTown.TOWN);
-        if (hasAccount && !Files.exists(home.resolve("account.p12"))) {
-            KeyFile.create(
-                    home.resolve("account.p12"),
-                    NodeSettings.ACCOUNT_KEY,
-                    governorKey(member.id()),
-                    PASSPHRASE.toCharArray());
-        }
     }
 
     PrivateKey governorKey(String organisation) {
@@ -148,13 +120,8 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
         settings.put("listen", "127.0.0.1:" + cluster.address(index).getPort());
         settings.put("peers", peers);
         settings.put("hold-for", String.join(",", topology.storedBy(name)));
-        // One keeper is enough, and key files are slow to open.
+        // One keeper is enough.
         settings.put("keeper", String.valueOf(name.equals(DemoTown.TOWN)));
-        settings.put("accept-decided-code", "true");
-        if (index < DemoTopology.VALIDATORS) {
-            AccountId governor = AccountCodec.idOf(governorKey(name).publicKey());
-            settings.put("governor", governor.hash().toHex());
-        }
         return settings;
     }
 

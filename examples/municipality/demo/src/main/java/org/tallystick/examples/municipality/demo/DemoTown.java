@@ -179,7 +179,7 @@ public final class DemoTown implements AutoCloseable {
 
     /** Like {@link #open}, but leaves some members, which neither validate nor run the application, for a later {@link #start}. */
     public void openWithout(List<String> latecomers, Consumer<String> progress) {
-        progress.accept("Writing the keys and settings of each organisation");
+        progress.accept("Writing the settings of each organisation");
         topology.ids().parallelStream().forEach(name -> bootstrap.install(name, home(name)));
         finance.connect(this);
         registerServer.connect(this);

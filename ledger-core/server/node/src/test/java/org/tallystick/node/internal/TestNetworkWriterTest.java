@@ -1,22 +1,23 @@
-package org.tallystick.cli;
+package org.tallystick.node.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.cli.TestNetworkWriter.Node;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.pow.PowEngine;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governor;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.node.internal.TestNetworkWriter.Node;
 
 @Tag("slow")
 class TestNetworkWriterTest {
@@ -60,7 +61,7 @@ class TestNetworkWriterTest {
         TestNetworkWriter writer = new TestNetworkWriter(directory, "towns");
         writer.writeNode(OBSERVER);
 
-        assertThatThrownBy(() -> writer.write(List.of(ASSEN, OBSERVER))).hasMessageContaining("exists already");
+        assertThatThrownBy(() -> writer.write(List.of(ASSEN, OBSERVER))).isInstanceOf(FileAlreadyExistsException.class);
         assertThat(directory.toFile().list()).containsExactly("breda");
     }
 }
