@@ -76,7 +76,7 @@ final class AttackedCluster implements AutoCloseable {
     AttackedCluster(Path directory) throws IOException {
         nodes = LocalCluster.in(directory)
                 .contract(new Poll())
-.setting(Setting.KEEPER, "false") // the test sends the due calls
+                .setting(Setting.KEEPER, "false") // the test sends the due calls
                 .found();
         try {
             clock = new SharedClock(directory);

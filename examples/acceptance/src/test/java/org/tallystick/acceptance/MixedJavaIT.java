@@ -125,7 +125,7 @@ class MixedJavaIT {
                 .contract(new Offers())
                 .contract(new Auction())
                 .contract(new Idioms())
-.setting(Setting.KEEPER, "false") // the test sends the due calls
+                .setting(Setting.KEEPER, "false") // the test sends the due calls
                 .found();
     }
 

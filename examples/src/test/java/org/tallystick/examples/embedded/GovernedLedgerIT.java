@@ -488,7 +488,7 @@ class GovernedLedgerIT {
         createNetwork(1, 1, genesis -> genesis.contract(ContractRefs.of(new Entitlement())));
         daysLater(0);
         AccountClient shop = newAccount(1);
-        PaymentId payment = new Reservations(cluster, SCHEME).reserve(shop);
+        new Reservations(cluster, SCHEME).reserve(shop);
 
         Ledger ledger = daysLater(15);
 

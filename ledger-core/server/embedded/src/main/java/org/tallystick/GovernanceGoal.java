@@ -10,7 +10,6 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.governance.Change;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
@@ -136,18 +135,18 @@ interface GovernanceGoal {
             } else if (ledger.config().epoch() >= decided.epoch()) { // otherwise another change must take effect first
                 Proposal proposal = ledger.governance().proposal(calls.toArray(Call<?>[]::new));
                 submitter.vote(
-                        open -> open.proposal().calls().equals(proposal.calls()),
+                        open -> ProposalSubmitter.isCopy(open, proposal),
                         open -> false,
-                        () -> propose(ledger, governor, proposal));
+                        () -> propose(ledger, submitter, proposal));
             }
             return false;
         };
     }
 
-    private static Hash propose(Ledger ledger, AccountClient governor, Proposal proposal) {
+    private static Hash propose(Ledger ledger, ProposalSubmitter submitter, Proposal proposal) {
         ledger.governance().preview(proposal, Locale.ENGLISH).join().obstacle().ifPresent(obstacle -> {
             throw new LedgerException("nothing was proposed, as it would revert: " + obstacle);
         });
-        return governor.call(new GovernanceContract.Propose(proposal)).join().resultOrThrow();
+        return submitter.propose(proposal).resultOrThrow();
     }
 }

@@ -79,7 +79,8 @@ final class TransferNodes implements AutoCloseable {
 
     TransferNodes(Path directory, int count, LedgerService... services) {
         // The first client is a governor, so that it gets the gateway's reserved capacity.
-        Governance governance = Governance.byMajority(List.of(new Governor("first", payees.get(0), key(0).publicKey())));
+        Governance governance =
+                Governance.byMajority(List.of(new Governor("first", payees.get(0), key(0).publicKey())));
         cluster = LocalCluster.in(directory)
                 .network("gateway")
                 .validators(count)

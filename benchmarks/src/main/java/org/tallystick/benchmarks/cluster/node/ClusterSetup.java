@@ -242,7 +242,8 @@ public final class ClusterSetup {
 
     /** The secret from which the load accounts' keys are derived. */
     public byte[] accountSecret() {
-        return open.map(network -> network.secret().toArray()).orElseGet(() -> cluster.accountKey("load").seed(SecretAccess.granted()));
+        return open.map(network -> network.secret().toArray())
+                .orElseGet(() -> cluster.accountKey("load").seed(SecretAccess.granted()));
     }
 
     /** The number of accounts, including those from earlier runs. */

@@ -250,7 +250,8 @@ final class DevnetDirectory implements AutoCloseable {
             addresses.put(NODE_PREFIX + number, LOOPBACK + ports.reserve());
         }
         List<NodeId> spareNodes = IntStream.rangeClosed(validators + 1, MAX_NODES)
-                .mapToObj(number -> new NodeId(nodeKey(passphrase, NODE_PREFIX + number).publicKey()))
+                .mapToObj(number ->
+                        new NodeId(nodeKey(passphrase, NODE_PREFIX + number).publicKey()))
                 .toList();
         writer().engine(engine, engineJars)
                 .genesis(genesis -> spareNodes.forEach(genesis::node))
@@ -287,7 +288,8 @@ final class DevnetDirectory implements AutoCloseable {
 
     /** Derived, so that the genesis can admit the nodes that are added later. */
     private static PrivateKey nodeKey(String passphrase, String node) {
-        return PrivateKey.fromSeed(Sha256.hash(Bytes.utf8(passphrase + " " + node)).toArray());
+        return PrivateKey.fromSeed(
+                Sha256.hash(Bytes.utf8(passphrase + " " + node)).toArray());
     }
 
     /** @param addresses the peer-to-peer addresses of this node and its peers, by name */

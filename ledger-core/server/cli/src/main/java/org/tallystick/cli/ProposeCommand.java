@@ -27,12 +27,14 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.internal.MemberCard;
+import org.tallystick.node.internal.ProposalSubmitter;
 import org.tallystick.schema.ContractSchema;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -236,11 +238,36 @@ final class ProposeCommand implements Remote {
         Preview preview = previewOrThrow(node, calls);
         if (plan.changed().isEmpty()
                 && ContractCommands.splitAtPlus(changes).stream().anyMatch(ProposeCommand::addsValidator)) {
-            return new JointProposal(node, governor, preview).vote();
+            return voteJointly(node, governor, preview);
         }
         CallResult<Hash> result = governor.call(new GovernanceContract.Propose(preview.proposal()))
                 .join();
         return VoteCommand.replyAfterVote(node, result.resultOrThrow(), preview, result, List.of(governor.id()));
+    }
+
+    /** Every governor adds a validator with the same command, in any order. {@link VoteCommand} likewise opposes all copies. */
+    private static Reply voteJointly(RunningNode node, AccountClient governor, Preview preview) {
+        var results = new ProposalSubmitter(node.ledger(), governor)
+                .voteOnce(preview.proposal(), () -> isDecided(node, preview));
+        if (isDecided(node, preview)) { // by this vote, or by another one that made it revert
+            return Reply.ok(preview + "\nIt has been executed.")
+                    .with("id", List.copyOf(results.keySet()).get(results.size() - 1))
+                    .with("executed", true)
+                    .with("preview", preview);
+        } else if (results.values().stream()
+                .anyMatch(result -> result.receiptOrThrow().succeeded())) {
+            // A copy was withdrawn meanwhile. An error would hide the approvals that count.
+            results.values().removeIf(result -> !result.receiptOrThrow().succeeded());
+        }
+        return VoteCommand.replyAfterVotes(node, results, preview, List.of(governor.id()));
+    }
+
+    /** Whether a later epoch has the validators that the calls lead to. */
+    private static boolean isDecided(RunningNode node, Preview preview) {
+        LedgerConfig decided = node.governance().activeConfig(Long.MAX_VALUE);
+        LedgerConfig wanted = preview.validators().orElseThrow().config();
+        return decided.epoch() > preview.proposal().epoch()
+                && decided.validators().validators().equals(wanted.validators().validators());
     }
 
     private Preview previewOrThrow(RunningNode node, List<EncodedCall> calls) {

@@ -37,6 +37,7 @@ import org.tallystick.model.Transaction;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.node.internal.ProposalSubmitter;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.ValueJson;
 import org.tallystick.schema.decoder.SchemaDecoder;
@@ -162,9 +163,7 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
     /** Returns the open proposals with the same calls and earliest height, which the CLI treats as one decision. */
     List<OpenProposal> openProposalsLike(Proposal proposal) {
         return governance().open().stream()
-                .filter(open -> isAlive(open)
-                        && open.proposal().atHeight() == proposal.atHeight()
-                        && open.proposal().calls().equals(proposal.calls()))
+                .filter(open -> isAlive(open) && ProposalSubmitter.isCopy(open, proposal))
                 .toList();
     }
 

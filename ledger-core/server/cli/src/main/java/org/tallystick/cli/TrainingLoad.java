@@ -29,10 +29,8 @@ final class TrainingLoad {
      * @param directory a new directory for the network, which the caller deletes
      */
     static void run(Path directory, Duration duration) {
-        try (LocalCluster cluster = LocalCluster.in(directory)
-                .validators(2)
-                .found()
-                .startAll()) {
+        try (LocalCluster cluster =
+                LocalCluster.in(directory).validators(2).found().startAll()) {
             List<AccountClient> accounts = IntStream.range(0, ACCOUNTS)
                     .mapToObj(i -> cluster.node(i % 2).account(cluster.accountKey("account" + i)))
                     .toList();

@@ -46,7 +46,8 @@ class AddValidatorIT extends Terminal {
         for (String name : names) {
             ok(name, "init " + name + " --address " + freeAddress());
         }
-        chainId = member("id", names[0], "found --closed towns " + String.join("/card.json ", names) + "/card.json" + options);
+        chainId = member(
+                "id", names[0], "found --closed towns " + String.join("/card.json ", names) + "/card.json" + options);
         for (String name : names) {
             ok(name, "join genesis.json " + chainId);
             run(name);

@@ -252,8 +252,8 @@ class AnchorCommandsIT {
         cluster.stopAll();
         for (int index = 0; index < VALIDATORS; index++) {
             for (String data : List.of("store", "store.witness", "watermarks", "anchors")) {
- AtomicFiles.deleteTree(cluster.directory(index).resolve(data));
- }
+                AtomicFiles.deleteTree(cluster.directory(index).resolve(data));
+            }
         }
         startValidators();
         Receipt forged = write(1, "we owe 9");

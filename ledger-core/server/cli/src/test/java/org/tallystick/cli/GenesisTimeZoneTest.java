@@ -16,7 +16,8 @@ class GenesisTimeZoneTest extends Terminal {
     void theGenesisHasTheRuleOfANamedZone() {
         ok("a", "init a");
 
-        assertThat(type("a", "found --closed towns a/card.json --time-zone Europe/Delft").err())
+        assertThat(type("a", "found --closed towns a/card.json --time-zone Europe/Delft")
+                        .err())
                 .contains("--time-zone Europe/Delft");
         assertThat(ok("a", "found --closed towns a/card.json --out utc.json")).contains("Time zone:  UTC\n");
         assertThat(ok("a", "found --closed towns a/card.json --time-zone Europe/Amsterdam"))

@@ -66,7 +66,9 @@ class NetworkSetupTest extends Terminal {
         }
 
         assertThat(type("b", "init b --join genesis.json " + id).err()).contains("expected HOST:PORT");
-        assertThat(type("b", "found --closed towns a/card.json --out other.json").err()).contains("expected HOST:PORT");
+        assertThat(type("b", "found --closed towns a/card.json --out other.json")
+                        .err())
+                .contains("expected HOST:PORT");
         assertThat(type("b", "init b --join a/genesis.json " + "0".repeat(64)).exit())
                 .isEqualTo(Exit.OTHER_LEDGER);
         assertThat(directory.resolve("b")).doesNotExist();
@@ -78,7 +80,8 @@ class NetworkSetupTest extends Terminal {
         ok("impostor", "init a");
         Path joined = directory.resolve("a/genesis.json");
 
-        assertThat(ok("a", "found --closed towns impostor/card.json --out 0.json")).contains("has not joined");
+        assertThat(ok("a", "found --closed towns impostor/card.json --out 0.json"))
+                .contains("has not joined");
         assertThat(joined).doesNotExist();
 
         ok("a", "found --closed twons a/card.json --out 1.json");

@@ -158,7 +158,8 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
                 model.parameters(),
                 model.contracts(),
                 model.accounts(),
-                Optional.of(new Governance(majority.governors(), majority.threshold(), majority.recoveryThreshold(), delay)));
+                Optional.of(new Governance(
+                        majority.governors(), majority.threshold(), majority.recoveryThreshold(), delay)));
     }
 
     /** Returns the named members, sorted by name. */

@@ -503,7 +503,8 @@ public final class NodeSettings implements AutoCloseable {
 
     private static Genesis singleNodeGenesis(Genesis.Builder genesis, Validator validator, PublicKey governor) {
         return genesis.validator(validator)
-                .governance(Governance.byMajority(List.of(new Governor(DEVELOPER, AccountCodec.idOf(governor), governor))))
+                .governance(
+                        Governance.byMajority(List.of(new Governor(DEVELOPER, AccountCodec.idOf(governor), governor))))
                 .build();
     }
 

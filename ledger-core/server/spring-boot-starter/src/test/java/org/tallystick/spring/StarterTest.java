@@ -74,13 +74,17 @@ class StarterTest {
     @Test
     @Tag("slow")
     void developmentModeCreatesTheDefaultLedger() {
-        host().withPropertyValues("tallystick.projection=false").run(context -> assertThat(LedgerRules.of(context.getBean(Ledger.class).genesis())).isEqualTo(LedgerRules.DEFAULT));
+        host().withPropertyValues("tallystick.projection=false")
+                .run(context -> assertThat(
+                                LedgerRules.of(context.getBean(Ledger.class).genesis()))
+                        .isEqualTo(LedgerRules.DEFAULT));
     }
 
     @Test
     @Tag("slow")
     void theInMemoryLedgerIsTheDefaultLedger() {
-        try (Ledger ledger = new InMemoryLedger().inMemoryLedgerBuilder(List.of()).open()) {
+        try (Ledger ledger =
+                new InMemoryLedger().inMemoryLedgerBuilder(List.of()).open()) {
             assertThat(LedgerRules.of(ledger.genesis())).isEqualTo(LedgerRules.DEFAULT);
         }
     }

@@ -63,7 +63,7 @@ class TrusteesOnFourNodesIT {
         try (LocalCluster created = LocalCluster.in(directory)
                 .validators(4)
                 .contract(new Poll())
-.setting(Setting.KEEPER, "false") // the test sends the due calls
+                .setting(Setting.KEEPER, "false") // the test sends the due calls
                 .found()) {
             cluster = created;
             IntStream.range(0, 4).forEach(this::start);

@@ -78,7 +78,8 @@ final class ClusterPlan {
                         .toList());
         genesisChanges.forEach(writer::genesis);
         writer.write(IntStream.range(0, file.names().size())
-                .mapToObj(node -> new TestNetworkWriter.Node(file.names().get(node), roleOf(node), settingsOf(file, node)))
+                .mapToObj(node ->
+                        new TestNetworkWriter.Node(file.names().get(node), roleOf(node), settingsOf(file, node)))
                 .toList());
     }
 

@@ -74,8 +74,8 @@ public final class LocalCluster implements AutoCloseable {
         this.directory = builder.directory;
         this.file = ClusterFile.load(directory);
         this.genesis = GenesisFile.load(directory.resolve(TestNetworkWriter.GENESIS_FILE));
-        this.engine = Optional.of(builder.plan.engine)
-                .filter(chosen -> chosen.name().equals(genesis.engine()));
+        this.engine =
+                Optional.of(builder.plan.engine).filter(chosen -> chosen.name().equals(genesis.engine()));
         this.contracts = List.copyOf(builder.contracts);
         this.timeout = builder.timeout;
         this.ports = ports;
@@ -330,13 +330,15 @@ public final class LocalCluster implements AutoCloseable {
      */
     public RocksDbStorage storage(int index) {
         try (NodeSettings settings = settings(index)) {
- return settings.storage();
- }
+            return settings.storage();
+        }
     }
 
     /** Returns the vault holding a node's attachment root key, stored in the file {@code vault}. */
     public KeyVault vault(int index) {
-        return FileKeyVault.at(directory(index).resolve(TenantFiles.VAULT), file.keys().passphrase().toCharArray());
+        return FileKeyVault.at(
+                directory(index).resolve(TenantFiles.VAULT),
+                file.keys().passphrase().toCharArray());
     }
 
     /** Returns a node's peer-to-peer listen address. */
@@ -387,7 +389,8 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Builder for a cluster. The default is four validators, each of which is a governor. Not thread-safe. */
     public static final class Builder {
-        private static final Set<Setting> CONTROLLED_SETTINGS = Set.of(Setting.DIRECTORY, Setting.GENESIS, Setting.LISTEN, Setting.PEERS, Setting.PROJECTION, Setting.TENANTS);
+        private static final Set<Setting> CONTROLLED_SETTINGS = Set.of(
+                Setting.DIRECTORY, Setting.GENESIS, Setting.LISTEN, Setting.PEERS, Setting.PROJECTION, Setting.TENANTS);
 
         private final Path directory;
         private final ClusterPlan plan = new ClusterPlan();
@@ -465,7 +468,8 @@ public final class LocalCluster implements AutoCloseable {
          */
         public Builder setting(Setting setting, String value) {
             if (CONTROLLED_SETTINGS.contains(setting)) {
-                throw new IllegalArgumentException("the cluster controls the setting " + setting.key() + "; leave it out");
+                throw new IllegalArgumentException(
+                        "the cluster controls the setting " + setting.key() + "; leave it out");
             }
             plan.settings.put(setting, Objects.requireNonNull(value, "value"));
             return this;

@@ -184,7 +184,7 @@ public final class TestNetworkWriter {
             writeText(settings.file(SettingsFile.NAME), SettingsTemplate.of(settings, values));
             if (Files.exists(directory.resolve(GENESIS_FILE))) {
                 AtomicFiles.replaceOwnerOnly(
- settings.file(GENESIS_FILE), out -> Files.copy(directory.resolve(GENESIS_FILE), out));
+                        settings.file(GENESIS_FILE), out -> Files.copy(directory.resolve(GENESIS_FILE), out));
             }
             MemberCard card = writeKeys(node.name(), settings);
             writeText(settings.file(MemberCard.FILE), JsonText.print(card.json()));

@@ -39,10 +39,8 @@ class LocalClusterTest {
 
     @Test
     void theGenesisHasValidatorsObserversAndGovernorsButNoNonMembers() {
-        LocalCluster.Builder builder = LocalCluster.in(directory)
-                .observers(1)
-                .nonMembers(1)
-                .network("towns");
+        LocalCluster.Builder builder =
+                LocalCluster.in(directory).observers(1).nonMembers(1).network("towns");
         try (LocalCluster cluster = builder.found()) {
             Genesis genesis = cluster.genesis();
             Governance governance = genesis.governance().orElseThrow();
@@ -116,26 +114,32 @@ class LocalClusterTest {
                 NodeSettings settings = NodeSettings.load(cluster.directory(0), Map.of())) {
             assertThat(settings.genesis()).isEqualTo(cluster.genesis());
             assertThat(settings.validator("node-0")).isEqualTo(cluster.validator(0));
-            assertThat(settings.account().publicKey()).isEqualTo(cluster.governorKey(0).publicKey());
-            assertThat(settings.recoveryKey(false).publicKey()).isEqualTo(cluster.recoveryKey(0).publicKey());
+            assertThat(settings.account().publicKey())
+                    .isEqualTo(cluster.governorKey(0).publicKey());
+            assertThat(settings.recoveryKey(false).publicKey())
+                    .isEqualTo(cluster.recoveryKey(0).publicKey());
         }
     }
 
     @Test
     void theLogTheKeyValueStoreAndTheTokenNeedNoSetup() {
-        try (LocalCluster cluster = LocalCluster.in(directory).validators(1).found().startAll()) {
+        try (LocalCluster cluster =
+                LocalCluster.in(directory).validators(1).found().startAll()) {
             Ledger ledger = cluster.node(0);
             AccountClient alice = ledger.account(cluster.accountKey("alice"));
 
             AppendOnlyLog log = ledger.log("orders").as(alice);
-long index = log.append("3 lamps").join();
-KeyValueStore prices = ledger.keyValueStore("prices").as(alice);
-prices.put("lamp", "120").join();
-alice.call(new TokenContract.Issue("EUR", alice.id(), Amount.of(5))).join();
+            long index = log.append("3 lamps").join();
+            KeyValueStore prices = ledger.keyValueStore("prices").as(alice);
+            prices.put("lamp", "120").join();
+            alice.call(new TokenContract.Issue("EUR", alice.id(), Amount.of(5))).join();
 
-assertThat(log.prove(index).join().verify(ledger.lightClient()).text()).isEqualTo("3 lamps");
-assertThat(prices.get("lamp").join().orElseThrow().text()).isEqualTo("120");
-assertThat(ledger.query(new TokenContract.BalanceOf(TokenContract.assetId(alice.id(), "EUR"), alice.id())).join()).isEqualTo(Amount.of(5));
+            assertThat(log.prove(index).join().verify(ledger.lightClient()).text())
+                    .isEqualTo("3 lamps");
+            assertThat(prices.get("lamp").join().orElseThrow().text()).isEqualTo("120");
+            assertThat(ledger.query(new TokenContract.BalanceOf(TokenContract.assetId(alice.id(), "EUR"), alice.id()))
+                            .join())
+                    .isEqualTo(Amount.of(5));
         }
     }
 

@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.RevertedException;
@@ -24,7 +22,6 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Grant;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.internal.codec.JsonNode;
@@ -32,6 +29,7 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.SafeText;
+import org.tallystick.node.internal.ProposalSubmitter;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.BackgroundTask;
@@ -142,34 +140,25 @@ public final class InitialRolesService implements LedgerService {
             return Optional.of("calls cannot become final");
         }
         Proposal own = ledger.governance().proposal(pending.grants().toArray(Call<?>[]::new));
-        // Read before the roles, so that a proposal executed in between shows up in one of the two reads.
-        Optional<OpenProposal> open = ledger.governance().status().get().orElseThrow().open().stream()
-                .filter(other -> other.proposer().equals(pending.proposer()))
-                .filter(other -> other.proposal().atHeight() == 0) // otherwise it could restore revoked roles
-                .filter(other -> other.proposal().calls().equals(own.calls()))
-                .findFirst();
-        if (own.epoch() > 0 || ledger.now().isAfter(pending.until()) || isAnyActive(ledger, pending.grants())) {
-            return Optional.empty();
-        }
         AccountClient governor = account.apply(ledger);
-        if (open.isPresent()) {
-            boolean hasVoted = open.get().approvals().contains(governor.id())
-                    || open.get().objections().contains(governor.id());
-            if (!hasVoted) {
-                await(governor.call(new GovernanceContract.Approve(
-                        open.get().proposer(), open.get().id())));
-            }
+        ProposalSubmitter submitter = new ProposalSubmitter(ledger, governor);
+        // Read before the roles, so that a proposal executed in between shows up in one of the two reads.
+        // A copy for a later height could restore revoked roles.
+        List<OpenProposal> copies = submitter.find(
+                open -> open.proposer().equals(pending.proposer()) && ProposalSubmitter.isCopy(open, own));
+        if (own.epoch() > 0
+                || ledger.now().isAfter(pending.until())
+                || isAnyActive(ledger, pending.grants())
+                || submitter.opposes(copies)) {
+            return Optional.empty();
+        } else if (!copies.isEmpty()) {
+            submitter.approveFirst(copies);
         } else if (pending.proposer().equals(governor.id())) {
-            await(governor.call(new GovernanceContract.Propose(own)));
+            submitter.propose(own).resultOrThrow();
         } else {
             return Optional.of("the first founding member has not proposed the roles in this host's template");
         }
         return Optional.empty();
-    }
-
-    private static <R> void await(CompletableFuture<CallResult<R>> call)
-            throws InterruptedException, ExecutionException {
-        call.get().resultOrThrow();
     }
 
     /**
