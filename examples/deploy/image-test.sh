@@ -32,7 +32,7 @@ timeout 300 unshare --mount --net --pid --kill-child sh -euc '
     for writable in data tmp; do mount -t tmpfs -o noexec tmpfs "$IMAGE/$writable"; done
     t="env -i $SETTINGS JAVA_OPTS=-Xshare:on TALLYSTICK_GATEWAY_LISTEN=127.0.0.1:8640 $(command -v chroot) --userspec=$ACCOUNT $IMAGE tallystick"
     $t init Fryslân
-    $t join /tmp/genesis.json "$($t found trial /data/card.json --out /tmp/genesis.json | tail -n 1)"
+    $t join /tmp/genesis.json "$($t create trial /data/card.json --out /tmp/genesis.json | tail -n 1)"
     $t run &
     $t status --wait
     $t propose call members AdmitOrganisation name=second

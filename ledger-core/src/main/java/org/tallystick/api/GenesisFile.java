@@ -57,7 +57,7 @@ public final class GenesisFile {
             return new Content(GenesisJson.genesis(root), GenesisJson.peers(root));
         } catch (NoSuchFileException e) {
             throw new LedgerException(
-                    "there is no genesis file " + file + "; get it from the ledger's founding members", e);
+                    "there is no genesis file " + file + "; get it from the ledger's initial members", e);
         } catch (IOException e) {
             throw new LedgerException("the genesis file " + file + " cannot be read: " + e, e);
         } catch (MalformedException e) {

@@ -17,7 +17,7 @@ import org.tallystick.proof.RecoveryNotice;
 /** The health status of a node. */
 public sealed interface Health {
     /**
-     * The node is opening, or has just connected to the other founding members.
+     * The node is opening, or has just connected to the other initial members.
      *
      * <p>Remedy: Wait.
      */

@@ -42,7 +42,7 @@ public interface LedgerState extends ContractCodecs {
     }
 
     /** Returns all current and former versions of a contract, oldest first; empty if the ledger has no such contract. */
-    CompletableFuture<List<Versions.InForce>> versions(ContractId contract);
+    CompletableFuture<List<Versions.ActiveVersion>> versions(ContractId contract);
 
     /** Returns the released schema of one of the {@link #versions}; empty for an unknown version or a contract without records. */
     CompletableFuture<Optional<ContractSchema>> schema(ContractId contract, int version);

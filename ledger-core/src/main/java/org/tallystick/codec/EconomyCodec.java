@@ -42,9 +42,11 @@ final class EconomyCodec {
                 .u64(terms.round().toMillis())
                 .u32(terms.maxMissedRounds())
                 .u8(terms.slashPercent())
-                .u32(staking.founders().size());
-        for (Economy.Founder founder : staking.founders()) {
-            out.hash(founder.operator().hash()).u64(founder.stake().units()).u8(founder.commissionPercent());
+                .u32(staking.initialStakes().size());
+        for (Economy.InitialStake initialStake : staking.initialStakes()) {
+            out.hash(initialStake.operator().hash())
+                    .u64(initialStake.stake().units())
+                    .u8(initialStake.commissionPercent());
         }
         return out.toBytes();
     }
@@ -59,14 +61,14 @@ final class EconomyCodec {
                 Duration.ofMillis(in.u64("time of a round")),
                 in.u32("maximum missed rounds", Integer.MAX_VALUE),
                 in.u8("percent slashed"));
-        List<Economy.Founder> founders = in.list(
-                in.u32("number of founders", StakingTerms.MAX_VALIDATORS),
-                reader -> new Economy.Founder(
+        List<Economy.InitialStake> initialStakes = in.list(
+                in.u32("number of initial stakes", StakingTerms.MAX_VALIDATORS),
+                reader -> new Economy.InitialStake(
                         new AccountId(reader.hash("operator")),
                         Amount.of(reader.u64("stake")),
                         reader.u8("commission")));
         in.end("terms of staking");
-        return new Economy.Staking(terms, founders);
+        return new Economy.Staking(terms, initialStakes);
     }
 
     static Economy read(CanonicalReader in) throws MalformedException {

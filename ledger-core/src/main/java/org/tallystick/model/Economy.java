@@ -74,8 +74,8 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
      *
      * @param commissionPercent the operator's percentage of the validator's rewards, 0 to 100
      */
-    public record Founder(AccountId operator, Amount stake, int commissionPercent) {
-        public Founder {
+    public record InitialStake(AccountId operator, Amount stake, int commissionPercent) {
+        public InitialStake {
             Objects.requireNonNull(operator, "operator");
             Objects.requireNonNull(stake, "stake");
             FeeTerms.requireWithin("a commission in percent", commissionPercent, 0, 100);
@@ -85,20 +85,20 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
     /**
      * The staking terms and the initial stakes.
      *
-     * @param founders one for each validator of the genesis, in their order; each with another operator, and with the
+     * @param initialStakes one for each validator of the genesis, in their order; each with another operator, and with the
      *     minimum stake
      */
-    public record Staking(StakingTerms terms, List<Founder> founders) {
+    public record Staking(StakingTerms terms, List<InitialStake> initialStakes) {
         public Staking {
-            founders = List.copyOf(founders);
-            FeeTerms.requireWithin("the number of founders", founders.size(), 1, terms.maxValidators());
-            if (founders.stream().map(Founder::operator).distinct().count() < founders.size()) {
+            initialStakes = List.copyOf(initialStakes);
+            FeeTerms.requireWithin("the number of initial stakes", initialStakes.size(), 1, terms.maxValidators());
+            if (initialStakes.stream().map(InitialStake::operator).distinct().count() < initialStakes.size()) {
                 throw new IllegalArgumentException("each validator needs an operator of its own");
             }
-            for (Founder founder : founders) {
+            for (InitialStake initialStake : initialStakes) {
                 FeeTerms.requireWithin(
-                        "a founder's stake",
-                        founder.stake().units(),
+                        "an initial stake",
+                        initialStake.stake().units(),
                         terms.minStake().units(),
                         Long.MAX_VALUE);
             }
@@ -106,8 +106,9 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
 
         /** Returns the voting powers derived from the initial stakes. */
         public List<Long> powers() {
-            return ValidatorSet.powersFor(
-                    founders.stream().map(founder -> founder.stake().units()).toList());
+            return ValidatorSet.powersFor(initialStakes.stream()
+                    .map(initialStake -> initialStake.stake().units())
+                    .toList());
         }
 
         /** Throws {@link IllegalArgumentException} unless this is a valid initial configuration for a proof-of-stake ledger. */
@@ -116,8 +117,9 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
                 throw new IllegalArgumentException("a ledger with stake needs governors, who upgrade and recover it");
             }
             if (!first.validators().powers().equals(powers())) {
-                throw new IllegalArgumentException("each validator needs a founder, and a power that follows from its"
-                        + " stake: " + powers() + ", not " + first.validators().powers());
+                throw new IllegalArgumentException(
+                        "each validator needs an initial stake, and a power that follows from its" + " stake: "
+                                + powers() + ", not " + first.validators().powers());
             }
             terms.requireFits(first);
         }
@@ -148,8 +150,8 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
                 throw new IllegalArgumentException("the initial balances add up to more than " + Long.MAX_VALUE);
             }
         }
-        for (Founder founder : staking.map(Staking::founders).orElse(List.of())) {
-            remaining -= founder.stake().units();
+        for (InitialStake initialStake : staking.map(Staking::initialStakes).orElse(List.of())) {
+            remaining -= initialStake.stake().units();
             if (remaining < 0) {
                 throw new IllegalArgumentException("balances and stakes add up to more than " + Long.MAX_VALUE);
             }
@@ -174,8 +176,8 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
     }
 
     /** Returns a copy with proof of stake; see {@link Staking}. */
-    public Economy withStaking(StakingTerms terms, List<Founder> founders) {
-        return new Economy(symbol, balances, fees, Optional.of(new Staking(terms, founders)));
+    public Economy withStaking(StakingTerms terms, List<InitialStake> initialStakes) {
+        return new Economy(symbol, balances, fees, Optional.of(new Staking(terms, initialStakes)));
     }
 
     /**

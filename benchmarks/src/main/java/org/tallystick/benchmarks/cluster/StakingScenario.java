@@ -82,7 +82,7 @@ record StakingScenario(OpenNetwork network, LocalCluster local, Cluster cluster)
         Economy economy = local.genesis().economy().orElseThrow();
         Amount first = Stream.concat(
                         economy.balances().stream().map(Economy.FirstBalance::amount),
-                        economy.staking().orElseThrow().founders().stream().map(Economy.Founder::stake))
+                        economy.staking().orElseThrow().initialStakes().stream().map(Economy.InitialStake::stake))
                 .reduce(Amount.ZERO, Amount::plus);
         List<String> problems = new ArrayList<>();
         if (!summary.token().supply().plus(summary.token().burned()).equals(first)) {

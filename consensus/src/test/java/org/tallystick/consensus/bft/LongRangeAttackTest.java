@@ -80,8 +80,8 @@ class LongRangeAttackTest {
     }
 
     private static Genesis genesis(long... stakes) {
-        List<Economy.Founder> founders = IntStream.range(0, stakes.length)
-                .mapToObj(i -> new Economy.Founder(
+        List<Economy.InitialStake> founders = IntStream.range(0, stakes.length)
+                .mapToObj(i -> new Economy.InitialStake(
                         AccountCodec.idOf(ProofChainFixture.key(100 + i).publicKey()), Amount.of(stakes[i]), 0))
                 .toList();
         AccountId chair = founders.get(0).operator();

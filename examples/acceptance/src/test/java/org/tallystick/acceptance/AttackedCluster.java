@@ -77,7 +77,7 @@ final class AttackedCluster implements AutoCloseable {
         nodes = LocalCluster.in(directory)
                 .contract(new Poll())
                 .setting(Setting.KEEPER, "false") // the test sends the due calls
-                .found();
+                .create();
         try {
             clock = new SharedClock(directory);
             log = directory.resolve("last-node.log");

@@ -42,7 +42,7 @@ class DefaultLedgerIT {
 
     @Test
     void ofALocalCluster() {
-        try (LocalCluster cluster = LocalCluster.in(directory).found()) {
+        try (LocalCluster cluster = LocalCluster.in(directory).create()) {
             assertIsDefault(cluster.genesis());
         }
     }
@@ -63,7 +63,7 @@ class DefaultLedgerIT {
         Path template = directory.resolve("towns.json");
         cli("-d", home, "init", "assen");
 
-        cli("-d", home, "found", "towns", card, "--out", genesisFile());
+        cli("-d", home, "create", "towns", card, "--out", genesisFile());
         cli("-d", home, "template", template, card + "=assen.example:30303");
 
         assertIsDefault(GenesisFile.load(genesisFile()));

@@ -76,7 +76,7 @@ class KitPagesIT extends InBrowser {
                         .names(ORGANISATION)
                         .contract(new DossierContract())
                         .genesis(Genesis.Builder::closedNetwork)
-                        .found();
+                        .create();
                 NodeSettings settings = settingsOf(cluster)) {
             start(cluster, settings);
             Page anna = staff("Anna Smit", "en", DESKTOP, "");

@@ -141,7 +141,7 @@ class KubernetesIT {
         pods.awaitProbes();
         awaitWithTimeout().untilAsserted(() -> pods.names().forEach(pod -> ok(pods.volumeOf(pod), "tenant list")));
         awaitWithTimeout().untilAsserted(() -> ok(directory.resolve("breda"), "tenant list"));
-        typeThrough("tenant found pair");
+        typeThrough("tenant create pair");
         for (String tenant : TENANTS) {
             if (!tenant.equals("pair")) {
                 ok(pods.volumeOf("hosts-1"), founding(tenant) + " --set gateway.public=all");
@@ -153,7 +153,7 @@ class KubernetesIT {
     }
 
     private String founding(String tenant) {
-        return "tenant found " + tenant + " " + directory + "/assen/towns.json assen breda";
+        return "tenant create " + tenant + " " + directory + "/assen/towns.json assen breda";
     }
 
     private static String podOf(String tenant, int count) {

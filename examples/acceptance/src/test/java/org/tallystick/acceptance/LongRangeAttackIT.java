@@ -63,7 +63,7 @@ class LongRangeAttackIT {
             .governance(new Governance(
                     List.of(new Governor("chair", FOUNDERS_ACCOUNT, Town.key(12).publicKey())), 1, 1))
             .economy(Economy.of("TALLY", Map.of(FOUNDERS_ACCOUNT, STAKE, SUCCESSORS_ACCOUNT, STAKE.times(2)))
-                    .withStaking(TERMS, List.of(new Economy.Founder(FOUNDERS_ACCOUNT, STAKE, 0))))
+                    .withStaking(TERMS, List.of(new Economy.InitialStake(FOUNDERS_ACCOUNT, STAKE, 0))))
             .build();
     private final HttpGateway honest = HttpGateway.listen("127.0.0.1", 0).publicScope("");
     private final HttpGateway hostile = HttpGateway.listen("127.0.0.1", 0).publicScope("");

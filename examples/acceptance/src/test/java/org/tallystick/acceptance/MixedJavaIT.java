@@ -126,7 +126,7 @@ class MixedJavaIT {
                 .contract(new Auction())
                 .contract(new Idioms())
                 .setting(Setting.KEEPER, "false") // the test sends the due calls
-                .found();
+                .create();
     }
 
     private static ChildJvm spawn(LocalCluster cluster, int index, String javaHome) throws IOException {

@@ -66,7 +66,7 @@ class NetworkPageIT extends InBrowser {
     void aStoppedValidatorAppearsWithItsCauseAndRemedyAndRecovers() throws IOException {
         try (LocalCluster cluster = LocalCluster.in(directory)
                 .names("assen", "breda", "cuijk", "delft")
-                .found()) {
+                .create()) {
             Ledger node = cluster.start(0, builder -> builder.service(gateway));
             IntStream.range(1, 4).forEach(cluster::start);
             cluster.awaitRunning(0, 1, 2, 3);

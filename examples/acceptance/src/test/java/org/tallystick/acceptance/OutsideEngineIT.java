@@ -114,7 +114,7 @@ class OutsideEngineIT {
     void aStandaloneNodeNeedsTheJarOfTheEngineInItsGenesis() throws Exception {
         TestnetIT.installCli(directory);
         tallystick("init", "lab", "--listen", "127.0.0.1:" + TestnetIT.freeBasePort());
-        tallystick("found", "lab", "ledger/card.json", "--engine", ENGINE, "--engine-jar", jar.toString());
+        tallystick("create", "lab", "ledger/card.json", "--engine", ENGINE, "--engine-jar", jar.toString());
 
         Programs.Ended withoutJar = Programs.attempt(cli("run"));
         assertThat(withoutJar.code()).isNotZero();

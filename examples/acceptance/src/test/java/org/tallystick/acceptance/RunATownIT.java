@@ -197,7 +197,7 @@ class RunATownIT {
         switch (words.get(2)) {
             case "init" -> initialise(organisation, words);
             case "run" -> run(organisation, words);
-            case "found" -> {
+            case "create" -> {
                 words.addAll(List.of("--out", directory.resolve("genesis.json").toString()));
                 placeholders.put("ID", TownGuide.found("(\\w{64})\\s*$", command(words)));
             }

@@ -55,7 +55,7 @@ final class StaffRoomNode implements AutoCloseable {
                 .names(ORGANISATION)
                 .contract(new DossierContract())
                 .genesis(Genesis.Builder::closedNetwork)
-                .found();
+                .create();
         this.listen = "127.0.0.1:" + cluster.reservePort();
         this.address = "http://" + listen + "/assen/";
     }

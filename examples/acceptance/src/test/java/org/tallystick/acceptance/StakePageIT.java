@@ -47,7 +47,7 @@ class StakePageIT extends InBrowser {
 
     private static Genesis stakedNetwork() {
         Economy economy = Economy.of("TALLY", Map.of(DELEGATOR, STAKE))
-                .withStaking(TERMS, List.of(new Economy.Founder(FOUNDER, STAKE, 10)));
+                .withStaking(TERMS, List.of(new Economy.InitialStake(FOUNDER, STAKE, 10)));
         return Genesis.builder("open", BftEngine.NAME, Instant.now())
                 .validator(new Validator(
                         "Assen",

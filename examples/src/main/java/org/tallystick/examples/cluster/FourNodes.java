@@ -24,7 +24,7 @@ import org.tallystick.model.Hash;
 
 /**
  * Example: four organisations create a network and keep using it while one node is offline. The nodes run in one process, on
- * ephemeral ports of 127.0.0.1. In production, each organisation runs its {@link FoundingMember} on a separate machine, on a
+ * ephemeral ports of 127.0.0.1. In production, each organisation runs its {@link InitialMember} on a separate machine, on a
  * port known to the others.
  */
 public final class FourNodes implements AutoCloseable {
@@ -34,18 +34,18 @@ public final class FourNodes implements AutoCloseable {
 
     /** Opens the four nodes in a directory, creating their ledger on first use. */
     FourNodes(Path directory, char[] passphrase) throws Exception {
-        List<FoundingMember> organisations = new ArrayList<>();
+        List<InitialMember> organisations = new ArrayList<>();
         for (String name : NAMES) {
-            organisations.add(new FoundingMember(name, directory.resolve(name), passphrase));
+            organisations.add(new InitialMember(name, directory.resolve(name), passphrase));
         }
         if (!Files.exists(organisations.get(0).genesisFile())) {
             Genesis genesis = genesis(organisations);
-            for (FoundingMember organisation : organisations) {
+            for (InitialMember organisation : organisations) {
                 GenesisFile.save(organisation.genesisFile(), genesis);
             }
         }
         List<InetSocketAddress> addresses = new ArrayList<>();
-        for (FoundingMember organisation : organisations) {
+        for (InitialMember organisation : organisations) {
             InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             Ledger node = organisation.open(any, List.copyOf(addresses));
             nodes.add(node);
@@ -54,7 +54,7 @@ public final class FourNodes implements AutoCloseable {
         }
     }
 
-    private static Genesis genesis(List<FoundingMember> organisations) {
+    private static Genesis genesis(List<InitialMember> organisations) {
         Genesis.Builder genesis = Genesis.builder("four-nodes", BftEngine.NAME, Instant.now())
                 .contract(TokenContract.ID, TokenContract.VERSION);
         organisations.forEach(organisation -> genesis.validator(organisation.validator()));

@@ -33,7 +33,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
-import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
+import org.tallystick.contract.attachments.AttachmentRecords.CancelErasure;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
@@ -113,7 +113,7 @@ abstract class CustodianClusterFixture {
                 .genesis(genesis -> genesis.contract(AccessContract.ID, AccessContract.VERSION)
                         .contract(AttachmentsContract.ID, AttachmentsContract.VERSION))
                 .contract(new SchoolCosts())
-                .found();
+                .create();
         open(TOWN);
         List<Call<?>> calls = new ArrayList<>();
         for (int node = 1; node < 4; node++) {
@@ -189,7 +189,7 @@ abstract class CustodianClusterFixture {
     }
 
     void cancelOrder(long order) {
-        call(COURT, new CallOff(order));
+        call(COURT, new CancelErasure(order));
     }
 
     static String lossCodeIn(String message) {

@@ -17,7 +17,7 @@ final class ClusterSnippets {
                 .nonMembers(1)
                 .names("assen", "breda", "cuijk", "delft", "ede")
                 .genesis(Genesis.Builder::closedNetwork)
-                .found();
+                .create();
         return cluster;
     }
 

@@ -50,7 +50,7 @@ class RemoteClientGuideTest {
         try (LocalCluster cluster = LocalCluster.in(directory.resolve("ledger"))
                 .validators(1)
                 .contract(new Guestbook())
-                .found()) {
+                .create()) {
             Ledger node = cluster.start(0, builder -> builder.service(gateway));
             node.ready().join();
             String address = gateway.uri().toString();

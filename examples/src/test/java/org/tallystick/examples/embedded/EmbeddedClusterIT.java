@@ -47,7 +47,7 @@ class EmbeddedClusterIT {
     @Test
     void validatorsAndObserverAgreeOnTransfersSubmittedAnywhere() throws Exception {
         try (LocalCluster cluster =
-                TokenLedger.in(directory).observers(1).found().startAll()) {
+                TokenLedger.in(directory).observers(1).create().startAll()) {
             cluster.awaitRunning();
             AccountClient issuer = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
             AccountClient receiver = cluster.node(4).account(PrivateKey.generate(new SecureRandom()));
@@ -96,7 +96,7 @@ class EmbeddedClusterIT {
         List<Health> reported = new CopyOnWriteArrayList<>();
         InMemoryStorage disk = new InMemoryStorage();
         InMemoryStorage other = new InMemoryStorage();
-        try (LocalCluster cluster = TokenLedger.in(directory).found()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create()) {
             Ledger node = cluster.start(0, builder -> builder.onHealthChange(reported::add));
             cluster.start(1);
             cluster.start(2, builder -> builder.storage(disk));
@@ -140,7 +140,7 @@ class EmbeddedClusterIT {
 
     @Test
     void twoOfFourReportAStallAndResumeWhenAThirdJoins() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create().startAll()) {
             cluster.awaitRunning();
             AccountClient issuer = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
             assertThat(issuer.call(TokenContract.ID, TokenCalls.issue("EUR", issuer.id(), 1))

@@ -101,7 +101,7 @@ class FormerAuthorityIT {
 
     @Test
     void replacedKeysRecoverNothingAndOneMemberTakesNoHealthyNodeWithIt() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create().startAll()) {
             issue(cluster.node(0));
             List<PrivateKey> oldKeys =
                     IntStream.range(0, 3).mapToObj(cluster::recoveryKey).toList();
@@ -148,7 +148,7 @@ class FormerAuthorityIT {
                 .validators(1)
                 .nonMembers(4)
                 .genesis(Genesis.Builder::openNetwork)
-                .found();
+                .create();
     }
 
     @Test

@@ -99,7 +99,7 @@ class GovernedLedgerIT {
                 .observers(observers)
                 .nonMembers(1)
                 .genesis(genesis)
-                .found();
+                .create();
     }
 
     @AfterEach
@@ -206,7 +206,7 @@ class GovernedLedgerIT {
                 .separateOperators()
                 .timeout(TIMEOUT)
                 .genesis(genesis -> genesis.contract(ContractRefs.of(new Visits())))
-                .found();
+                .create();
         IntStream.range(0, 3)
                 .forEach(node -> cluster.start(
                         node, builder -> builder.contract(new Visits()).contract(new VisitsV2())));
@@ -276,7 +276,7 @@ class GovernedLedgerIT {
                 .separateOperators()
                 .timeout(TIMEOUT)
                 .genesis(genesis -> genesis.contract(ContractRefs.of(new Visits())))
-                .found();
+                .create();
         IntStream.range(0, 4).forEach(node -> cluster.start(node, builder -> builder.contract(new Visits())));
         Ledger ledger = cluster.node(0);
         AccountClient alice = newAccount(0);

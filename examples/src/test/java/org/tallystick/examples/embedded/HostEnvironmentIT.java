@@ -50,7 +50,7 @@ class HostEnvironmentIT {
     /** Opens four nodes, has them agree on a transaction, and prints how that went. */
     static final class Cluster {
         public static void main(String[] words) throws Exception {
-            try (LocalCluster cluster = TokenLedger.in(Path.of(words[0])).found()) {
+            try (LocalCluster cluster = TokenLedger.in(Path.of(words[0])).create()) {
                 cluster.startAll();
                 TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
                 System.out.println("It is final.");

@@ -35,7 +35,7 @@ class HungDiskIT {
 
     @Test
     void aValidatorWhoseDiskHangsOnTheIoThreadReportsThatAndResumes() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).found()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create()) {
             for (int i = 0; i < 3; i++) {
                 cluster.start(i);
             }

@@ -23,7 +23,7 @@ class IdleTenantsIT {
 
     @Test
     void idleTenantsStayPresentAndWakeForCallsAndLosses(@TempDir Path directory) throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).validators(4).found();
+        try (LocalCluster cluster = TokenLedger.in(directory).validators(4).create();
                 LedgerHost host = LedgerHost.create();
                 Ledger single = cluster.builder(3).open()) {
             List<Ledger> tenants = IntStream.range(0, 3)

@@ -37,7 +37,7 @@ class InvitedValidatorIT {
                 .validators(1)
                 .nonMembers(1)
                 .genesis(isClosed ? Genesis.Builder::closedNetwork : Genesis.Builder::hybridNetwork)
-                .found()) {
+                .create()) {
             Ledger founder = cluster.start(0);
             cluster.awaitRunning(0);
             cluster.decideThrough(founder, new Change.SetDelay(TIMELOCK.toMillis()));

@@ -69,7 +69,7 @@ class JoinBySnapshotIT {
                 .observers(1)
                 .governors("Board")
                 .contract(new Till(new Till.Settings(1)))
-                .found()) {
+                .create()) {
             for (int i = 0; i < 4; i++) {
                 cluster.start(i);
             }

@@ -42,7 +42,7 @@ class LongAbsenceIT {
     @Test
     void validatorSaysThatItsBlocksAreGoneAndStartsOverWhereItMay() throws Exception {
         Retention least = Retention.ofBlocks(Retention.MIN_BLOCKS);
-        try (LocalCluster cluster = TokenLedger.in(directory).found()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create()) {
             for (int i = 0; i < 4; i++) {
                 cluster.start(i, builder -> builder.retention(least));
             }

@@ -70,7 +70,7 @@ class MembershipIT {
 
     @Test
     void aFifthNodeComesAndOneOfTheFirstFourGoesUnderLoad() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).nonMembers(1).found()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).nonMembers(1).create()) {
             IntStream.range(0, 4).forEach(cluster::start);
             Ledger via = cluster.node(1);
             AccountClient payer = via.account(PrivateKey.generate(new SecureRandom()));
@@ -125,7 +125,7 @@ class MembershipIT {
     @Test
     void governorsLetTheLedgerContinueAfterHalfOfItsValidatorsAreGone() throws Exception {
         try (LocalCluster cluster =
-                TokenLedger.in(directory).observers(2).found().startAll()) {
+                TokenLedger.in(directory).observers(2).create().startAll()) {
             AccountClient payer = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
             payer.call(TokenContract.ID, TokenCalls.issue("EUR", payer.id(), 1_000))
                     .get(30, TimeUnit.SECONDS);
@@ -170,7 +170,7 @@ class MembershipIT {
                 .maxResourceLimit(usual.maxResourceLimit() / 2)
                 .maxLanes(2)
                 .build();
-        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create().startAll()) {
             TokenLedger.issue(
                     TokenLedger.newAccount(cluster.node(0))); // a first block, from whose time proposals count
             cluster.decide(new Change.SetParameters(lower));

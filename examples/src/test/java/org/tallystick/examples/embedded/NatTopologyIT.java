@@ -20,7 +20,7 @@ class NatTopologyIT {
     @Test
     void theLedgerStartsAndSurvivesARestartOfEachValidatorAndOfAll(@TempDir Path directory) throws Exception {
         try (LocalCluster cluster =
-                TokenLedger.in(directory).validators(VALIDATORS).found()) {
+                TokenLedger.in(directory).validators(VALIDATORS).create()) {
             IntStream.range(0, VALIDATORS).forEach(i -> start(cluster, i));
             assertFinalizesCalls(cluster);
 

@@ -23,7 +23,7 @@ import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.examples.cluster.FoundingMember;
+import org.tallystick.examples.cluster.InitialMember;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Validator;
 
@@ -42,8 +42,8 @@ class NetworkCreationIT {
         nodes.forEach(Ledger::close);
     }
 
-    private FoundingMember organisation(String name) throws IOException {
-        return new FoundingMember(name, directory.resolve(name), ("the secret of " + name).toCharArray());
+    private InitialMember organisation(String name) throws IOException {
+        return new InitialMember(name, directory.resolve(name), ("the secret of " + name).toCharArray());
     }
 
     /** What an organisation hands to the others. */

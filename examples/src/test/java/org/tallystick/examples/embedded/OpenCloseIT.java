@@ -54,7 +54,7 @@ class OpenCloseIT {
 
     @BeforeEach
     void createNetwork() {
-        alone = TokenLedger.in(directory).validators(1).found();
+        alone = TokenLedger.in(directory).validators(1).create();
     }
 
     @AfterEach
@@ -156,7 +156,7 @@ class OpenCloseIT {
     void directoryOfAnotherChainIsRejectedAndLeftAsItIs() {
         alone.builder(0).open().close();
         try (LocalCluster other =
-                TokenLedger.in(directory.resolve("other")).validators(1).found()) {
+                TokenLedger.in(directory.resolve("other")).validators(1).create()) {
             assertThatThrownBy(() -> other.builder(0).storage(alone.storage(0)).open())
                     .isInstanceOfSatisfying(
                             StorageException.class,
@@ -184,7 +184,7 @@ class OpenCloseIT {
         try (LocalCluster fixed = TokenLedger.in(directory.resolve("poa"))
                 .validators(1)
                 .engine(new PoaEngine())
-                .found()) {
+                .create()) {
             assertThatThrownBy(() -> fixed.builder(0)
                             .identity(nonMember)
                             .storage(RocksDbStorage.at(directory.resolve("stranger")))

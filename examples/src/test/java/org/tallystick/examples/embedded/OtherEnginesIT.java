@@ -58,7 +58,7 @@ class OtherEnginesIT {
                 .observers(1)
                 .engine(engine)
                 .genesis(genesis -> genesis.parameters(parameters))
-                .found()
+                .create()
                 .startAll()) {
             AccountClient issuer = cluster.node(1).account(PrivateKey.generate(new SecureRandom()));
             AccountClient receiver = cluster.node(4).account(PrivateKey.generate(new SecureRandom()));
@@ -89,7 +89,7 @@ class OtherEnginesIT {
     @Test
     void aNodeWithAnotherEngineThanTheGenesisNamesRejects() {
         try (LocalCluster cluster =
-                TokenLedger.in(directory).engine(new PoaEngine()).found()) {
+                TokenLedger.in(directory).engine(new PoaEngine()).create()) {
             assertThatThrownBy(() ->
                             cluster.builder(0).engine(new SequencerEngine()).open())
                     .isInstanceOf(LedgerException.class)
@@ -106,7 +106,7 @@ class OtherEnginesIT {
         try (LocalCluster cluster = TokenLedger.in(directory)
                 .engine(new PowEngine())
                 .genesis(genesis -> genesis.parameters(parameters))
-                .found()) {
+                .create()) {
             assertThatThrownBy(() -> cluster.builder(0).open())
                     .isInstanceOf(LedgerException.class)
                     .hasMessageContaining("not those of pow");

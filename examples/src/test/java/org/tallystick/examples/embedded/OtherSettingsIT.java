@@ -49,7 +49,7 @@ class OtherSettingsIT {
         try (LocalCluster cluster = LocalCluster.in(directory)
                 .separateOperators()
                 .genesis(genesis -> genesis.contract(ContractRefs.of(fee(1, 1))))
-                .found()) {
+                .create()) {
             AccountId nobody = new AccountId(Hash.ZERO); // so that only the copies are consent
             for (int node = 0; node < 4; node++) {
                 List<Fee> copies = node < 2 ? List.of(fee(1, 1), fee(2, 2)) : List.of(fee(1, 999), fee(2, 999));

@@ -29,7 +29,7 @@ class PeerSlotsIT {
                 .observers(1)
                 .nonMembers(1)
                 .genesis(Genesis.Builder::hybridNetwork)
-                .found()) {
+                .create()) {
             NettyTransport onePlace =
                     NettyTransport.listen(cluster.address(VALIDATOR)).limits(TransportLimits.DEFAULT.withMaxPeers(1));
             Ledger validator = cluster.start(VALIDATOR, node -> node.transport(onePlace));

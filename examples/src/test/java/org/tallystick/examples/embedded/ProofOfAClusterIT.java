@@ -43,7 +43,7 @@ class ProofOfAClusterIT {
         Path transfer;
         Path balance;
         Path history;
-        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create().startAll()) {
             GenesisFile.save(genesis, cluster.genesis());
             Ledger node = cluster.node(1);
             await().atMost(Duration.ofSeconds(30)).until(() -> node.health().isRunning());

@@ -83,7 +83,7 @@ class RecoveryEvidenceIT {
     @Test
     void aCorruptCommitLogIsReportedByACheckThatChangesNothingAndKeptByAStart() throws Exception {
         try (LocalCluster cluster =
-                TokenLedger.in(directory).validators(1).observers(1).found().startAll()) {
+                TokenLedger.in(directory).validators(1).observers(1).create().startAll()) {
             grow(cluster.node(0), 20);
             cluster.awaitSameHead(0, 1);
             Path store = cluster.storage(1).directory();
@@ -133,7 +133,7 @@ class RecoveryEvidenceIT {
 
     @Test
     void pruningWaitsForAnAbsentProjectionUpToTheGraceAndThenReportsItsGap() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).validators(1).found()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).validators(1).create()) {
             awaitProjection(restart(cluster, true));
             Ledger node = restart(cluster, false);
             grow(node, 290);
@@ -164,7 +164,7 @@ class RecoveryEvidenceIT {
     void aConsumerThatSkipsAGapAboveItsStoredPositionIsReported() throws Exception {
         Retention shortest = Retention.ofBlocks(Retention.MIN_BLOCKS);
         try (LocalCluster cluster =
-                TokenLedger.in(directory).validators(1).observers(1).found()) {
+                TokenLedger.in(directory).validators(1).observers(1).create()) {
             Ledger validator = cluster.start(0, builder -> builder.retention(shortest));
             Ledger first = cluster.start(1, builder -> builder.retention(shortest));
             first.operations().registerConsumer("export");

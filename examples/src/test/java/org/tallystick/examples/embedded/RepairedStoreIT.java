@@ -99,7 +99,7 @@ class RepairedStoreIT {
 
     @Test
     void blockInACorruptFileIsFetchedFromPeersWhileTheNodeRuns() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create().startAll()) {
             FinalBlock block = fill(cluster);
             long height = block.block().header().height();
             damage(cluster.storage(3).directory().resolve("db"), signatureIn(block));
@@ -140,7 +140,7 @@ class RepairedStoreIT {
 
     @Test
     void replacedStoreThatStartsWithASnapshotGetsItsOldBlocksBack() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create().startAll()) {
             FinalBlock block = fill(cluster);
             damage(cluster.storage(3).directory().resolve("db"), signatureIn(block)); // has to come from peers
             change(cluster, ColumnFamily.BUCKETS); // is found at opening
@@ -189,7 +189,7 @@ class RepairedStoreIT {
 
     @Test
     void stateCorruptionIsDetectedAndTheStoreReplacedWithAllItsBlocks() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create().startAll()) {
             FinalBlock block = fill(cluster);
             change(cluster, ColumnFamily.STATE); // opening does not read it
             Ledger node = cluster.start(3);

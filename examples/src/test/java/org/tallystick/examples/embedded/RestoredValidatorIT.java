@@ -40,7 +40,7 @@ class RestoredValidatorIT {
 
     @Test
     void validatorRestoredFromABackupCatchesUpAndVotesAgain() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create().startAll()) {
             cluster.awaitRunning(3);
             AccountClient account = TokenLedger.newAccount(cluster.node(0));
             TokenLedger.issue(account);
@@ -69,7 +69,7 @@ class RestoredValidatorIT {
     @Test
     void singleValidatorContinuesFromABackup() throws Exception {
         try (LocalCluster cluster =
-                TokenLedger.in(directory).validators(1).found().startAll()) {
+                TokenLedger.in(directory).validators(1).create().startAll()) {
             TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
             Path file = directory.resolve("only.backup");
             BlockRef saved = cluster.node(0).operations().backup(file).get(20, TimeUnit.SECONDS);
@@ -87,7 +87,7 @@ class RestoredValidatorIT {
 
     @Test
     void twoStoresSetBackByOneBlockWaitForTheValidatorThatHasIt() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create().startAll()) {
             TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
             cluster.awaitSameHead();
             cluster.stopAll();
@@ -126,7 +126,7 @@ class RestoredValidatorIT {
                 .engine(consensus)
                 .validators(2)
                 .governors()
-                .found()
+                .create()
                 .startAll()) {
             TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
             Path file = directory.resolve("backup");
@@ -157,7 +157,7 @@ class RestoredValidatorIT {
 
     @Test
     void validatorWhoseWholeDirectoryWasRolledBackFollowsAndDoesNotVote() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create().startAll()) {
             cluster.awaitRunning(3);
             AccountClient account = TokenLedger.newAccount(cluster.node(0));
             TokenLedger.issue(account);
@@ -183,7 +183,7 @@ class RestoredValidatorIT {
 
     @Test
     void corruptStoreIsQuarantinedAndFetchedAnewAndItsVotesStay() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create().startAll()) {
             cluster.awaitRunning(3);
             AccountClient account = TokenLedger.newAccount(cluster.node(0));
             for (int i = 0; i < 5; i++) {

@@ -23,7 +23,7 @@ class SecurityProvidersIT {
     @Test
     void nodesConnectAndAgreeWhateverProviderComesFirst(@TempDir Path directory) throws Exception {
         Security.insertProviderAt(other, 1);
-        try (LocalCluster cluster = TokenLedger.in(directory).found()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).create()) {
             cluster.startAll();
             TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
 

@@ -16,7 +16,7 @@ class GuestbookClusterIT {
     @Test
     void aNodeCatchesUpAfterARestart(@TempDir Path directory) {
         try (LocalCluster cluster =
-                LocalCluster.in(directory).contract(new Guestbook()).found().startAll()) {
+                LocalCluster.in(directory).contract(new Guestbook()).create().startAll()) {
             AccountClient alice = cluster.node(0).account(cluster.accountKey("alice"));
 
             cluster.stop(3);

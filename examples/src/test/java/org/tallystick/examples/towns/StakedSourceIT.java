@@ -120,9 +120,9 @@ class StakedSourceIT {
 
     /** One of two validators has a quorum of the power, and the other soon leaves. */
     private Genesis staked() {
-        List<Economy.Founder> founders = List.of(
-                new Economy.Founder(account, Amount.of(1_000_000), 0),
-                new Economy.Founder(new AccountId(Hash.ZERO), Amount.of(1_000), 0));
+        List<Economy.InitialStake> founders = List.of(
+                new Economy.InitialStake(account, Amount.of(1_000_000), 0),
+                new Economy.InitialStake(new AccountId(Hash.ZERO), Amount.of(1_000), 0));
         return genesisBuilder("delft", new CityPass())
                 .validator(absent.validator("absent"))
                 .economy(fees.withStaking(TERMS, founders))

@@ -42,7 +42,7 @@ class KilledGatewaysIT {
     @Timeout(400)
     void everyCallOfTwoClientsIsExecutedAndDeliveredExactlyOnce(@TempDir Path directory) throws Exception {
         try (LocalCluster cluster =
-                LocalCluster.in(directory).contract(new Grants()).found()) {
+                LocalCluster.in(directory).contract(new Grants()).create()) {
             int port = cluster.reservePort();
             Files.writeString(directory.resolve("port"), Integer.toString(port));
             cluster.spawn(0, ChildJvm.command(GatewayNodeMain.class));

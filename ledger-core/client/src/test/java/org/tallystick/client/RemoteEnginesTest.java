@@ -29,7 +29,7 @@ class RemoteEnginesTest extends RemoteFixture {
                 .engine(engine)
                 .contract(new Grants())
                 .genesis(genesis -> genesis.parameters(parameters))
-                .found());
+                .create());
         node = cluster.start(0, builder -> builder.service(first.publicScope("")));
         node.ready().join();
         return connect(first.uri());

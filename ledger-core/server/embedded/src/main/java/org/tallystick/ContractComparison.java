@@ -21,7 +21,7 @@ record ContractComparison(Ledger ledger) {
 
     /** Whether the ledger runs this code, apart from comments and a number that development mode has assigned. */
     boolean isActive(ContractCode code) {
-        return versions().inForce().stream()
+        return versions().active().stream()
                 .filter(active -> active.name().equals(code.id().name()) && active.version() >= code.version())
                 .flatMap(active -> active.code().stream())
                 .flatMap(hash -> ledger.governance().code(hash).join().stream())
@@ -54,7 +54,7 @@ record ContractComparison(Ledger ledger) {
 
     /** An earlier version is normal during a rolling deployment. */
     private boolean wasReleased(ContractCode code) {
-        List<Versions.InForce> all = ledger.state().versions(code.id()).join();
-        return all.stream().map(Versions.InForce::code).anyMatch(Optional.of(code.hash())::equals);
+        List<Versions.ActiveVersion> all = ledger.state().versions(code.id()).join();
+        return all.stream().map(Versions.ActiveVersion::code).anyMatch(Optional.of(code.hash())::equals);
     }
 }

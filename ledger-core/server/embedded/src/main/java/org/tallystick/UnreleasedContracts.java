@@ -14,7 +14,7 @@ import org.tallystick.support.ThrottledLogger;
 final class UnreleasedContracts implements LedgerService {
     private final List<Contract<?>> contracts;
     private volatile List<String> warnings = List.of();
-    private List<Versions.InForce> comparedVersions = List.of(); // guarded by this
+    private List<Versions.ActiveVersion> comparedVersions = List.of(); // guarded by this
 
     UnreleasedContracts(List<Contract<?>> contracts) {
         this.contracts = contracts;
@@ -26,7 +26,7 @@ final class UnreleasedContracts implements LedgerService {
             return;
         }
         ContractComparison comparison = new ContractComparison(ledger);
-        List<Versions.InForce> active = comparison.versions().inForce();
+        List<Versions.ActiveVersion> active = comparison.versions().active();
         if (!active.equals(comparedVersions)) {
             List<String> current = contracts.stream()
                     .flatMap(contract -> comparison.advice(contract).stream())

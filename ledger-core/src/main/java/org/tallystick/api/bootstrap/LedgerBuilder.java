@@ -261,7 +261,7 @@ public final class LedgerBuilder {
      * and cannot fetch now. The validator then votes without its earlier votes, which can fork the ledger if such a block exists.
      *
      * @param code from the message of {@link #open()} or of the node's health; for a successor that has neither attachments
-     *     nor vault, also {@code DutiesOf(account).store().lossCode()} at any node. It names one loss and has no effect on any other.
+     *     nor vault, also {@code CustodianTasksOf(account).store().lossCode()} at any node. It names one loss and has no effect on any other.
      */
     public LedgerBuilder declareLoss(String code) {
         declaredLosses.add(Objects.requireNonNull(code, "code"));

@@ -43,30 +43,31 @@ public final class AttachmentRecords {
      *
      * @param days the retention period, 1 to 40,000. It starts when each later attachment is registered, and never ends within
      *     the cancellation period
-     * @param callOffHours the period in which an {@link Erase} can be {@linkplain CallOff cancelled}, 0 to 720; with 0, orders
+     * @param cancellationHours the period in which an {@link Erase} can be {@linkplain CancelErasure cancelled}, 0 to 720; with 0, orders
      *     take effect immediately. After a reduction, no order takes effect until the old period has elapsed once
      * @param nodes the invited nodes; each is a custodian only while it {@linkplain CheckIn consents}
      */
     @Label(
             in = "en",
             value = "Retain {dataClass.name} of {dataClass.organisation} for {days} days. An erasure can"
-                    + " be cancelled for {callOffHours} hours.")
+                    + " be cancelled for {cancellationHours} hours.")
     @Label(
             in = "nl",
             value = "Bewaar {dataClass.name} van {dataClass.organisation} {days} dagen."
-                    + " Een wisopdracht is {callOffHours} uur in te trekken.")
+                    + " Een wisopdracht is {cancellationHours} uur in te trekken.")
     public record SetClass(
             DataClass dataClass,
             int days,
-            int callOffHours,
+            int cancellationHours,
             @MaxItems(8) List<PublicKey> nodes) implements Call<Void> {
         /** Validates the retention and cancellation periods. */
         public SetClass {
             if (days < 1 || days > 40_000) {
                 throw new IllegalArgumentException("a term has 1 to 40,000 days, not " + days);
             }
-            if (callOffHours < 0 || callOffHours > 720) {
-                throw new IllegalArgumentException("a cancellation period has 0 to 720 hours, not " + callOffHours);
+            if (cancellationHours < 0 || cancellationHours > 720) {
+                throw new IllegalArgumentException(
+                        "a cancellation period has 0 to 720 hours, not " + cancellationHours);
             }
         }
     }
@@ -99,7 +100,7 @@ public final class AttachmentRecords {
      */
     @Label(in = "en", value = "Cancel erasure order {order}.")
     @Label(in = "nl", value = "Trek wisopdracht {order} in.")
-    public record CallOff(long order) implements Call<Void> {}
+    public record CancelErasure(long order) implements Call<Void> {}
 
     /**
      * Activates one of an organisation's due orders, or else issues one order for attachments whose retention period has
@@ -176,7 +177,7 @@ public final class AttachmentRecords {
     public record OrderInTurn(long turn) implements Query<Optional<ErasureOrder>> {}
 
     /** Returns the registry's status for a node's account. */
-    public record DutiesOf(AccountId node) implements Query<Duties> {}
+    public record CustodianTasksOf(AccountId node) implements Query<CustodianTasks> {}
 
     /** Returns the organisations that a node stores for and for which {@link Expire} has an effect at the given time. */
     public record DueFor(AccountId node, Instant now) implements Query<List<String>> {}
@@ -201,13 +202,13 @@ public final class AttachmentRecords {
      * The rules of a retention class.
      *
      * @param days the retention period of new attachments
-     * @param callOffHours the cancellation period of erasure orders
+     * @param cancellationHours the cancellation period of erasure orders
      * @param holders the current and former custodians: nodes both listed by the class and consenting
      * @param invited listed nodes that have not consented; they have no obligations and receive no new attachments
      * @param grants the read grants
      */
     public record ClassRules(
-            int days, int callOffHours, List<Custodian> holders, List<Custodian> invited, List<ReadGrant> grants) {
+            int days, int cancellationHours, List<Custodian> holders, List<Custodian> invited, List<ReadGrant> grants) {
         /** Returns the current custodians, which receive new attachments. */
         public List<Custodian> present() {
             return holders.stream().filter(holder -> holder.until().isEmpty()).toList();
@@ -292,7 +293,7 @@ public final class AttachmentRecords {
         PENDING,
         @Label(in = "en", value = "in effect")
         @Label(in = "nl", value = "van kracht")
-        IN_FORCE,
+        ACTIVE,
         @Label(in = "en", value = "cancelled")
         @Label(in = "nl", value = "ingetrokken")
         CALLED_OFF
@@ -362,7 +363,7 @@ public final class AttachmentRecords {
          * attachments.
          */
         public boolean isComplete() {
-            return order.status() == OrderStatus.IN_FORCE
+            return order.status() == OrderStatus.ACTIVE
                     && missing().isEmpty()
                     && withLoss().isEmpty();
         }
@@ -404,7 +405,7 @@ public final class AttachmentRecords {
      * @param holdsFor from its last {@link CheckIn}
      * @param revisions the number of changes that may have made it a custodian of earlier entries
      */
-    public record Duties(
+    public record CustodianTasks(
             Totals totals, Optional<Long> confirmed, StoreMark store, List<String> holdsFor, long revisions) {}
 
     /** An order was issued and is pending until its cancellation period expires. */
@@ -415,7 +416,7 @@ public final class AttachmentRecords {
     /** A pending order was cancelled, by a call or by a legal hold. */
     @Label(in = "en", value = "Erasure order {order} was cancelled.")
     @Label(in = "nl", value = "Wisopdracht {order} is ingetrokken.")
-    public record ErasureCalledOff(long order) implements Event {}
+    public record ErasureCancelled(long order) implements Event {}
 
     /** An attachment's retention period was shortened. */
     @Label(in = "en", value = "The term of {commitment} was shortened to {until}.")
@@ -430,7 +431,7 @@ public final class AttachmentRecords {
     /** A class's cancellation period was shortened. */
     @Label(in = "en", value = "The cancellation period of {dataClass.name} was shortened to {hours} hours.")
     @Label(in = "nl", value = "De intrektermijn van {dataClass.name} is verkort tot {hours} uur.")
-    public record CallOffShortened(DataClass dataClass, int hours) implements Event {}
+    public record CancellationPeriodShortened(DataClass dataClass, int hours) implements Event {}
 
     /** The sender's operator has declared its attachment store lost. */
     @Label(in = "en", value = "The node with the account {node} has lost its store of attachments.")
@@ -485,7 +486,7 @@ public final class AttachmentRecords {
     /** The order is not pending, its cancellation period has expired, or only the governors may cancel it. */
     @Label(in = "en", value = "Order {order} is not pending, or this account cannot cancel it.")
     @Label(in = "nl", value = "Opdracht {order} is niet in afwachting, of dit account kan die niet intrekken.")
-    public record CannotCallOff(long order) implements Reason {}
+    public record CannotCancel(long order) implements Reason {}
 
     /** {@link KeepUntil} would set a deadline within the cancellation period. */
     @Label(in = "en", value = "The cancellation period lets this term end on {earliest} at the earliest.")

@@ -29,16 +29,16 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentEntries.Deadline;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
 import org.tallystick.contract.attachments.AttachmentRecords.AnchorLog;
-import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
-import org.tallystick.contract.attachments.AttachmentRecords.CallOffShortened;
+import org.tallystick.contract.attachments.AttachmentRecords.CancelErasure;
+import org.tallystick.contract.attachments.AttachmentRecords.CancellationPeriodShortened;
 import org.tallystick.contract.attachments.AttachmentRecords.CannotReplace;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassTermShortened;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.DueFor;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.EntriesAbout;
 import org.tallystick.contract.attachments.AttachmentRecords.EntriesFrom;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
@@ -164,7 +164,7 @@ public final class AttachmentsContract extends RecordContract {
         act(AllowReading.class, this::allow);
         act(Register.class, this::register);
         call(Erase.class, orders()::erase);
-        act(CallOff.class, orders()::handleCancel);
+        act(CancelErasure.class, orders()::handleCancel);
         act(Expire.class, orders()::expire);
         act(KeepUntil.class, this::keepUntil);
         act(SetHold.class, this::hold);
@@ -180,7 +180,7 @@ public final class AttachmentsContract extends RecordContract {
         query(ReceiptOf.class, (of, state) -> orders().receipt(state, of.order()));
         query(OrderInTurn.class, (of, state) -> orders().inTurn(state, of.turn()));
         query(LogRootOf.class, (of, state) -> logRoots.get(state, new OfNode(of.node(), of.day())));
-        query(DutiesOf.class, (of, state) -> custodians().duties(state, of.node()));
+        query(CustodianTasksOf.class, (of, state) -> custodians().duties(state, of.node()));
         query(DueFor.class, this::dueFor);
         query(WithdrawalsAfter.class, (after, state) -> withdrawn().after(state, after.number()));
     }
@@ -333,15 +333,15 @@ public final class AttachmentsContract extends RecordContract {
         require(named.size() <= CustodianRegistry.MAX_CUSTODIANS, new OutOfBounds(CustodianRegistry.MAX_CUSTODIANS));
 
         Instant noOrderBefore = old.noOrderBefore();
-        if (call.callOffHours() < old.callOffHours()) {
+        if (call.cancellationHours() < old.cancellationHours()) {
             // Otherwise a stolen key could set the period to zero and erase immediately.
             noOrderBefore = old.earliestErasure(context.timestamp());
-            orders().announce(context, dataClass, new CallOffShortened(dataClass, call.callOffHours()));
+            orders().announce(context, dataClass, new CancellationPeriodShortened(dataClass, call.cancellationHours()));
         }
         if (call.days() < old.days()) {
             orders().announce(context, dataClass, new ClassTermShortened(dataClass, call.days()));
         }
-        StoredClass next = new StoredClass(call.days(), call.callOffHours(), noOrderBefore, named, old.grants());
+        StoredClass next = new StoredClass(call.days(), call.cancellationHours(), noOrderBefore, named, old.grants());
         if (!next.equals(old)) {
             ActionTracker.replace(context, CLASS_CHANGE, classes.stateKey(dataClass));
         }

@@ -15,8 +15,8 @@ final class AttachmentsLabels {
 
             anchorLog = anchor an access log
             at = time
-            callOff = cancel an erasure
-            callOffHours = cancellation period in hours
+            cancelErasure = cancel an erasure
+            cancellationHours = cancellation period in hours
             checkIn = report a store
             className = retention class
             classes = retention classes
@@ -27,7 +27,7 @@ final class AttachmentsLabels {
             day = day (since 1970)
             dueAt = takes effect on
             dueFor = organisations with expired attachments
-            dutiesOf = tasks of a node
+            custodianTasksOf = tasks of a node
             entries = attachments
             entriesAbout = attachments about a person
             entriesFrom = attachments from a number on
@@ -83,9 +83,9 @@ final class AttachmentsLabels {
             allowReading = inzage toestaan
             anchorLog = leeslogboek vastleggen
             at = tijdstip
-            callOff = wisopdracht intrekken
-            callOffHours = intrektermijn in uren
-            callOffShortened = intrektermijn verkort
+            cancelErasure = wisopdracht intrekken
+            cancellationHours = intrektermijn in uren
+            cancellationPeriodShortened = intrektermijn verkort
             cause = aanleiding
             checkIn = opslag melden
             className = bewaarklasse
@@ -107,7 +107,7 @@ final class AttachmentsLabels {
             deposits = aanleveringen
             dueAt = gaat in op
             dueFor = organisaties met verlopen bijlagen
-            dutiesOf = taken van een node
+            custodianTasksOf = taken van een node
             earliest = op zijn vroegst
             entries = bijlagen
             entriesAbout = bijlagen over een persoon
@@ -115,7 +115,7 @@ final class AttachmentsLabels {
             entryOf = een bijlage opzoeken
             erase = wissen
             erasure = wisopdracht
-            erasureCalledOff = wisopdracht ingetrokken
+            erasureCancelled = wisopdracht ingetrokken
             erasureOrdered = wisopdracht ingegaan
             erasurePending = wisopdracht aangekondigd
             expire = verlopen bijlagen wissen

@@ -14,7 +14,7 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
-import org.tallystick.contract.attachments.AttachmentRecords.Duties;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasks;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.HolderWord;
 import org.tallystick.contract.attachments.AttachmentRecords.LossDeclared;
@@ -126,7 +126,7 @@ record CustodianRegistry(
                 invited.add(named);
             }
         }
-        return new ClassRules(stored.days(), stored.callOffHours(), custodians, invited, stored.grants());
+        return new ClassRules(stored.days(), stored.cancellationHours(), custodians, invited, stored.grants());
     }
 
     /** Returns a node's current or withdrawn consent for a class; empty if it never consented. */
@@ -135,10 +135,10 @@ record CustodianRegistry(
                 .flatMap(node -> node.consentFor(dataClass.organisation()));
     }
 
-    Duties duties(StateReader state, AccountId node) {
+    CustodianTasks duties(StateReader state, AccountId node) {
         Optional<HolderStatus> found = nodes.get(state, node);
         HolderStatus status = found.orElse(HolderStatus.INVITED);
-        return new Duties(
+        return new CustodianTasks(
                 totals.get(state),
                 found.map(HolderStatus::confirmed),
                 status.store(),
@@ -207,7 +207,7 @@ record CustodianRegistry(
      * attachments existed.
      */
     HolderWord confirmationOf(StateReader state, Custodian custodian, ErasureOrder order) {
-        if (order.status() != OrderStatus.IN_FORCE) {
+        if (order.status() != OrderStatus.ACTIVE) {
             return new HolderWord(custodian, Optional.empty(), Optional.empty());
         }
         AccountId node = AccountCodec.idOf(custodian.node());

@@ -15,12 +15,12 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.attachments.AttachmentRecords.AlreadyOrdered;
-import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
-import org.tallystick.contract.attachments.AttachmentRecords.CannotCallOff;
+import org.tallystick.contract.attachments.AttachmentRecords.CancelErasure;
+import org.tallystick.contract.attachments.AttachmentRecords.CannotCancel;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
-import org.tallystick.contract.attachments.AttachmentRecords.ErasureCalledOff;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureCancelled;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureCause;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrdered;
@@ -154,7 +154,7 @@ record ErasureOrders(
         named.forEach(entry -> entries.put(context, entry.erasedBy(issuance.number())));
         Turn turn = nextTurn(context, named);
         turns.put(context, turn.number(), issuance.number());
-        write(context, issuance, OrderStatus.IN_FORCE, turn, named);
+        write(context, issuance, OrderStatus.ACTIVE, turn, named);
         context.emit(new ErasureOrdered(issuance.number(), issuance.cause(), named.size()));
     }
 
@@ -200,12 +200,12 @@ record ErasureOrders(
         }
     }
 
-    void handleCancel(CallOff call, CallContext context) throws ContractRevert {
+    void handleCancel(CancelErasure call, CallContext context) throws ContractRevert {
         ErasureOrder order = orders.get(context, call.order())
                 .filter(found -> found.status() == OrderStatus.PENDING)
                 .filter(found -> context.timestamp().isBefore(found.dueAt()))
                 .filter(found -> found.cause() != ErasureCause.MAJORITY || byGovernors(context))
-                .orElseThrow(() -> new ContractRevert(new CannotCallOff(call.order())));
+                .orElseThrow(() -> new ContractRevert(new CannotCancel(call.order())));
         DataClass dataClass = entries.find(context, order.commitments().get(0))
                 .orElseThrow()
                 .terms()
@@ -236,7 +236,7 @@ record ErasureOrders(
             entries.put(context, entry.withPendingOrders(waiting));
         }
         write(context, issuanceOf(order), OrderStatus.CALLED_OFF, Turn.NONE, named);
-        context.emit(new ErasureCalledOff(number));
+        context.emit(new ErasureCancelled(number));
     }
 
     /** Removes an order from the pending list and returns its entries. */

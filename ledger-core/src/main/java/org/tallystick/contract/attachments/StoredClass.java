@@ -13,12 +13,13 @@ import org.tallystick.model.PublicKey;
  * @param noOrderBefore the end that the cancellation period had at the moment when it was last shortened
  * @param nodes that the class names or has named, whether or not they consent
  */
-record StoredClass(int days, int callOffHours, Instant noOrderBefore, List<Custodian> nodes, List<ReadGrant> grants) {
+record StoredClass(
+        int days, int cancellationHours, Instant noOrderBefore, List<Custodian> nodes, List<ReadGrant> grants) {
     static final StoredClass NONE = new StoredClass(0, 0, Instant.EPOCH, List.of(), List.of());
 
     /** Returns the earliest time at which an erasure decided now can take effect. */
     Instant earliestErasure(Instant now) {
-        Instant endOfPeriod = now.plus(Duration.ofHours(callOffHours));
+        Instant endOfPeriod = now.plus(Duration.ofHours(cancellationHours));
         return endOfPeriod.isBefore(noOrderBefore) ? noOrderBefore : endOfPeriod;
     }
 
@@ -37,6 +38,6 @@ record StoredClass(int days, int callOffHours, Instant noOrderBefore, List<Custo
     }
 
     StoredClass withGrants(List<ReadGrant> next) {
-        return new StoredClass(days, callOffHours, noOrderBefore, nodes, next);
+        return new StoredClass(days, cancellationHours, noOrderBefore, nodes, next);
     }
 }

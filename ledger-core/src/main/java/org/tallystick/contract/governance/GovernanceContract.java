@@ -108,7 +108,7 @@ public final class GovernanceContract extends RecordContract {
     /** A proposal has lost its approval. If it is approved again, its timelock restarts. */
     @Label(in = "en", value = "{sender} cancelled a proposal.")
     @Label(in = "nl", value = "{sender} blies een voorstel af.")
-    public record CalledOff(Hash proposal) implements Event {}
+    public record Cancelled(Hash proposal) implements Event {}
 
     /** A new validator has caught up. */
     public record CaughtUp(PublicKey validator) implements Event {}
@@ -343,7 +343,7 @@ public final class GovernanceContract extends RecordContract {
         OpenProposal open = voted.countedAt(context.timestamp(), GovernanceState.governance(context));
         proposals.put(context, open.proposer(), open);
         if (voted.runsFrom().isPresent() && open.runsFrom().isEmpty()) {
-            context.emit(new CalledOff(open.id()));
+            context.emit(new Cancelled(open.id()));
         } else if (voted.runsFrom().isEmpty()) {
             open.runsFrom()
                     .filter(context.timestamp()::isBefore)

@@ -68,7 +68,7 @@ final class GovernanceLabels {
             boundary = na blok
             by = door
             call = opdracht
-            calledOff = afgeblazen
+            cancelled = afgeblazen
             calls = opdrachten
             caughtUp = validator is bij
             code = reden

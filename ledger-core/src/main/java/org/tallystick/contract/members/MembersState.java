@@ -42,15 +42,16 @@ public final class MembersState {
      * governor of that name. All other nodes, governors and accounts belong to the organisation with the empty name.
      */
     public static Map<Bytes, Bytes> of(Genesis genesis) {
-        Directory founders = directoryOf(genesis);
+        Directory initialMembers = directoryOf(genesis);
         Map<Bytes, Bytes> state = new TreeMap<>();
-        state.put(TABLES.directory.stateKey(), TABLES.directory.encode(founders));
-        for (Directory.Organisation member : founders.organisations()) {
+        state.put(TABLES.directory.stateKey(), TABLES.directory.encode(initialMembers));
+        for (Directory.Organisation member : initialMembers.organisations()) {
             state.put(TABLES.names.stateKey(member.number()), TABLES.names.encode(member.name()));
         }
         genesis.accounts().forEach(account -> admit(account.id(), NUMBER_OF_UNNAMED, state));
         for (Governor governor : genesis.governance().orElseThrow().governors()) {
-            long number = founders.find(governor.name())
+            long number = initialMembers
+                    .find(governor.name())
                     .map(Directory.Organisation::number)
                     .orElse(NUMBER_OF_UNNAMED);
             admit(governor.account(), number, state);

@@ -409,7 +409,7 @@ public final class RegistryContract extends RecordContract {
             throw new ContractRevert(new ReleaseUnderWay(pendingRelease.get().version()));
         }
         boolean addsContract = activeVersion == 0;
-        boolean hasCapacity = all.inForce().size() + all.coming().size() < Genesis.MAX_CONTRACTS;
+        boolean hasCapacity = all.active().size() + all.coming().size() < Genesis.MAX_CONTRACTS;
         require(!addsContract || hasCapacity, new RegistryFull());
         require(all.coming().size() < MAX_PENDING, new RegistryFull());
         Optional<Hash> proposal = ((SystemContext) context).decision().map(Decision::id);

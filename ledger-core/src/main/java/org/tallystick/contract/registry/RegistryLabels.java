@@ -60,7 +60,7 @@ final class RegistryLabels {
             graceEndsAt = einde van de wachttijd
             gracePeriod = wachttijd
             height = blok
-            inForce = van kracht
+            active = van kracht
             index = deel
             name = naam
             offset = begint bij byte

@@ -98,8 +98,7 @@ public final class RegistryState {
                 .flatMap(version -> version.code().stream())
                 .flatMap(hash -> TABLES.code.stateKeys(state, hash).stream())
                 .forEach(key -> changes.put(key, Optional.empty()));
-        changes.put(
-                VERSIONS, Optional.of(TABLES.versions.encode(new Versions(all.inForce(), all.coming(), List.of()))));
+        changes.put(VERSIONS, Optional.of(TABLES.versions.encode(new Versions(all.active(), all.coming(), List.of()))));
         return changes;
     }
 

@@ -11,12 +11,12 @@ import org.tallystick.model.Hash;
 /**
  * A ledger's contract versions after a block.
  *
- * @param inForce the active versions, which execute the next block
+ * @param active the active versions, which execute the next block
  * @param coming approved releases that are not active yet; at most one per name
  * @param replaced the versions replaced in this block. Their code is removed with the next block, so a node that stalls here
  *     for lack of the new version can still serve queries.
  */
-public record Versions(List<InForce> inForce, List<Release> coming, List<InForce> replaced) {
+public record Versions(List<ActiveVersion> active, List<Release> coming, List<ActiveVersion> replaced) {
     /** The value for a ledger without a registry, which only has its genesis contracts. */
     public static final Versions NONE = new Versions(List.of(), List.of(), List.of());
 
@@ -28,30 +28,30 @@ public record Versions(List<InForce> inForce, List<Release> coming, List<InForce
      * @param code the hash of its code; empty for a built-in contract
      * @param since the height of the first block that it executes
      */
-    public record InForce(String name, int version, Optional<Hash> code, long since) {
+    public record ActiveVersion(String name, int version, Optional<Hash> code, long since) {
         /** Creates the entry for a version listed in the genesis. */
-        public static InForce of(ContractRef listed) {
-            return new InForce(listed.id().name(), listed.version(), listed.codeHash(), 1);
+        public static ActiveVersion of(ContractRef listed) {
+            return new ActiveVersion(listed.id().name(), listed.version(), listed.codeHash(), 1);
         }
     }
 
     /** Copies the lists. */
     public Versions {
-        inForce = List.copyOf(inForce);
+        active = List.copyOf(active);
         coming = List.copyOf(coming);
         replaced = List.copyOf(replaced);
     }
 
     /** Returns the versions in a genesis. */
     public static Versions of(Genesis genesis) {
-        return new Versions(genesis.contracts().stream().map(InForce::of).toList(), List.of(), List.of());
+        return new Versions(genesis.contracts().stream().map(ActiveVersion::of).toList(), List.of(), List.of());
     }
 
     /** Returns a contract's active version; 0 if the ledger has no such contract. */
     public int versionOf(String name) {
-        return inForce.stream()
+        return active.stream()
                 .filter(contract -> contract.name().equals(name))
-                .mapToInt(InForce::version)
+                .mapToInt(ActiveVersion::version)
                 .findFirst()
                 .orElse(0);
     }
@@ -63,24 +63,24 @@ public record Versions(List<InForce> inForce, List<Release> coming, List<InForce
 
     Versions with(Release release) {
         return new Versions(
-                inForce, Stream.concat(coming.stream(), Stream.of(release)).toList(), replaced);
+                active, Stream.concat(coming.stream(), Stream.of(release)).toList(), replaced);
     }
 
     Versions without(Release release) {
         return new Versions(
-                inForce, coming.stream().filter(other -> !other.equals(release)).toList(), replaced);
+                active, coming.stream().filter(other -> !other.equals(release)).toList(), replaced);
     }
 
     /** Returns a copy with a pending release activated at a height. The protocol version is a parameter, and is not listed here. */
     Versions activate(Release release, long since) {
-        List<InForce> next = new ArrayList<>(inForce);
-        List<InForce> former = new ArrayList<>(replaced);
+        List<ActiveVersion> next = new ArrayList<>(active);
+        List<ActiveVersion> former = new ArrayList<>(replaced);
         if (!release.isProtocol()) {
-            inForce.stream()
+            active.stream()
                     .filter(contract -> contract.name().equals(release.name()))
                     .forEach(former::add);
             next.removeAll(former);
-            next.add(new InForce(release.name(), release.version(), release.code(), since));
+            next.add(new ActiveVersion(release.name(), release.version(), release.code(), since));
         }
         return new Versions(next, without(release).coming(), former);
     }

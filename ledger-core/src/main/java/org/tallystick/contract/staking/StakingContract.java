@@ -159,9 +159,10 @@ public final class StakingContract extends RecordContract {
         ValidatorSet validators = genesis.validators();
         tables.terms().set(context, staking.terms());
         for (int i = 0; i < validators.size(); i++) {
-            Economy.Founder founder = staking.founders().get(i);
-            registry.insert(founder.operator(), validators.get(i), founder.commissionPercent(), context);
-            stakes.addShares(new Position(founder.operator(), founder.operator()), founder.stake(), context);
+            Economy.InitialStake initialStake = staking.initialStakes().get(i);
+            registry.insert(initialStake.operator(), validators.get(i), initialStake.commissionPercent(), context);
+            stakes.addShares(
+                    new Position(initialStake.operator(), initialStake.operator()), initialStake.stake(), context);
         }
         List<Seat> seats = eras.seatsOf(context, validators);
         tables.eras().put(context, 0L, new Era(-1, Optional.of(context.timestamp()), seats));

@@ -46,7 +46,7 @@ public final class GenesisState {
                         HashedKey.of(StateKey.account(account.id())),
                         Optional.of(AccountCodec.encode(account.record()))));
         for (ContractRef listed : genesis.contracts()) {
-            changes.putAll(SchemaHistory.add(key -> null, Versions.InForce.of(listed), schema(listed)));
+            changes.putAll(SchemaHistory.add(key -> null, Versions.ActiveVersion.of(listed), schema(listed)));
         }
         changes.putAll(BuiltInContracts.genesisState(genesis));
         return changes;

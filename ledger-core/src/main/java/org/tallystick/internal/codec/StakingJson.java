@@ -23,17 +23,17 @@ final class StakingJson {
             "round_ms",
             "max_missed_rounds",
             "slash_percent",
-            "founders");
-    private static final Set<String> FOUNDER = names("operator", "stake", "commission_percent");
+            "initial_stakes");
+    private static final Set<String> INITIAL_STAKE = names("operator", "stake", "commission_percent");
 
     private StakingJson() {}
 
     static Economy.Staking read(JsonNode object) throws MalformedException {
         Map<String, JsonNode> in = object.object(STAKING);
-        List<Economy.Founder> founders = new ArrayList<>();
-        for (JsonNode item : in.get("founders").list(StakingTerms.MAX_VALIDATORS)) {
-            Map<String, JsonNode> fields = item.object(FOUNDER);
-            founders.add(item.create(() -> new Economy.Founder(
+        List<Economy.InitialStake> initialStakes = new ArrayList<>();
+        for (JsonNode item : in.get("initial_stakes").list(StakingTerms.MAX_VALIDATORS)) {
+            Map<String, JsonNode> fields = item.object(INITIAL_STAKE);
+            initialStakes.add(item.create(() -> new Economy.InitialStake(
                     GenesisJson.account(fields.get("operator")),
                     Amount.of(positive(fields.get("stake"))),
                     fields.get("commission_percent").natural())));
@@ -46,7 +46,7 @@ final class StakingJson {
                 Duration.ofMillis(positive(in.get("round_ms"))),
                 in.get("max_missed_rounds").natural(),
                 in.get("slash_percent").natural()));
-        return object.create(() -> new Economy.Staking(terms, founders));
+        return object.create(() -> new Economy.Staking(terms, initialStakes));
     }
 
     private static long positive(JsonNode number) throws MalformedException {
@@ -55,11 +55,11 @@ final class StakingJson {
 
     static Map<String, Object> print(Economy.Staking staking) {
         StakingTerms terms = staking.terms();
-        List<Map<String, Object>> founders = staking.founders().stream()
-                .map(founder -> object(
-                        "operator", founder.operator(),
-                        "stake", founder.stake().units(),
-                        "commission_percent", founder.commissionPercent()))
+        List<Map<String, Object>> initialStakes = staking.initialStakes().stream()
+                .map(initialStake -> object(
+                        "operator", initialStake.operator(),
+                        "stake", initialStake.stake().units(),
+                        "commission_percent", initialStake.commissionPercent()))
                 .toList();
         return object(
                 "max_validators", terms.maxValidators(),
@@ -69,6 +69,6 @@ final class StakingJson {
                 "round_ms", terms.round().toMillis(),
                 "max_missed_rounds", terms.maxMissedRounds(),
                 "slash_percent", terms.slashPercent(),
-                "founders", founders);
+                "initial_stakes", initialStakes);
     }
 }

@@ -10,7 +10,7 @@ import org.tallystick.api.Health.MissingVersion;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.contract.registry.Versions.InForce;
+import org.tallystick.contract.registry.Versions.ActiveVersion;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.execution.LoadedVersions.Attempt;
@@ -126,7 +126,7 @@ public final class ContractResolver implements AutoCloseable {
     public void dropUnused(BlockState head) {
         Versions versions = versionsAfter(head);
         Set<Hash> needed = new HashSet<>();
-        versions.inForce().forEach(version -> version.code().ifPresent(needed::add));
+        versions.active().forEach(version -> version.code().ifPresent(needed::add));
         versions.coming().forEach(release -> release.code().ifPresent(needed::add));
         if (!after(head).missing().isEmpty()) {
             versions.replaced().forEach(version -> version.code().ifPresent(needed::add));
@@ -137,7 +137,7 @@ public final class ContractResolver implements AutoCloseable {
     private Selection select(Versions versions, StateReads state) {
         List<Contract<?>> found = new ArrayList<>();
         List<MissingVersion> missing = new ArrayList<>();
-        for (InForce version : versions.inForce()) {
+        for (ActiveVersion version : versions.active()) {
             Attempt attempt = obtain(version.name(), version.version(), version.code(), state);
             attempt.contract().or(() -> replacedBy(version, versions, state)).ifPresent(found::add);
             if (attempt.contract().isEmpty()) {
@@ -155,7 +155,7 @@ public final class ContractResolver implements AutoCloseable {
     }
 
     /** Until a version has executed a block, its predecessor can still read all the state. */
-    private Optional<Contract<?>> replacedBy(InForce version, Versions versions, StateReads state) {
+    private Optional<Contract<?>> replacedBy(ActiveVersion version, Versions versions, StateReads state) {
         return versions.replaced().stream()
                 .filter(old -> old.name().equals(version.name()))
                 .findFirst()
@@ -164,7 +164,7 @@ public final class ContractResolver implements AutoCloseable {
     }
 
     private Versions versionsAfter(BlockState block) {
-        return block.versions().inForce().isEmpty() ? first : block.versions();
+        return block.versions().active().isEmpty() ? first : block.versions();
     }
 
     @SuppressWarnings("ReferenceEquality") // called per transaction; blocks share the instance

@@ -52,7 +52,7 @@ final class InitialStates {
         return genesis.lists(MembersContract.ID) ? rows(MembersContract.ID, MembersState.of(genesis)) : Map.of();
     }
 
-    /** The initial balances and the founders' stakes are the entire supply of the native token. */
+    /** The initial balances and the initial stakes are the entire supply of the native token. */
     static Map<HashedKey, Optional<Bytes>> token(Genesis genesis) {
         if (genesis.economy().isEmpty()) {
             return Map.of();
@@ -60,9 +60,9 @@ final class InitialStates {
         Economy economy = genesis.economy().get();
         Map<AccountId, Amount> balances = new HashMap<>();
         economy.balances().forEach(first -> balances.put(first.account(), first.amount()));
-        for (Economy.Founder founder :
-                economy.staking().map(Economy.Staking::founders).orElse(List.of())) {
-            balances.merge(StakingContract.ACCOUNT, founder.stake(), Amount::plus);
+        for (Economy.InitialStake initialStake :
+                economy.staking().map(Economy.Staking::initialStakes).orElse(List.of())) {
+            balances.merge(StakingContract.ACCOUNT, initialStake.stake(), Amount::plus);
         }
         return rows(
                 TokenContract.ID, TokenBalances.initialState(FeesContract.asset(economy), economy.symbol(), balances));

@@ -55,7 +55,7 @@ final class ReleaseActivation {
                 if (release.isProtocol()) {
                     schedule(block, config, release.version(), next);
                 } else {
-                    var version = new Versions.InForce(release.name(), release.version(), release.code(), since);
+                    var version = new Versions.ActiveVersion(release.name(), release.version(), release.code(), since);
                     SchemaHistory.add(block, version, schemaOf(release, registry))
                             .forEach(block::change);
                 }

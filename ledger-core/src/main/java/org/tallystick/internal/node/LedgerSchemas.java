@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.contract.registry.Versions.InForce;
+import org.tallystick.contract.registry.Versions.ActiveVersion;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
@@ -38,7 +38,7 @@ final class LedgerSchemas {
     private volatile SchemaSet last = schemaSet(List.of(), Map.of());
 
     /** The schemas for one set of active versions. */
-    private record SchemaSet(List<InForce> activeVersions, CheckedSchemas schemas) {}
+    private record SchemaSet(List<ActiveVersion> activeVersions, CheckedSchemas schemas) {}
 
     LedgerSchemas(Genesis genesis) {
         this.genesis = genesis;
@@ -55,22 +55,22 @@ final class LedgerSchemas {
         return known.activeVersions().equals(activeVersionsAfter(chain.head())) ? known : reload(chain);
     }
 
-    private SchemaSet schemaSet(List<InForce> activeVersions, Map<String, SchemaDecoder> ofThose) {
+    private SchemaSet schemaSet(List<ActiveVersion> activeVersions, Map<String, SchemaDecoder> ofThose) {
         SortedMap<String, SchemaDecoder> all = new TreeMap<>(ofThose);
         all.put(BatchContract.ID.name(), batch);
         return new SchemaSet(activeVersions, new CheckedSchemas(all));
     }
 
-    private List<InForce> activeVersionsAfter(BlockState block) {
-        List<InForce> listed = block.versions().inForce();
-        return listed.isEmpty() ? first.inForce() : listed; // without a registry, the genesis versions stay in effect
+    private List<ActiveVersion> activeVersionsAfter(BlockState block) {
+        List<ActiveVersion> listed = block.versions().active();
+        return listed.isEmpty() ? first.active() : listed; // without a registry, the genesis versions stay in effect
     }
 
     private synchronized SchemaSet reload(FinalChain chain) {
-        List<InForce> activeVersions = activeVersionsAfter(chain.head());
+        List<ActiveVersion> activeVersions = activeVersionsAfter(chain.head());
         if (!activeVersions.equals(last.activeVersions())) {
             Map<String, SchemaDecoder> decoders = new HashMap<>();
-            for (InForce version : activeVersions) {
+            for (ActiveVersion version : activeVersions) {
                 Optional<SchemaDecoder> decoder = last.activeVersions().contains(version)
                         ? Optional.ofNullable(last.schemas().decoders().get(version.name()))
                         : schema(version, chain).map(SchemaDecoder::new);
@@ -81,9 +81,9 @@ final class LedgerSchemas {
         return last;
     }
 
-    private Optional<ContractSchema> schema(InForce version, FinalChain chain) {
+    private Optional<ContractSchema> schema(ActiveVersion version, FinalChain chain) {
         Optional<Bytes> fromGenesis = genesis.contracts().stream()
-                .filter(listed -> InForce.of(listed).equals(version))
+                .filter(listed -> ActiveVersion.of(listed).equals(version))
                 .map(ContractRef::schema)
                 .filter(json -> json.size() > 0)
                 .findFirst();
@@ -96,10 +96,10 @@ final class LedgerSchemas {
                 && version.code().isEmpty()) {
             return Optional.of(known.codec().schema()); // the copy in the state has no labels
         }
-        return first.inForce().contains(version) ? Optional.empty() : released(version, chain);
+        return first.active().contains(version) ? Optional.empty() : released(version, chain);
     }
 
-    private static Optional<ContractSchema> released(InForce version, FinalChain chain) {
+    private static Optional<ContractSchema> released(ActiveVersion version, FinalChain chain) {
         try (ChainView view = chain.view()) {
             List<ContractSchema> all = SchemaHistory.schemas(view::state, new ContractId(version.name()));
             List<ContractSchema> earlier = all.stream()

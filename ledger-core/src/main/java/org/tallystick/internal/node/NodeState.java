@@ -17,7 +17,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Payer;
-import org.tallystick.contract.registry.Versions.InForce;
+import org.tallystick.contract.registry.Versions.ActiveVersion;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
@@ -52,7 +52,7 @@ final class NodeState implements LedgerState {
     }
 
     @Override
-    public CompletableFuture<List<InForce>> versions(ContractId contract) {
+    public CompletableFuture<List<ActiveVersion>> versions(ContractId contract) {
         return read(state -> SchemaHistory.versions(state, contract));
     }
 

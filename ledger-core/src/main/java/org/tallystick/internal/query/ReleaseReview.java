@@ -63,7 +63,7 @@ record ReleaseReview(ContractResolver contracts, Versions versions, StateReads s
         List<QueryConflicts.Party> coming = parties(versions.coming().stream().map(Release::code));
         coming.addAll(validated.values());
         QueryConflicts clashes =
-                new QueryConflicts(parties(versions.inForce().stream().map(Versions.InForce::code)), coming);
+                new QueryConflicts(parties(versions.active().stream().map(Versions.ActiveVersion::code)), coming);
 
         List<Preview.CodeReview> reviews = new ArrayList<>();
         for (int i = 0; i < together.size(); i++) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
-import org.tallystick.contract.registry.Versions.InForce;
+import org.tallystick.contract.registry.Versions.ActiveVersion;
 import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -31,8 +31,8 @@ public final class SchemaHistory {
     private SchemaHistory() {}
 
     /** Returns a contract's versions, oldest first; empty for an unknown contract. */
-    public static List<InForce> versions(StateReads state, ContractId contract) {
-        List<InForce> versions = new ArrayList<>();
+    public static List<ActiveVersion> versions(StateReads state, ContractId contract) {
+        List<ActiveVersion> versions = new ArrayList<>();
         Bytes page = rows(state, contract);
         while (page != null && page.size() > 0) {
             versions.addAll(0, decode(page, contract));
@@ -41,16 +41,16 @@ public final class SchemaHistory {
         return versions;
     }
 
-    private static List<InForce> decode(Bytes page, ContractId contract) {
+    private static List<ActiveVersion> decode(Bytes page, ContractId contract) {
         ByteBuffer rows = page.toBuffer();
-        List<InForce> versions = new ArrayList<>();
+        List<ActiveVersion> versions = new ArrayList<>();
         while (rows.hasRemaining()) {
             int version = rows.getInt();
             long since = rows.getLong();
             byte[] hash = new byte[Hash.SIZE];
             rows.get(hash);
             Optional<Hash> code = Optional.of(Hash.of(hash)).filter(found -> !found.equals(Hash.ZERO));
-            versions.add(new InForce(contract.name(), version, code, since));
+            versions.add(new ActiveVersion(contract.name(), version, code, since));
         }
         return versions;
     }
@@ -100,7 +100,7 @@ public final class SchemaHistory {
      *
      * @param schema as JSON; empty for a contract without records
      */
-    public static Map<HashedKey, Optional<Bytes>> add(StateReads state, InForce version, Bytes schema) {
+    public static Map<HashedKey, Optional<Bytes>> add(StateReads state, ActiveVersion version, Bytes schema) {
         ContractId contract = new ContractId(version.name());
         Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
         Bytes before = rows(state, contract);

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contract.registry.Versions.InForce;
+import org.tallystick.contract.registry.Versions.ActiveVersion;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.proof.Claim;
@@ -29,7 +29,7 @@ class SchemaHistoryTest {
                 ID, version, List.of(), List.of(), types, List.of(), List.of(), List.of(), new TreeMap<>());
         SchemaHistory.add(
                         state::get,
-                        new InForce(ID.name(), version, Optional.empty(), version),
+                        new ActiveVersion(ID.name(), version, Optional.empty(), version),
                         Bytes.utf8(schema.toJson()))
                 .forEach((key, value) -> state.compute(key, (same, old) -> value.orElse(null)));
         return schema;
@@ -53,7 +53,7 @@ class SchemaHistoryTest {
         versions.forEach(this::activate);
 
         assertThat(SchemaHistory.versions(state::get, ID).stream()
-                        .map(InForce::version)
+                        .map(ActiveVersion::version)
                         .toList())
                 .isEqualTo(versions);
         assertThat(SchemaHistory.texts(state::get, ID)).hasSize(1);

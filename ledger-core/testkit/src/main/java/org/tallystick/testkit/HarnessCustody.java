@@ -24,7 +24,7 @@ import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.RequireReader;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
@@ -133,7 +133,7 @@ final class HarnessCustody {
 
     private void checkIn(PublicKey node) throws ContractRevert {
         AccountId account = chain.accountOf(MockSigner.of(node));
-        if (harness.query(new DutiesOf(account)).store().equals(StoreMark.NONE)) {
+        if (harness.query(new CustodianTasksOf(account)).store().equals(StoreMark.NONE)) {
             StoreMark store = new StoreMark(account.hash(), 1);
             harness.call(account, new CheckIn(store, false, List.of(AttachmentRecords.EVERY_ORGANISATION)));
         }

@@ -56,7 +56,7 @@ final class HarnessMembers {
 
     private static Genesis defaultGenesis() {
         Genesis.Builder builder = Genesis.builder("bench", "none", Instant.EPOCH);
-        Stream.of(ContractTestHarness.ORGANISATION, "second founder", "third founder", "fourth founder")
+        Stream.of(ContractTestHarness.ORGANISATION, "second member", "third member", "fourth member")
                 .map(HarnessMembers::validator)
                 .forEach(builder::validator);
         Governor governor = new Governor(
@@ -70,7 +70,7 @@ final class HarnessMembers {
         return contracts.has(MembersContract.ID);
     }
 
-    /** Enables membership, starting with the founding members. From then on only admitted accounts can send. */
+    /** Enables membership, starting with the initial members. From then on only admitted accounts can send. */
     void close() {
         contracts.addBuiltIn(MembersContract.ID);
         chain.write(MembersContract.ID, MembersState.of(genesis));

@@ -24,7 +24,7 @@ import org.tallystick.api.LedgerState.StateEntry;
 import org.tallystick.api.Projection.Row;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.registry.Versions.InForce;
+import org.tallystick.contract.registry.Versions.ActiveVersion;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
@@ -174,12 +174,12 @@ final class SqlWriter {
 
     /** Returns all schema versions of the contracts, in activation order. */
     private List<ContractSchema> history(Set<String> contracts) {
-        List<InForce> versions = new ArrayList<>();
+        List<ActiveVersion> versions = new ArrayList<>();
         contracts.forEach(name ->
                 versions.addAll(ledger.state().versions(new ContractId(name)).join()));
-        versions.sort(Comparator.comparingLong(InForce::since).thenComparing(InForce::name));
+        versions.sort(Comparator.comparingLong(ActiveVersion::since).thenComparing(ActiveVersion::name));
         List<ContractSchema> history = new ArrayList<>();
-        for (InForce version : versions) {
+        for (ActiveVersion version : versions) {
             ledger.state()
                     .schema(new ContractId(version.name()), version.version())
                     .join()

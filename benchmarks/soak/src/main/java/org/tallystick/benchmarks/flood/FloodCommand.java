@@ -99,7 +99,7 @@ public final class FloodCommand implements Callable<Integer> {
                 LocalCluster cluster = LocalCluster.in(directory.path())
                         .validators(VALIDATORS)
                         .genesis(genesis -> genesis.economy(economy))
-                        .found()) {
+                        .create()) {
             Ledger first = cluster.start(0, node -> node.service(gateway));
             IntStream.range(1, VALIDATORS).forEach(cluster::start);
             cluster.awaitRunning();

@@ -86,7 +86,7 @@ final class TransferNodes implements AutoCloseable {
                 .validators(count)
                 .contract(new Grants())
                 .genesis(genesis -> genesis.governance(governance))
-                .found();
+                .create();
         first = cluster.start(0, node -> {
             Stream.of(services).forEach(node::service);
             return node.holdFor("*");

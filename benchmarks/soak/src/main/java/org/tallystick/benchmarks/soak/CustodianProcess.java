@@ -41,7 +41,7 @@ final class CustodianProcess {
                 .governors("council")
                 .genesis(Genesis.Builder::closedNetwork)
                 .contract(new Grants())
-                .found();
+                .create();
     }
 
     AttachmentStore store() {

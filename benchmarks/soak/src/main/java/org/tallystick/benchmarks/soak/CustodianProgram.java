@@ -21,8 +21,8 @@ import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.attachments.AttachmentRecords.Duties;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasks;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
@@ -157,7 +157,7 @@ final class CustodianProgram {
     }
 
     private String lossCode(String index) {
-        return ledger.query(new DutiesOf(AccountCodec.idOf(nodeKey(index))))
+        return ledger.query(new CustodianTasksOf(AccountCodec.idOf(nodeKey(index))))
                 .join()
                 .store()
                 .lossCode();
@@ -177,8 +177,8 @@ final class CustodianProgram {
 
     /** Fails until this node has confirmed the given number of erasure orders and stores all other attachments. */
     private Object settled(long orders) {
-        Duties duties = ledger.query(
-                        new DutiesOf(AccountCodec.idOf(ledger.nodeId().key())))
+        CustodianTasks duties = ledger.query(
+                        new CustodianTasksOf(AccountCodec.idOf(ledger.nodeId().key())))
                 .join();
         LedgerAttachments.AttachmentUsage usage = ledger.attachments().usage();
         require(

@@ -23,7 +23,7 @@ final class SoakLedger {
                 .validators(validators)
                 .observers(observers)
                 .genesis(genesis -> genesis.contract(ContractRefs.of(new FillContract())))
-                .found();
+                .create();
     }
 
     /** A node of the cluster, with its own store. */

@@ -78,7 +78,7 @@ final class HostProgram {
         return switch (args[0]) {
             case "addresses" ->
                 host.listenAddress() + " " + host.uri().orElseThrow().getAuthority();
-            case "found" -> createLedgers(at.apply(1), at.apply(2), LedgerTemplate.load(Path.of(args[3])), args[4]);
+            case "create" -> createLedgers(at.apply(1), at.apply(2), LedgerTemplate.load(Path.of(args[3])), args[4]);
             case "ready" ->
                 forEach(at.apply(1), at.apply(2), ledger -> ledger(ledger).ready());
             case "issue" -> forEach(at.apply(1), at.apply(2), this::issue);

@@ -80,7 +80,7 @@ final class TenantsScenario {
         results.put("ledgers", plan.ledgers());
         results.put("busy", plan.busy());
         fleet.create();
-        step("founding");
+        step("creation");
         createLedgers(0, plan.ledgers(), fleet.template("template"), READER);
         measureNeighbours();
         return results;
@@ -120,7 +120,7 @@ final class TenantsScenario {
     }
 
     private void createLedgers(int from, int to, Path template, PrivateKey reader) {
-        List<String> chainIds = fleet.requestAll("found", from, to, template, TenantWorkload.idOf(reader));
+        List<String> chainIds = fleet.requestAll("create", from, to, template, TenantWorkload.idOf(reader));
         if (Set.copyOf(chainIds).size() != 1) {
             throw new IllegalStateException("the hosts have derived different ledgers from one template");
         }

@@ -23,7 +23,7 @@ class HostilePeerTest {
         try (LocalCluster cluster = LocalCluster.in(directory)
                 .validators(1)
                 .genesis(Genesis.Builder::openNetwork)
-                .found()) {
+                .create()) {
             Ledger victim = cluster.start(0);
             try (HostilePeer peer = new HostilePeer(victim.chainId(), cluster.address(0), victim.nodeId())) {
                 awaitWithTimeout().until(() -> !pushNonsense(peer) && peer.renew());

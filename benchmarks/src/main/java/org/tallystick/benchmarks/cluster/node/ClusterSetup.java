@@ -166,7 +166,7 @@ public final class ClusterSetup {
                 .engine(engine.engine());
         contract.ifPresent(builder::contract);
         change.accept(builder);
-        return builder.found();
+        return builder.create();
     }
 
     private static String[] numbered(String prefix, int count) {

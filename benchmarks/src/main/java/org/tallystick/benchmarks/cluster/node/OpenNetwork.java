@@ -87,10 +87,10 @@ public record OpenNetwork(Bytes secret) {
     void amend(Genesis.Builder genesis, int nodes, int accounts) {
         Map<AccountId, Amount> balances = new HashMap<>();
         fundedAccounts(nodes, accounts).forEach(account -> balances.put(account, BALANCE));
-        List<Economy.Founder> founders = IntStream.range(0, genesisValidators(nodes))
-                .mapToObj(node -> new Economy.Founder(idOf(operator(node)), GENESIS_STAKE, COMMISSION))
+        List<Economy.InitialStake> initialStakes = IntStream.range(0, genesisValidators(nodes))
+                .mapToObj(node -> new Economy.InitialStake(idOf(operator(node)), GENESIS_STAKE, COMMISSION))
                 .toList();
-        genesis.economy(Economy.of("TALLY", balances).withFees(FEES).withStaking(TERMS, founders))
+        genesis.economy(Economy.of("TALLY", balances).withFees(FEES).withStaking(TERMS, initialStakes))
                 .timestamp(Instant.now().minus(TERMS.electionInterval()));
     }
 

@@ -221,7 +221,7 @@ record ClientUpdater(RelayTarget target) {
 
     private static int versionWithForm(LedgerState source, RelayRoute route) {
         ContractId emitter = route.names().emitter();
-        for (Versions.InForce version : RelaySource.await(source.versions(emitter))) {
+        for (Versions.ActiveVersion version : RelaySource.await(source.versions(emitter))) {
             boolean hasForm = RelaySource.await(source.schema(emitter, version.version())).stream()
                     .flatMap(schema -> schema.events().stream())
                     .anyMatch(event -> BridgeContract.formOf(event).equals(route.formHash()));

@@ -183,7 +183,7 @@ class DossierContractTest {
         long order = harness.order(OFFICE, new AttachmentRecords.Erase(List.of(only.commitment())));
 
         assertReverts("AwaitsErasure", () -> draft(0));
-        harness.order(OFFICE, new AttachmentRecords.CallOff(order));
+        harness.order(OFFICE, new AttachmentRecords.CancelErasure(order));
         draft(0);
     }
 

@@ -86,7 +86,7 @@ public final class KitFixture implements AutoCloseable {
                 .names(organisations)
                 .genesis(Genesis.Builder::closedNetwork);
         applications.get().contracts().forEach(builder::contract);
-        this.cluster = builder.found();
+        this.cluster = builder.create();
         Stream.of(organisations).forEach(unused -> ports.add(cluster.reservePort()));
     }
 

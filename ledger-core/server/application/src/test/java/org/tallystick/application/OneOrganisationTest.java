@@ -323,7 +323,7 @@ class OneOrganisationTest {
         bram.approve(order);
 
         Ledger ledger = fixture.ledger(0);
-        long erasure = ledger.query(new AttachmentRecords.DutiesOf(anna.account()))
+        long erasure = ledger.query(new AttachmentRecords.CustodianTasksOf(anna.account()))
                 .join()
                 .totals()
                 .orders();

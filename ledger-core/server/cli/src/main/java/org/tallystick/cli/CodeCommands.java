@@ -95,15 +95,17 @@ final class CodeCommands {
         }
 
         private Hash activeCode(RunningNode node) {
-            List<Versions.InForce> withCode = node.versions().inForce().stream()
+            List<Versions.ActiveVersion> withCode = node.versions().active().stream()
                     .filter(version -> version.code().isPresent())
                     .toList();
             return withCode.stream()
                     .filter(version -> version.name().equals(hashOrName))
                     .findFirst()
-                    .flatMap(Versions.InForce::code)
+                    .flatMap(Versions.ActiveVersion::code)
                     .orElseThrow(() -> Exit.USAGE.because("give a hash of 64 hexadecimal digits, or one of the names "
-                            + withCode.stream().map(Versions.InForce::name).toList()));
+                            + withCode.stream()
+                                    .map(Versions.ActiveVersion::name)
+                                    .toList()));
         }
 
         private static byte[] jarOf(ContractCode code) throws IOException {

@@ -108,7 +108,7 @@ final class DevnetReleases {
     }
 
     private static Optional<ContractCode> nextVersion(ContractCode code, Map<?, ?> status) {
-        Optional<Map<?, ?>> latest = Stream.of("inForce", "coming")
+        Optional<Map<?, ?>> latest = Stream.of("active", "coming")
                 .flatMap(list -> DevnetGovernance.objects(status.get(list)))
                 .filter(version -> code.id().name().equals(version.get("name")))
                 .max(Comparator.comparingInt(DevnetReleases::numberOf));
@@ -128,6 +128,6 @@ final class DevnetReleases {
     }
 
     private static boolean isActive(ContractCode code, Map<?, ?> status) {
-        return DevnetGovernance.objects(status.get("inForce")).anyMatch(version -> hasCode(version, code));
+        return DevnetGovernance.objects(status.get("active")).anyMatch(version -> hasCode(version, code));
     }
 }

@@ -27,19 +27,19 @@ final class EconomyOptions {
     @Option(
             names = "--balance",
             paramLabel = "AMOUNT",
-            description = "Initial balance per founding member (experimental). Default: 10^12.")
+            description = "Initial balance per initial member (experimental). Default: 10^12.")
     private Long balance;
 
     @Option(
             names = "--stake",
             paramLabel = "AMOUNT",
-            description = "Enable proof of stake, with this amount bonded per founding member (experimental).")
+            description = "Enable proof of stake, with this amount bonded per initial member (experimental).")
     private Long stake;
 
     @Option(
             names = "--commission",
             paramLabel = "PERCENT",
-            description = "Commission of each founding member (experimental). Default: 10.")
+            description = "Commission of each initial member (experimental). Default: 10.")
     private Integer commission;
 
     @Option(
@@ -81,8 +81,8 @@ final class EconomyOptions {
             description = "Stake burned for equivocation (experimental). Default: 10.")
     private Integer slashPercent;
 
-    /** Builds the economy for the founding members; empty without {@code --token}. Throws for incompatible options. */
-    Optional<Economy> of(List<MemberCard> founders) {
+    /** Builds the economy for the initial members; empty without {@code --token}. Throws for incompatible options. */
+    Optional<Economy> of(List<MemberCard> initialMembers) {
         boolean hasTerms = Stream.of(
                         commission,
                         minStake,
@@ -100,7 +100,7 @@ final class EconomyOptions {
             throw Exit.USAGE.because("--balance and --stake need --token");
         }
         try {
-            return Optional.ofNullable(symbol).map(given -> economy(founders));
+            return Optional.ofNullable(symbol).map(given -> economy(initialMembers));
         } catch (IllegalArgumentException e) {
             throw Exit.USAGE.because(e.getMessage());
         }
@@ -123,7 +123,7 @@ final class EconomyOptions {
         return economy.withStaking(
                 terms(),
                 accounts.stream()
-                        .map(account -> new Economy.Founder(account, Amount.of(stake), percent))
+                        .map(account -> new Economy.InitialStake(account, Amount.of(stake), percent))
                         .toList());
     }
 

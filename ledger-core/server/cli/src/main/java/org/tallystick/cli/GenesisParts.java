@@ -21,7 +21,7 @@ import org.tallystick.node.LedgerTemplate;
 import org.tallystick.schema.RecordValue;
 
 /**
- * Short genesis summary that founding members can compare by telephone. Hosts with different chain ids never connect and cannot
+ * Short genesis summary that initial members can compare by telephone. Hosts with different chain ids never connect and cannot
  * report why; the first differing line shows the cause.
  */
 final class GenesisParts {
@@ -37,7 +37,7 @@ final class GenesisParts {
         parts.put("name", genesis.network());
         parts.put("date", Instant.ofEpochMilli(genesis.timestamp()).toString());
         parts.put(
-                "founders",
+                "members",
                 genesis.validators().validators().stream().map(Validator::name).collect(Collectors.joining(", ")));
         parts.put("keys", takeFingerprint(rest, List.of("validators", "governance")));
         parts.put("contracts", takeFingerprint(rest, List.of("contracts")));
@@ -70,7 +70,7 @@ final class GenesisParts {
         shown.forEach((name, value) -> text.append(String.format(Locale.ROOT, "%-11s %s\n", name, value)));
         text.append(GenesisPrivileges.of(genesis));
         roles.forEach(role -> text.append(GenesisPrivileges.of(role)));
-        text.append("Compare the id with the other founders; if it differs, compare the lines above:\n");
+        text.append("Compare the id with the other initial members; if it differs, compare the lines above:\n");
         return Reply.ok(text + GenesisCodec.chainId(genesis).toHex())
                 .with("id", GenesisCodec.chainId(genesis))
                 .with("parts", parts);

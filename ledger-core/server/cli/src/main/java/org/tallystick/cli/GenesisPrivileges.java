@@ -35,7 +35,7 @@ final class GenesisPrivileges {
                 .map(name -> name.isEmpty() ? "everywhere" : "in " + SafeText.quote(name))
                 .orElse("in its own scope");
         return "Role:       " + SafeText.quote(role.role()) + " for "
-                + role.member().map(SafeText::quote).orElse("each founder") + ", " + scope
+                + role.member().map(SafeText::quote).orElse("each initial member") + ", " + scope
                 + (role.upTo().isZero() ? "" : ", up to " + role.upTo()) + "\n";
     }
 
@@ -64,7 +64,7 @@ final class GenesisPrivileges {
     private static boolean isRunByItsGovernor(Genesis genesis, Economy.Staking staking, int validator) {
         return genesis.governance()
                 .flatMap(governance ->
-                        governance.find(staking.founders().get(validator).operator()))
+                        governance.find(staking.initialStakes().get(validator).operator()))
                 .map(Governor::name)
                 .filter(genesis.validators().get(validator).name()::equals)
                 .isPresent();

@@ -31,7 +31,7 @@ record LedgerSettings(String contract, String mainClass, Map<?, ?> values) {
     static Map<String, Hash> latestCode(RunningNode node) {
         Map<String, Hash> latest = new TreeMap<>();
         Versions versions = node.versions();
-        versions.inForce().forEach(version -> version.code().ifPresent(code -> latest.put(version.name(), code)));
+        versions.active().forEach(version -> version.code().ifPresent(code -> latest.put(version.name(), code)));
         versions.coming().forEach(release -> release.code().ifPresent(code -> latest.put(release.name(), code)));
         return latest;
     }

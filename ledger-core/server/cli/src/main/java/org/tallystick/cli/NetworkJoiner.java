@@ -70,7 +70,7 @@ final class NetworkJoiner {
         return join(settings, content, /* hasNewKeys= */ false);
     }
 
-    /** Likewise. A node with new keys cannot be a founder, so it gets no warning that the genesis lacks its card. */
+    /** Likewise. A node with new keys cannot be an initial member, so it gets no warning that the genesis lacks its card. */
     Reply join(NodeSettings settings, GenesisFile.Content content, boolean hasNewKeys) throws IOException {
         Genesis genesis = content.genesis();
         MemberCard own = MemberCard.read(settings.file(MemberCard.FILE));
@@ -140,7 +140,7 @@ final class NetworkJoiner {
         }
         return (hasNewKeys
                         ? "Next"
-                        : "Your card is NOT in it, or was changed. If you are a founder, stop here.\nOtherwise")
+                        : "Your card is NOT in it, or was changed. If you are an initial member, stop here.\nOtherwise")
                 + (genesis.economy().isPresent()
                         ? ": tallystick run. Your account needs the ledger's token for its calls."
                         : ": send your card to the governors. To add a validator, each runs:\ntallystick propose add CARD\n"

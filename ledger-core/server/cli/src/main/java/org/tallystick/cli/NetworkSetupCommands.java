@@ -171,7 +171,7 @@ final class NetworkSetupCommands {
         }
     }
 
-    @Command(name = "found", description = "Create a genesis from the founders' cards, and join its network.")
+    @Command(name = "create", description = "Create a genesis from the initial members' cards, and join its network.")
     static final class CreateNetwork implements Local {
         @Parameters(index = "0", paramLabel = "NETWORK", description = "The ledger's name.")
         private String network;
@@ -324,7 +324,7 @@ final class NetworkSetupCommands {
         }
     }
 
-    /** Summarises a genesis for review by a founding member. Each line ends with a line break. */
+    /** Summarises a genesis for review by an initial member. Each line ends with a line break. */
     static String summary(Genesis genesis, EngineRegistry engines) {
         String validators =
                 commaSeparated(genesis.validators().validators().stream().map(Validator::name));

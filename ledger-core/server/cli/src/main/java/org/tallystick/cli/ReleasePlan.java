@@ -41,7 +41,7 @@ record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews,
 
     private static boolean isReleased(Hash code, Versions versions) {
         return Stream.concat(
-                        versions.inForce().stream().map(Versions.InForce::code),
+                        versions.active().stream().map(Versions.ActiveVersion::code),
                         versions.coming().stream().map(Release::code))
                 .anyMatch(Optional.of(code)::equals);
     }

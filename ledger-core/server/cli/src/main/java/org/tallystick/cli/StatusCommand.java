@@ -120,7 +120,7 @@ final class StatusCommand implements Remote {
                 .with("quorum", now.quorum())
                 .with("diagnosis", diagnosis.asJson())
                 .with("contracts", versions)
-                .with("inForce", report.activeAsJson())
+                .with("active", report.activeAsJson())
                 .with("coming", report.pendingAsJson())
                 .with("needsConsent", report.withheld())
                 .with("build", TallystickCli.versionReply().json());

@@ -50,7 +50,7 @@ final class TemplateCommand implements Local {
     @Option(
             names = "--role",
             paramLabel = "ROLE[@MEMBER][=SCOPE]",
-            description = "An initial role. Default: for each founding member, scoped to its name. Repeatable.")
+            description = "An initial role. Default: for each initial member, scoped to its name. Repeatable.")
     private List<String> roles = new ArrayList<>();
 
     @Option(names = "--time-zone", paramLabel = "ZONE", description = "For dates. Default: UTC.")

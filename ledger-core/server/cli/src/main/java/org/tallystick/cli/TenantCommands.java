@@ -57,13 +57,13 @@ final class TenantCommands {
         Map<String, String> settings = new LinkedHashMap<>();
     }
 
-    @Command(name = "found", description = "Create a ledger from a template; every founding member runs this.")
+    @Command(name = "create", description = "Create a ledger from a template; every initial member runs this.")
     static final class CreateTenant extends NewTenant {
         @Parameters(index = "1", paramLabel = "TEMPLATE", description = "A file written by tallystick template.")
         private Path file;
 
-        @Parameters(index = "2..*", arity = "1..*", paramLabel = "FOUNDER", description = "Members, in any order.")
-        private List<String> founders;
+        @Parameters(index = "2..*", arity = "1..*", paramLabel = "MEMBER", description = "Members, in any order.")
+        private List<String> initialMembers;
 
         @Option(names = "--dry-run", description = "Only show the id that it would have.")
         private boolean dryRun;
@@ -72,9 +72,9 @@ final class TenantCommands {
         public Reply run(RunningHost running) throws MalformedException {
             LedgerTemplate template = LedgerTemplate.load(file);
             if (!dryRun) {
-                running.host().createTenant(name, template, founders, settings);
+                running.host().createTenant(name, template, initialMembers, settings);
             }
-            return GenesisParts.reply(template.genesis(name, founders), template.roles());
+            return GenesisParts.reply(template.genesis(name, initialMembers), template.roles());
         }
     }
 

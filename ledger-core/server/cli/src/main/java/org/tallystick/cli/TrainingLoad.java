@@ -30,7 +30,7 @@ final class TrainingLoad {
      */
     static void run(Path directory, Duration duration) {
         try (LocalCluster cluster =
-                LocalCluster.in(directory).validators(2).found().startAll()) {
+                LocalCluster.in(directory).validators(2).create().startAll()) {
             List<AccountClient> accounts = IntStream.range(0, ACCOUNTS)
                     .mapToObj(i -> cluster.node(i % 2).account(cluster.accountKey("account" + i)))
                     .toList();

@@ -24,7 +24,7 @@ import org.tallystick.node.internal.JoiningConsent;
  * @param pending the versions that the governors have decided on
  * @param withheld the code that this node needs, and that its operator has not consented to
  */
-record VersionReport(List<Versions.InForce> active, List<PendingRelease> pending, List<Hash> withheld) {
+record VersionReport(List<Versions.ActiveVersion> active, List<PendingRelease> pending, List<Hash> withheld) {
     /**
      * A release that is not active yet.
      *
@@ -39,7 +39,7 @@ record VersionReport(List<Versions.InForce> active, List<PendingRelease> pending
     static VersionReport of(RunningNode node, Health health) {
         Versions versions = node.versions();
         return new VersionReport(
-                versions.inForce().stream()
+                versions.active().stream()
                         .filter(version -> version.code().isPresent())
                         .toList(),
                 versions.coming().stream()
@@ -73,7 +73,7 @@ record VersionReport(List<Versions.InForce> active, List<PendingRelease> pending
     /** Returns the text lines, in the layout of {@code status}. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        for (Versions.InForce version : active) {
+        for (Versions.ActiveVersion version : active) {
             lines.add("Active:     " + version.name() + " " + version.version() + " since block " + version.since()
                     + withCode(version.code()));
         }

@@ -78,7 +78,7 @@ class AnchorCommandsIT {
                 .governors("Board")
                 .contract(new Notebook())
                 .contract(new Anchors())
-                .found();
+                .create();
         startValidators();
         promise = write(1, "we owe 900");
         inNode(0, "prove plain.proof " + promise.transactionId().toHex(), Exit.OK);

@@ -84,7 +84,7 @@ class AttachmentCommandsTest {
                 .names("town")
                 .governors("council")
                 .contract(new Costs())
-                .found()) {
+                .create()) {
             Ledger ledger = cluster.start(0);
             NodeSettings settings = new NodeSettings("", Map.of(Setting.DIRECTORY, directory.toString()));
             settings.createKeys();

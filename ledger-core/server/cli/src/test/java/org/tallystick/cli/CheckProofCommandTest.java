@@ -70,7 +70,7 @@ class CheckProofCommandTest {
                 .network("guests\u001b[8m\n")
                 .validators(1)
                 .contract(new Notebook())
-                .found();
+                .create();
         ledger = cluster.start(0);
         AccountClient guest = ledger.account(cluster.accountKey("guest"));
         succeeded = writeAndProve(guest);

@@ -10,7 +10,7 @@ class FeeOptionsIT extends Terminal {
     @Test
     void aLimitBoundsTheOfferAndATipRaisesThePrice() throws Exception {
         ok("assen", "init assen --listen " + freeAddress());
-        String id = member("id", "assen", "found towns assen/card.json --token TALLY --stake 4000000000");
+        String id = member("id", "assen", "create towns assen/card.json --token TALLY --stake 4000000000");
         Files.writeString(directory.resolve("assen/tallystick.properties"), "tenants=true\nlisten=127.0.0.1:0\n");
         start("assen");
         until("assen", "status", "Tenants: 0");

@@ -71,7 +71,7 @@ class ForkCommandIT {
                 .observers(1)
                 .engine(EngineRegistry.load().named(engine))
                 .contract(new Notebook())
-                .found()
+                .create()
                 .startAll()) {
             write(cluster, "first", 2);
             cluster.awaitSameHead(0, 1);
@@ -113,7 +113,7 @@ class ForkCommandIT {
         try (LocalCluster cluster = LocalCluster.in(directory)
                 .validators(1)
                 .contract(new Notebook())
-                .found()
+                .create()
                 .startAll()) {
             write(cluster, "first", 1);
             FinalBlock block = cluster.node(0).chain().block(1).join().orElseThrow();

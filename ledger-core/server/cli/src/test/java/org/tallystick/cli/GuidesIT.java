@@ -61,7 +61,7 @@ class GuidesIT extends Terminal {
         follow("create-a-network.md");
         for (String founder : FOUNDERS) {
             assertThat(commandsOf(founder, "create-a-network.md"))
-                    .startsWith("init", founder.equals("assen") ? "found" : "join", "run");
+                    .startsWith("init", founder.equals("assen") ? "create" : "join", "run");
         }
         follow("members.md");
         stop("gouda");
@@ -204,7 +204,7 @@ class GuidesIT extends Terminal {
     private void passOn(Path home, List<String> args, String output) throws IOException {
         switch (args.get(0)) {
             case "init" -> send(home.resolve("ledger/card.json"), args.get(1) + ".json");
-            case "found" -> {
+            case "create" -> {
                 send(Files.copy(home.resolve("genesis.json"), directory.resolve("genesis.json")), "genesis.json");
                 note("CHAIN_ID", "(\\w{64})\\s*$", output);
             }

@@ -94,9 +94,9 @@ class HiddenAuthorityTest extends Terminal {
     @Test
     void foundersSeePowersOperatorsSupplyAndReaders() throws MalformedException {
         Amount stake = StakingTerms.DEFAULT.minStake();
-        List<Economy.Founder> operators = List.of(
-                new Economy.Founder(AUTHORS_ACCOUNT, stake, 0),
-                new Economy.Founder(new AccountId(Hash.ZERO), Amount.of(9 * stake.units()), 0));
+        List<Economy.InitialStake> operators = List.of(
+                new Economy.InitialStake(AUTHORS_ACCOUNT, stake, 0),
+                new Economy.InitialStake(new AccountId(Hash.ZERO), Amount.of(9 * stake.units()), 0));
         Economy economy = Economy.of(
                         "TOK", Map.of(own.governor().account(), Amount.of(5), AUTHORS_ACCOUNT, Amount.of(5)))
                 .withStaking(StakingTerms.DEFAULT, operators);
@@ -115,13 +115,13 @@ class HiddenAuthorityTest extends Terminal {
 
     @Test
     void theNameOfALedgerAddsNoLineToItsParts() throws MalformedException {
-        Genesis genesis = NodeSettings.genesisBuilder("pair\nfounders    a, breda", List.of())
+        Genesis genesis = NodeSettings.genesisBuilder("pair\nmembers     a, breda", List.of())
                 .validator(AUTHOR)
                 .build();
 
         assertThat(GenesisParts.reply(genesis).text().lines())
-                .filteredOn(line -> line.startsWith("founders"))
-                .containsExactly("founders    author");
+                .filteredOn(line -> line.startsWith("members"))
+                .containsExactly("members     author");
     }
 
     @Test
@@ -131,7 +131,7 @@ class HiddenAuthorityTest extends Terminal {
         var trial = CommandLine.populateCommand(new TenantCommands.CreateTenant(), "pair", template, "a", "--dry-run");
 
         assertThat(trial.run(null).text()) // a dry run needs no host
-                .contains("\"gatekeeper\" for each founder, in its own scope", "\"root\" for \"a\", everywhere");
+                .contains("\"gatekeeper\" for each initial member, in its own scope", "\"root\" for \"a\", everywhere");
     }
 
     @Test

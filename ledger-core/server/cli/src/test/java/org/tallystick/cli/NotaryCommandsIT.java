@@ -93,7 +93,7 @@ class NotaryCommandsIT {
                 .names("first", "second")
                 .governors("Board")
                 .contract(new Anchors())
-                .found();
+                .create();
         cluster.start(0);
         FakeTimeStampAuthority authority = new FakeTimeStampAuthority(
                 "Stamp Office", "seed", () -> cluster.node(1).now(), Duration.ofDays(900));

@@ -69,7 +69,7 @@ class ProcessEnvironmentIT extends Terminal {
     void aNodeAndItsCommandsHoldUpUnderAServiceManager() throws Exception {
         ok("a", "init a --listen " + freeAddress());
         Jars.build(directory.resolve("notes.jar"), NOTES);
-        ok("a", "join genesis.json " + member("id", "a", "found --closed towns a/card.json --jar notes.jar"));
+        ok("a", "join genesis.json " + member("id", "a", "create --closed towns a/card.json --jar notes.jar"));
         Process node = start(
                 "a", shell("JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError exec tallystick run <&- >/dev/full 2>&-"));
         ok("a", "status --wait --timeout 200");

@@ -41,7 +41,7 @@ class ProveCommandTest {
                 .validators(1)
                 .governors("Board")
                 .contract(new Notebook())
-                .found();
+                .create();
         Ledger ledger = cluster.start(0, builder -> builder.contract(new Bell()));
         NodeSettings settings = new NodeSettings("", Map.of(Setting.DIRECTORY, directory.toString()));
         node = new RunningNode(ledger, settings);

@@ -49,7 +49,7 @@ class RestoreCommandIT {
                 .genesis(genesis -> genesis.parameters(
                         Parameters.DEFAULT.toBuilder().engineSettings(settings).build()))
                 .contract(new Notebook())
-                .found()
+                .create()
                 .startAll()) {
             cluster.node(0)
                     .account(cluster.accountKey("author"))

@@ -53,7 +53,7 @@ class StakeCommandTest {
         Governor governor =
                 new Governor("assen", founder, PrivateKey.fromSeed(new byte[32]).publicKey());
         Economy economy = Economy.of("TALLY", Map.of(founder, Amount.of(STAKE)))
-                .withStaking(StakingTerms.DEFAULT, List.of(new Economy.Founder(founder, Amount.of(STAKE), 10)));
+                .withStaking(StakingTerms.DEFAULT, List.of(new Economy.InitialStake(founder, Amount.of(STAKE), 10)));
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
                 NodeSettings.genesisBuilder("towns", List.of())

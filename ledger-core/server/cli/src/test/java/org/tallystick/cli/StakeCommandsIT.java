@@ -13,7 +13,7 @@ class StakeCommandsIT extends Terminal {
         String id = member(
                 "id",
                 "assen",
-                "found towns assen/card.json --token TALLY --stake 4000000000"
+                "create towns assen/card.json --token TALLY --stake 4000000000"
                         + " --round 3s --election-interval 3s --unbonding 20m");
         ok("assen", "join genesis.json " + id);
         start("assen");

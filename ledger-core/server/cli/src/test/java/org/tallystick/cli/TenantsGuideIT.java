@@ -47,8 +47,8 @@ class TenantsGuideIT extends Terminal {
             }
         }
 
-        assertThat(outputs).containsKeys("assen found", "breda found", "assen move", "spare destroy");
-        assertThat(outputs.get("assen found")).isEqualTo(outputs.get("breda found"));
+        assertThat(outputs).containsKeys("assen create", "breda create", "assen move", "spare destroy");
+        assertThat(outputs.get("assen create")).isEqualTo(outputs.get("breda create"));
         assertThat(directory.resolve("spare/tenants")).isEmptyDirectory();
         mistakesAreExplained();
     }
@@ -81,20 +81,20 @@ class TenantsGuideIT extends Terminal {
         } else if (words.startsWith("init")) {
             placeholders.put("assen.json", "assen/card.json");
             placeholders.put("breda.json", "breda/card.json");
-        } else if (words.startsWith("tenant found")) {
+        } else if (words.startsWith("tenant create")) {
             placeholders.put("ID", member("id", host, "tenant show pair"));
         }
     }
 
     private void mistakesAreExplained() {
-        assertThat(type("spare", "tenant found pair towns.json assen breda").err())
+        assertThat(type("spare", "tenant create pair towns.json assen breda").err())
                 .contains("was destroyed");
-        assertThat(type("assen", "tenant found pair towns.json assen breda").err())
+        assertThat(type("assen", "tenant create pair towns.json assen breda").err())
                 .contains("has moved to");
-        assertThat(type("assen", "tenant found solo towns.json breda").err()).contains("name your own organisation");
+        assertThat(type("assen", "tenant create solo towns.json breda").err()).contains("name your own organisation");
         assertThat(ok("breda", "tenant show pair")).containsPattern("/ledgers/pair/#.*" + placeholders.get("ID"));
         assertThat(type("breda", "-t pair verify").err()).contains("tenant suspend pair");
-        assertThat(type("breda", "tenant found solo absent.json breda").err()).contains("there is no template");
+        assertThat(type("breda", "tenant create solo absent.json breda").err()).contains("there is no template");
         assertThat(type("breda", "tenant set pair gateway.readers=ACCOUNT").err())
                 .contains("64 hexadecimal digits");
         assertThat(type("breda", "-t pair call token Issue symbol=EUR to=assen amount=1")
@@ -111,8 +111,8 @@ class TenantsGuideIT extends Terminal {
         ok(
                 "breda",
                 "template --closed later.json assen/card.json=a:1 breda/card.json=b:1 --time-zone Europe/Amsterdam --jar app.jar");
-        List<String> agreed = outputs.get("breda found").lines().toList();
-        assertThat(ok("breda", "tenant found pair later.json assen breda --dry-run")
+        List<String> agreed = outputs.get("breda create").lines().toList();
+        assertThat(ok("breda", "tenant create pair later.json assen breda --dry-run")
                         .lines())
                 .filteredOn(line -> !agreed.contains(line))
                 .extracting(line -> line.replaceAll(" .*|[0-9a-f]{64}", ""))

@@ -32,13 +32,13 @@ import org.tallystick.support.AtomicFiles;
 /**
  * Genesis template that a consortium agrees on once, so that each member can derive the genesis of a new ledger independently.
  *
- * <p>The genesis depends on the model, the ledger name, and the founding members' names and keys. It does not depend on their
+ * <p>The genesis depends on the model, the ledger name, and the initial members' names and keys. It does not depend on their
  * order, their addresses, the roles or the other members. Immutable.
  *
  * @param model supplies the date, engine, network type, parameters, contracts and governance delay; its name, validators and
  *     governors are replaced. Must have governors and no fee token
- * @param members the potential founding members; 1 to 10,000, with unique names
- * @param roles the roles that the founding members' hosts grant in a first proposal
+ * @param members the potential initial members; 1 to 10,000, with unique names
+ * @param roles the roles that the initial members' hosts grant in a first proposal
  */
 public record LedgerTemplate(Genesis model, List<Member> members, List<Role> roles) {
     static final int MAX_MEMBERS = 10_000;
@@ -65,9 +65,9 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
     }
 
     /**
-     * A non-expiring role for founding members' accounts.
+     * A non-expiring role for initial members' accounts.
      *
-     * @param member the grantee, if it is a founding member; empty for every founding member
+     * @param member the grantee, if it is an initial member; empty for every initial member
      * @param scope the role's scope; empty for the grantee's name
      * @param upTo the maximum amount per use
      */
@@ -79,14 +79,15 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
             new AccessContract.Holder(role, new AccountId(Hash.ZERO), scope.orElse(""));
         }
 
-        /** Returns a role that every founding member gets, scoped to its own name and covering no amount. */
-        public static Role ofEachFounder(String role) {
+        /** Returns a role that every initial member gets, scoped to its own name and covering no amount. */
+        public static Role ofEachMember(String role) {
             return new Role(role, Optional.empty(), Optional.empty(), Amount.ZERO);
         }
 
-        private AccessContract.Grant grantTo(Member founder) {
+        private AccessContract.Grant grantTo(Member initialMember) {
             return new AccessContract.Grant(
-                    new AccessContract.Holder(role, founder.governor().account(), scope.orElse(founder.name())),
+                    new AccessContract.Holder(
+                            role, initialMember.governor().account(), scope.orElse(initialMember.name())),
                     new AccessContract.Terms(Optional.empty(), upTo));
         }
     }
@@ -138,13 +139,13 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
     }
 
     /**
-     * Derives the genesis of a ledger. Each founding member is a validator and a governor; proposals need a majority.
+     * Derives the genesis of a ledger. Each initial member is a validator and a governor; proposals need a majority.
      *
-     * @param founders names of members, in any order
-     * @throws IllegalArgumentException for a name that no tenant can have, or an unknown founder
+     * @param initialMembers names of members, in any order
+     * @throws IllegalArgumentException for a name that no tenant can have, or an unknown initial member
      */
-    public Genesis genesis(String name, Collection<String> founders) {
-        List<Member> chosen = chosen(founders);
+    public Genesis genesis(String name, Collection<String> initialMembers) {
+        List<Member> chosen = chosen(initialMembers);
         Governance majority =
                 Governance.byMajority(chosen.stream().map(Member::governor).toList());
         long delay = model.governance().orElseThrow().delayMs();
@@ -163,29 +164,30 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
     }
 
     /** Returns the named members, sorted by name. */
-    List<Member> chosen(Collection<String> founders) {
-        Set<String> unknown = new TreeSet<>(founders);
+    List<Member> chosen(Collection<String> initialMembers) {
+        Set<String> unknown = new TreeSet<>(initialMembers);
         List<Member> chosen =
                 members.stream().filter(member -> unknown.remove(member.name())).toList();
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException("the template has no members " + unknown + "; names are case-sensitive");
         } else if (chosen.isEmpty()) {
-            throw new IllegalArgumentException("a ledger needs at least one founder");
+            throw new IllegalArgumentException("a ledger needs at least one initial member");
         }
         return chosen;
     }
 
     /** Returns the calls of the first proposal. */
-    List<AccessContract.Grant> grants(Collection<String> founders) {
-        List<Member> chosen = chosen(founders);
+    List<AccessContract.Grant> grants(Collection<String> initialMembers) {
+        List<Member> chosen = chosen(initialMembers);
         List<AccessContract.Grant> grants = roles.stream()
                 .flatMap(role -> chosen.stream()
-                        .filter(founder -> role.member().orElse(founder.name()).equals(founder.name()))
+                        .filter(initialMember ->
+                                role.member().orElse(initialMember.name()).equals(initialMember.name()))
                         .map(role::grantTo))
                 .toList();
         if (grants.size() > Proposal.MAX_CALLS) {
             throw new IllegalArgumentException("the initial proposal grants at most " + Proposal.MAX_CALLS
-                    + " roles, and these founders would get " + grants.size());
+                    + " roles, and these initial members would get " + grants.size());
         }
         return grants;
     }

@@ -237,16 +237,16 @@ public final class NodeHost implements AutoCloseable {
     }
 
     /**
-     * Creates a ledger from a template and opens it. Every founding member does the same on its own host. Idempotent.
+     * Creates a ledger from a template and opens it. Every initial member does the same on its own host. Idempotent.
      *
-     * @param founders names of the template's members, this host's organisation among them
-     * @param own the tenant's settings by their keys; {@code peers} is the founders' addresses unless it is given
-     * @return the chain id, for the founders to compare
+     * @param initialMembers names of the template's members, this host's organisation among them
+     * @param own the tenant's settings by their keys; {@code peers} is the initial members' addresses unless it is given
+     * @return the chain id, for the initial members to compare
      * @see #add
      */
     public Hash createTenant(
-            String name, LedgerTemplate template, Collection<String> founders, Map<String, String> own) {
-        return admission.found(name, template, founders, own);
+            String name, LedgerTemplate template, Collection<String> initialMembers, Map<String, String> own) {
+        return admission.createFromTemplate(name, template, initialMembers, own);
     }
 
     /**

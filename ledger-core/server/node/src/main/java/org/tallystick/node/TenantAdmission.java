@@ -40,10 +40,11 @@ record TenantAdmission(
         void writeTo(Path draft) throws IOException;
     }
 
-    Hash found(String name, LedgerTemplate template, Collection<String> founders, Map<String, String> settings) {
-        Genesis genesis = template.genesis(name, founders);
-        List<Member> chosen = template.chosen(founders);
-        List<AccessContract.Grant> grants = template.grants(founders);
+    Hash createFromTemplate(
+            String name, LedgerTemplate template, Collection<String> initialMembers, Map<String, String> settings) {
+        Genesis genesis = template.genesis(name, initialMembers);
+        List<Member> chosen = template.chosen(initialMembers);
+        List<AccessContract.Grant> grants = template.grants(initialMembers);
         Member own = findOwnMember(chosen);
         try (NodeSettings tenant = tenants.settingsOf(name).with(settings)) {
             requireOwnGovernor(own, tenant);
@@ -51,8 +52,8 @@ record TenantAdmission(
         }
         requireOwnAccounts(own, genesis);
         List<String> peers = chosen.stream()
-                .filter(founder -> !founder.equals(own))
-                .flatMap(founder -> founder.peers().stream())
+                .filter(initialMember -> !initialMember.equals(own))
+                .flatMap(initialMember -> initialMember.peers().stream())
                 .toList();
         Map<String, String> values = new HashMap<>(settings);
         values.putIfAbsent(Setting.PEERS.key(), String.join(",", peers));
@@ -64,12 +65,12 @@ record TenantAdmission(
         });
     }
 
-    private Member findOwnMember(List<Member> founders) {
-        return founders.stream()
-                .filter(founder -> founder.validator().equals(host.validator(founder.name())))
+    private Member findOwnMember(List<Member> initialMembers) {
+        return initialMembers.stream()
+                .filter(initialMember -> initialMember.validator().equals(host.validator(initialMember.name())))
                 .findFirst()
-                .orElseThrow(() -> new LedgerException("none of the founders "
-                        + founders.stream().map(Member::name).toList()
+                .orElseThrow(() -> new LedgerException("none of the initial members "
+                        + initialMembers.stream().map(Member::name).toList()
                         + " has this host's keys in the template; name your own organisation too, and check its card"));
     }
 

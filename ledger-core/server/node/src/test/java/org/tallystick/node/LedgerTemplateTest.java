@@ -36,7 +36,7 @@ class LedgerTemplateTest {
             .governance(new Governance(List.of(C.governor()), 1, 1, 5_000))
             .build();
     private static final List<Role> ROLES = List.of(
-            Role.ofEachFounder("gatekeeper"), new Role("payer", Optional.of("c"), Optional.of(""), Amount.UNLIMITED));
+            Role.ofEachMember("gatekeeper"), new Role("payer", Optional.of("c"), Optional.of(""), Amount.UNLIMITED));
 
     private final LedgerTemplate template = new LedgerTemplate(MODEL, List.of(A, B, C), ROLES);
 

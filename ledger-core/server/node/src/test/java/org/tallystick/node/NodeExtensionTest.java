@@ -237,7 +237,7 @@ class NodeExtensionTest {
         LocalCluster.Builder builder =
                 LocalCluster.in(home).validators(1).setting(TEXT, "open").setting(Setting.GATEWAY_LISTEN, ANY_PORT);
 
-        try (LocalCluster cluster = withSignboard(() -> builder.found().startAll())) {
+        try (LocalCluster cluster = withSignboard(() -> builder.create().startAll())) {
             assertThat(cluster.genesis().lists(new Notebook().id())).isTrue();
             assertThat(cluster.node(0).service(Signboard.class).orElseThrow().account)
                     .isEqualTo(AccountCodec.idOf(cluster.governorKey(0).publicKey()));

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Deposit.DataClass;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.internal.sync.SyncLimits;
@@ -66,7 +66,7 @@ class NodeSettingsTest {
 
             List<String> consents = await().atMost(Duration.ofSeconds(60))
                     .until(
-                            () -> ledger.query(new DutiesOf(AccountCodec.idOf(node)))
+                            () -> ledger.query(new CustodianTasksOf(AccountCodec.idOf(node)))
                                     .join()
                                     .holdsFor(),
                             signed -> !signed.isEmpty());

@@ -80,7 +80,7 @@ class RecoverySafetyIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aValidatorCatchesUpBesideALiarThatStopsVoting(boolean restartsAfterTheLie) {
-        cluster = ledger().found();
+        cluster = ledger().create();
         cluster.start(0);
         cluster.start(1);
         cluster.start(LIAR, builder -> builder.transport(lyingTransport()));
@@ -119,7 +119,7 @@ class RecoverySafetyIT {
 
     @Test
     void anObserverKeepsTheLastCopiesOfItsReceiptsAndReportsItsGap() {
-        cluster = ledger().validators(1).observers(1).found();
+        cluster = ledger().validators(1).observers(1).create();
         Ledger validator = cluster.start(0, builder -> builder.retention(Retention.ofBlocks(Retention.MIN_BLOCKS)));
         cluster.start(1, builder -> builder.retention(SEVEN_YEARS));
         cluster.awaitRunning(0);
@@ -146,7 +146,7 @@ class RecoverySafetyIT {
     @ValueSource(booleans = {false, true})
     void validatorsThatAreOutvotedInTurnKeepReceiptsAndKeyHistory(boolean hasDefaultRetention) {
         cluster = ledger().genesis(genesis -> genesis.contract(UncheckedContract.ID, 1))
-                .found();
+                .create();
         for (int i = 0; i < 4; i++) {
             uncheckedNodes.add(openUnchecked(i, hasDefaultRetention ? Retention.ALL_BLOCKS : SEVEN_YEARS));
         }

@@ -101,7 +101,7 @@ class TenantAdmissionTest {
         LedgerTemplate forged =
                 new LedgerTemplate(us.model(), List.of(new Member(usurper, own.governor(), List.of())), List.of());
 
-        assertThatThrownBy(() -> admission.found("breda", forged, List.of("us"), Map.of()))
+        assertThatThrownBy(() -> admission.createFromTemplate("breda", forged, List.of("us"), Map.of()))
                 .hasMessageContaining("has this host's keys");
     }
 

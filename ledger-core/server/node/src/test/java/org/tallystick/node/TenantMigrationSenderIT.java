@@ -87,7 +87,7 @@ class TenantMigrationSenderIT {
                 NodeSettings.singleNodeGenesis(
                         one.settings.identity(), one.settings.account().publicKey(), List.of(new Letters())),
                 List.of(one.member("us"), them.member("them", them.host.listenAddress())),
-                List.of(Role.ofEachFounder("controller")));
+                List.of(Role.ofEachMember("controller")));
     }
 
     @AfterAll

@@ -64,7 +64,7 @@ class TenantQuotaIT {
                 NodeSettings.singleNodeGenesis(
                         us.settings.identity(), us.settings.account().publicKey(), List.of(new Scans())),
                 List.of(us.member("us")),
-                List.of(Role.ofEachFounder("controller")));
+                List.of(Role.ofEachMember("controller")));
     }
 
     @AfterAll

@@ -67,10 +67,10 @@ public final class SimStaking {
         for (int i = 0; i < CLIENTS; i++) {
             balances.put(SimClient.accountId(crypto.account(i)), BALANCE);
         }
-        List<Economy.Founder> founders = IntStream.range(0, stakes.size())
-                .mapToObj(i -> new Economy.Founder(operatorId(crypto, i), Amount.of(stakes.get(i)), COMMISSION))
+        List<Economy.InitialStake> initialStakes = IntStream.range(0, stakes.size())
+                .mapToObj(i -> new Economy.InitialStake(operatorId(crypto, i), Amount.of(stakes.get(i)), COMMISSION))
                 .toList();
-        return Economy.of("STAKE", balances).withStaking(terms, founders);
+        return Economy.of("STAKE", balances).withStaking(terms, initialStakes);
     }
 
     /** The key of the operator of a validator or observer. */

@@ -18,7 +18,7 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
@@ -147,7 +147,8 @@ abstract class AttachmentRegisterFixture extends GovernedHarnessFixture {
 
     /** The confirmation of a custodian that has executed every active order. */
     Confirm confirmationOfAll() throws ContractRevert {
-        long turn = harness.query(new DutiesOf(account("town"))).totals().turns();
+        long turn =
+                harness.query(new CustodianTasksOf(account("town"))).totals().turns();
         return new Confirm(
                 turn, harness.query(new OrderInTurn(turn)).orElseThrow().turnHash());
     }

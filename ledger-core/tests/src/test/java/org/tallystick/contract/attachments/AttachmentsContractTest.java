@@ -13,15 +13,15 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.AlreadyOrdered;
-import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
-import org.tallystick.contract.attachments.AttachmentRecords.CallOffShortened;
-import org.tallystick.contract.attachments.AttachmentRecords.CannotCallOff;
+import org.tallystick.contract.attachments.AttachmentRecords.CancelErasure;
+import org.tallystick.contract.attachments.AttachmentRecords.CancellationPeriodShortened;
+import org.tallystick.contract.attachments.AttachmentRecords.CannotCancel;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassTermShortened;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.DueFor;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
@@ -202,7 +202,7 @@ class AttachmentsContractTest extends AttachmentRegisterFixture {
 
         checkIn("archive", "town");
         harness.advance(Duration.ofMinutes(1));
-        assertReverts(CannotCallOff.class, officer, new CallOff(pending));
+        assertReverts(CannotCancel.class, officer, new CancelErasure(pending));
         assertThat(harness.query(new DueFor(account("town"), harness.now()))).containsExactly("town");
         harness.call(parent, new Expire("town"));
         assertThat(isErased(bill)).isTrue();
@@ -218,13 +218,13 @@ class AttachmentsContractTest extends AttachmentRegisterFixture {
     void aControllerTheCourtOrAHoldCallsAnOrderOffAndNoOtherAccount() throws ContractRevert {
         Hash bill = register(BILLS);
         long first = erase(bill);
-        assertThatThrownBy(() -> harness.call(parent, new CallOff(first))).isInstanceOf(ContractRevert.class);
-        harness.call(officer, new CallOff(first));
-        assertReverts(CannotCallOff.class, officer, new CallOff(first));
-        harness.call(court, new CallOff(erase(bill)));
+        assertThatThrownBy(() -> harness.call(parent, new CancelErasure(first))).isInstanceOf(ContractRevert.class);
+        harness.call(officer, new CancelErasure(first));
+        assertReverts(CannotCancel.class, officer, new CancelErasure(first));
+        harness.call(court, new CancelErasure(erase(bill)));
         decide(new Erase(List.of(bill)));
         long ofGovernors = first + 2;
-        assertReverts(CannotCallOff.class, officer, new CallOff(ofGovernors));
+        assertReverts(CannotCancel.class, officer, new CancelErasure(ofGovernors));
         harness.call(court, new SetHold(bill, "case 1", true));
         harness.advance(PERIOD);
         harness.call(parent, new Expire("town"));
@@ -244,7 +244,7 @@ class AttachmentsContractTest extends AttachmentRegisterFixture {
         harness.call(parent, new Expire("town"));
         long ofController = erase(bill);
         decide(new Erase(List.of(bill, erasedMeanwhile)));
-        harness.call(officer, new CallOff(ofController));
+        harness.call(officer, new CancelErasure(ofController));
         assertThat(harness.query(new EntryOf(bill)).orElseThrow().pendingOrders())
                 .containsExactly(ofController + 1);
         harness.advance(PERIOD);
@@ -290,7 +290,7 @@ class AttachmentsContractTest extends AttachmentRegisterFixture {
     }
 
     private long revisionsOf(String node) throws ContractRevert {
-        return harness.query(new DutiesOf(account(node))).revisions();
+        return harness.query(new CustodianTasksOf(account(node))).revisions();
     }
 
     @Test
@@ -317,12 +317,12 @@ class AttachmentsContractTest extends AttachmentRegisterFixture {
         assertReverts(MixedClasses.class, () -> erase(note, bill));
         assertReverts(TooSoon.class, officer, new KeepUntil(bill, harness.now()));
         setClass(BILLS, 1);
-        assertThat(harness.events()).contains(new CallOffShortened(BILLS, 1));
+        assertThat(harness.events()).contains(new CancellationPeriodShortened(BILLS, 1));
         setClass(BILLS, 0);
         assertReverts(TooSoon.class, officer, new KeepUntil(bill, harness.now().plusSeconds(7_200)));
         assertThat(receipt(erase(bill)).order().dueAt()).isAfter(harness.now().plus(PERIOD.minusMinutes(1)));
         harness.advance(PERIOD);
-        assertThat(receipt(erase(register(BILLS))).order().status()).isEqualTo(OrderStatus.IN_FORCE);
+        assertThat(receipt(erase(register(BILLS))).order().status()).isEqualTo(OrderStatus.ACTIVE);
     }
 
     private Optional<Instant> lastShortening(String organisation) {

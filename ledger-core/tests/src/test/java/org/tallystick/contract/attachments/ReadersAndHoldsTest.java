@@ -194,13 +194,13 @@ class ReadersAndHoldsTest extends AttachmentRegisterFixture {
                 role(AttachmentsContract.CONTROLLER, office.account(), "town"));
         long order = erase(register(BILLS));
         long other = erase(register(BILLS));
-        ApprovalsContract.Run cancellation = harness.approve(office, new AttachmentRecords.CallOff(order));
+        ApprovalsContract.Run cancellation = harness.approve(office, new AttachmentRecords.CancelErasure(order));
         decide(new AccessContract.Stop(
                 new AccessContract.Veto("approvals", ""),
                 new AccessContract.Halt("", "leak", harness.now().plus(PERIOD))));
 
         assertReverts(AccessContract.Stopped.class, officer, cancellation);
-        harness.call(court, new AttachmentRecords.CallOff(order));
-        decide(new AttachmentRecords.CallOff(other));
+        harness.call(court, new AttachmentRecords.CancelErasure(order));
+        decide(new AttachmentRecords.CancelErasure(other));
     }
 }

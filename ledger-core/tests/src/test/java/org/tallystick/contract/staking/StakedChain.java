@@ -136,10 +136,10 @@ public final class StakedChain {
 
     static Genesis.Builder genesis(StakingTerms terms, Instant time, long... stakes) {
         Genesis.Builder genesis = Genesis.builder("staked", "bft", time);
-        List<Economy.Founder> founders = new ArrayList<>();
+        List<Economy.InitialStake> founders = new ArrayList<>();
         for (int i = 0; i < stakes.length; i++) {
             genesis.validator(validator(i));
-            founders.add(new Economy.Founder(id(i), Amount.of(stakes[i]), COMMISSION));
+            founders.add(new Economy.InitialStake(id(i), Amount.of(stakes[i]), COMMISSION));
         }
         Map<AccountId, Amount> balances = new HashMap<>();
         IntStream.range(0, Math.max(ACCOUNTS, 2 * stakes.length)).forEach(i -> balances.put(id(i), BALANCE));

@@ -40,7 +40,8 @@ class StakedGenesisTest {
     void bothFormsKeepTheTermsAndFounders() throws MalformedException {
         assertThat(GenesisCodec.decode(GenesisCodec.encode(genesis))).isEqualTo(genesis);
         assertThat(GenesisJson.parse(GenesisJson.print(genesis))).isEqualTo(genesis);
-        assertThat(genesis.staking().orElseThrow().founders().get(1).operator()).isEqualTo(id(1));
+        assertThat(genesis.staking().orElseThrow().initialStakes().get(1).operator())
+                .isEqualTo(id(1));
     }
 
     @Test
@@ -84,8 +85,8 @@ class StakedGenesisTest {
             "power": 2              | "power": 5              | follows from its stake
             "heartbeat_ms": 600000  | "heartbeat_ms": 0       | heartbeat_ms is from 1 to 600000
             "open_network": true    | "open_network": false   | open network
-            "min_stake": 1000       | "min_stake": 2000001    | founder's stake
-            "max_validators": 5     | "max_validators": 1     | number of founders
+            "min_stake": 1000       | "min_stake": 2000001    | initial stake
+            "max_validators": 5     | "max_validators": 1     | number of initial stakes
             "round_ms": 10000       | "round_ms": 70000       | at least a round
             "unbonding_ms": 3600000 | "unbonding_ms": 30060000 | 1 to 500 election intervals
             "slash_percent": 10     | "slash_percent": 0      | 1 to 100 percent

@@ -145,7 +145,7 @@ class UptimeRulesTest {
     void inTheTestHarnessEveryValidatorEarns() throws ContractRevert {
         AccountId payer = new ContractTestHarness().account("payer");
         Economy economy = Economy.of("STAKE", Map.of(payer, StakedChain.BALANCE))
-                .withStaking(TERMS, chain.genesis.staking().orElseThrow().founders());
+                .withStaking(TERMS, chain.genesis.staking().orElseThrow().initialStakes());
         ContractTestHarness harness =
                 new ContractTestHarness(StakedChain.genesis(TERMS, Instant.EPOCH, STAKE, STAKE, STAKE, STAKE)
                         .economy(economy)

@@ -290,7 +290,7 @@ class EvidencePoolTest {
     /** Continues on a ledger whose only validator has stake. */
     private void openWithStake() {
         AccountId owner = AccountCodec.idOf(GUILTY);
-        Economy.Founder founder = new Economy.Founder(owner, StakingTerms.DEFAULT.minStake(), 0);
+        Economy.InitialStake founder = new Economy.InitialStake(owner, StakingTerms.DEFAULT.minStake(), 0);
         reopenWith(Genesis.builder("staked", "bft", Instant.EPOCH)
                 .validator(new Validator("guilty", GUILTY, PEER))
                 .governance(new Governance(List.of(new Governor("owner", owner, GUILTY)), 1, 1, 0))

@@ -63,8 +63,8 @@ final class OpenChainScript {
         Map<AccountId, Amount> balances = new HashMap<>();
         Stream.of(GOVERNOR, CLERK, OPERATOR, OPERATOR + FOUNDERS)
                 .forEach(number -> balances.put(account(number), Amount.of(1_000_000_000_000L)));
-        List<Economy.Founder> founders = IntStream.range(0, FOUNDERS)
-                .mapToObj(i -> new Economy.Founder(account(OPERATOR + i), STAKE, 10))
+        List<Economy.InitialStake> founders = IntStream.range(0, FOUNDERS)
+                .mapToObj(i -> new Economy.InitialStake(account(OPERATOR + i), STAKE, 10))
                 .toList();
         Economy economy = Economy.of("COIN", balances).withStaking(TERMS, founders);
         asset = FeesContract.asset(economy);

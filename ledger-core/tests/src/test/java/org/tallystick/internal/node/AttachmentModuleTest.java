@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.Identity;
@@ -93,7 +93,7 @@ class AttachmentModuleTest {
         @Override
         public void run() {
             try (Ledger ledger = node().open()) {
-                assertThat(ledger.query(new DutiesOf(new AccountId(Hash.ZERO)))
+                assertThat(ledger.query(new CustodianTasksOf(new AccountId(Hash.ZERO)))
                                 .join()
                                 .store())
                         .isEqualTo(StoreMark.NONE);

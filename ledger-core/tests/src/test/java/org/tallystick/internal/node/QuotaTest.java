@@ -372,12 +372,12 @@ class QuotaTest {
         network.decide(new AccessContract.Grant(
                 new AccessContract.Holder(AttachmentsContract.LEGAL_HOLD, id(ASSEN), "assen"),
                 AccessContract.Terms.UNLIMITED));
-        Call<?> cancellation = new AttachmentRecords.CallOff(1);
+        Call<?> cancellation = new AttachmentRecords.CancelErasure(1);
         long sequence = 0;
         while (network.submit(ASSEN_OFFICER, 42, sequence, cancellation).join() instanceof SubmitResult.Final) {
             sequence++;
         }
-        assertThat(call(ASSEN, cancellation)).as("reaches the contract").isEqualTo("CannotCallOff");
+        assertThat(call(ASSEN, cancellation)).as("reaches the contract").isEqualTo("CannotCancel");
     }
 
     @Test

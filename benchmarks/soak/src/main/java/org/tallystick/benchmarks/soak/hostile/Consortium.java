@@ -65,7 +65,7 @@ final class Consortium implements AutoCloseable {
                 .names(NAMES.toArray(String[]::new))
                 .genesis(Genesis.Builder::closedNetwork)
                 .contract(new Grants())
-                .found();
+                .create();
         int last = cluster.size() - 1;
         honest = IntStream.range(0, last)
                 .mapToObj(index -> Participant.of(cluster, index))

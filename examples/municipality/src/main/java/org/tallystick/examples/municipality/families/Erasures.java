@@ -17,7 +17,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Step;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
+import org.tallystick.contract.attachments.AttachmentRecords.CancelErasure;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
@@ -164,7 +164,7 @@ record Erasures(Town town) {
         ErasureOrder erasureOrder = receipt(number).order();
         Operation.require(
                 erasureOrder.status() == OrderStatus.PENDING && town.kit().now().isBefore(erasureOrder.dueAt()),
-                "TooLateToCallOff");
+                "TooLateToCancel");
         Set<Long> numbers = new LinkedHashSet<>(List.of(number));
         town
                 .kit()
@@ -178,7 +178,9 @@ record Erasures(Town town) {
                 .flatMap(id -> town.dossiers().history(id, Record.class).stream())
                 .flatMap(version -> town.kit().query(new EntryOf(version.commitment())).stream())
                 .forEach(entry -> numbers.addAll(entry.pendingOrders()));
-        return numbers.stream().map(pending -> Step.of(new CallOff(pending))).toList();
+        return numbers.stream()
+                .map(pending -> Step.of(new CancelErasure(pending)))
+                .toList();
     }
 
     private ErasureReceipt receipt(long number) {

@@ -7,7 +7,7 @@ import org.tallystick.application.Orders.Content;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
-import org.tallystick.examples.municipality.families.FamilyOperations.CallOffErasure;
+import org.tallystick.examples.municipality.families.FamilyOperations.CancelPendingErasure;
 import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
 import org.tallystick.examples.municipality.families.FamilyOperations.EditFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
@@ -56,7 +56,7 @@ public final class FamiliesPart {
                 Town.OFFICERS,
                 (wish, request) -> request.prepare(orders.erasing, erasures.steps(wish.id(), request)));
         application.write(
-                CallOffErasure.class,
+                CancelPendingErasure.class,
                 Town.OFFICERS,
                 (wish, request) -> request.prepare(orders.cancelling, erasures.cancel(wish.number())));
     }

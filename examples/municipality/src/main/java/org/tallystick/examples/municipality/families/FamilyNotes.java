@@ -14,7 +14,7 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Orders.Adoption;
 import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Note;
-import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
+import org.tallystick.contract.attachments.AttachmentRecords.CancelErasure;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contracts.entitlement.PaymentRecords.Cancel;
 import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
@@ -68,7 +68,7 @@ record FamilyNotes(Town town) {
                         .toList());
         count(notes, "families.paperEnds", order.calls(BlockCard.class));
         count(notes, "families.lettersBegin", order.calls(IssueLetter.class));
-        count(notes, "families.callsOff", order.calls(CallOff.class));
+        count(notes, "families.callsOff", order.calls(CancelErasure.class));
         noteErasure(order, notes);
         return notes;
     }

@@ -179,7 +179,7 @@ public final class FamilyOperations {
     public record EraseFamily(Hash id) implements Operation.Write<Draft> {}
 
     /** Prepares an order that cancels a pending erasure; for a family, including everything that it submitted. */
-    public record CallOffErasure(long number) implements Operation.Write<Draft> {}
+    public record CancelPendingErasure(long number) implements Operation.Write<Draft> {}
 
     /** Lists up to 50 on-chain erasure orders before the given number, newest first. Also available to the auditor. */
     public record ListErasures(Optional<Long> before) implements Operation.Read<List<ErasureReceipt>> {}

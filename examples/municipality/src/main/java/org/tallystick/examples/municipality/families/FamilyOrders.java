@@ -45,7 +45,7 @@ final class FamilyOrders {
         unblocking = kind("unblock-right", notes);
         reversing = kind("reverse-payment", notes);
         erasing = kind("erase-family", notes);
-        cancelling = kind("call-off-erasure", notes);
+        cancelling = kind("cancel-erasure", notes);
     }
 
     /** All kinds share the same notes, so an order's name cannot conceal its effect. */

@@ -137,7 +137,7 @@ final class PollOrders {
     /** Retention cannot end within the cancellation period, and a proposal can be approved until the poll ends. */
     private Instant endOfNames(Instant closes) {
         int cancellationHours = kit.query(new RulesOf(Shelf.PRIVATE_GUARDED.dataClass(kit.organisation())))
-                .callOffHours();
+                .cancellationHours();
         return closes.plus(Duration.ofHours(cancellationHours));
     }
 

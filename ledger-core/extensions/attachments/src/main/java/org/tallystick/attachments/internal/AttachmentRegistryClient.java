@@ -15,9 +15,9 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasks;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.DueFor;
-import org.tallystick.contract.attachments.AttachmentRecords.Duties;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.EntriesAbout;
 import org.tallystick.contract.attachments.AttachmentRecords.EntriesFrom;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
@@ -52,14 +52,14 @@ import org.tallystick.spi.attachments.AttachmentLink;
 final class AttachmentRegistryClient implements CustodianStore.Registry {
 
     private static final Duration CALL_LIFETIME = Duration.ofSeconds(20);
-    private static final Duties NO_DUTIES =
-            new Duties(new Totals(0, 0, 0), Optional.empty(), StoreMark.NONE, List.of(), 0);
+    private static final CustodianTasks NO_DUTIES =
+            new CustodianTasks(new Totals(0, 0, 0), Optional.empty(), StoreMark.NONE, List.of(), 0);
 
     /** An attachment that this node must store, with the rules of its class. */
     record Assignment(Registration entry, ClassRules rules) {}
 
     /** A cached result that is at least as recent as a block. */
-    private record DutiesAt(Hash block, Duties duties) {}
+    private record DutiesAt(Hash block, CustodianTasks duties) {}
 
     private final AttachmentLink link;
     private final Signer nodeKey;
@@ -84,18 +84,18 @@ final class AttachmentRegistryClient implements CustodianStore.Registry {
     }
 
     /** Returns this node's current status in the registry. */
-    Duties duties() {
+    CustodianTasks duties() {
         Hash head = link.head().hash();
         DutiesAt known = lastRead;
         if (!known.block().equals(head)) {
-            known = new DutiesAt(head, link.hasRegistry() ? link.query(new DutiesOf(account)) : NO_DUTIES);
+            known = new DutiesAt(head, link.hasRegistry() ? link.query(new CustodianTasksOf(account)) : NO_DUTIES);
             lastRead = known;
         }
         return known.duties();
     }
 
     /** Returns the last result of {@link #duties()}. Never blocks. */
-    Duties lastDuties() {
+    CustodianTasks lastDuties() {
         return lastRead.duties();
     }
 
@@ -164,7 +164,7 @@ final class AttachmentRegistryClient implements CustodianStore.Registry {
                         ? custodian
                         : asFormer(custodian))
                 .toList();
-        return new ClassRules(stored.days(), stored.callOffHours(), custodians, stored.invited(), stored.grants());
+        return new ClassRules(stored.days(), stored.cancellationHours(), custodians, stored.invited(), stored.grants());
     }
 
     private Custodian asFormer(Custodian custodian) {

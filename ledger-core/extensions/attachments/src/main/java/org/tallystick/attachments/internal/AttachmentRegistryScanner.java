@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.contract.Deposit.DataClass;
-import org.tallystick.contract.attachments.AttachmentRecords.Duties;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasks;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 
 /**
@@ -72,17 +72,17 @@ final class AttachmentRegistryScanner {
         auditor.clear();
     }
 
-    boolean hasReadAll(Duties duties) {
+    boolean hasReadAll(CustodianTasks duties) {
         return entriesRead >= duties.totals().entries();
     }
 
     /** Whether another round would read more. */
-    boolean hasMoreToRead(Duties duties) {
+    boolean hasMoreToRead(CustodianTasks duties) {
         return isInvitedToHold(duties) && (pass.isPresent() || !hasReadAll(duties));
     }
 
     /** Reads new entries and continues the pass. Does nothing until a class has listed this node as a custodian. */
-    void scan(Duties duties) {
+    void scan(CustodianTasks duties) {
         if (!isInvitedToHold(duties)) {
             return;
         }
@@ -93,7 +93,7 @@ final class AttachmentRegistryScanner {
         pass.ifPresent(this::continuePass);
     }
 
-    private static boolean isInvitedToHold(Duties duties) {
+    private static boolean isInvitedToHold(CustodianTasks duties) {
         return duties.confirmed().isPresent();
     }
 

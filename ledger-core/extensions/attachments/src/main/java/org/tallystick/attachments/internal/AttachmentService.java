@@ -16,7 +16,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.crypto.SignatureVerifier;
@@ -90,7 +90,7 @@ public final class AttachmentService implements CustodianService {
             CustodianSetup setup, AttachmentLink link, NodeRuntime runtime, SignatureVerifier verifier) {
         PublicKey self = setup.nodeKey().publicKey();
         StoreMark recorded = link.hasRegistry()
-                ? link.query(new DutiesOf(AccountCodec.idOf(self))).store()
+                ? link.query(new CustodianTasksOf(AccountCodec.idOf(self))).store()
                 : StoreMark.NONE;
         try {
             Hash owner = StoreLabel.ownerOf(link.chainId(), self);

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.contract.attachments.AttachmentRecords;
-import org.tallystick.contract.attachments.AttachmentRecords.Duties;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasks;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.spi.attachments.AttachmentLink;
 import org.tallystick.support.ThrottledLogger;
@@ -79,7 +79,7 @@ final class CustodianReconciler {
             reset();
         }
         long outage = lease.lastOutage();
-        Duties duties = registry.duties();
+        CustodianTasks duties = registry.duties();
         boolean isInvited = duties.confirmed().isPresent();
         boolean isRunning = link.isRunning();
         detectRollback(duties, isRunning);
@@ -108,7 +108,7 @@ final class CustodianReconciler {
      * A rolled-back ledger lacks the store's last mark. This counts once per start and per replaced chain; otherwise a leader
      * that delays check-ins could prevent expired deposits from being erased.
      */
-    private void detectRollback(Duties duties, boolean isRunning) throws IOException {
+    private void detectRollback(CustodianTasks duties, boolean isRunning) throws IOException {
         boolean isInvited = duties.confirmed().isPresent();
         if (isRunning && isInvited && !hasComparedMarks) {
             StoreLabel label = files.label();
@@ -168,7 +168,7 @@ final class CustodianReconciler {
     }
 
     private CompletableFuture<Void> followEntries() throws IOException {
-        Duties duties = registry.duties();
+        CustodianTasks duties = registry.duties();
         scanner.scan(duties);
         if (!executor.progress().history().isIntact() || !lease.isCurrent()) {
             return IoFutures.done();

@@ -64,7 +64,7 @@ class TrusteesOnFourNodesIT {
                 .validators(4)
                 .contract(new Poll())
                 .setting(Setting.KEEPER, "false") // the test sends the due calls
-                .found()) {
+                .create()) {
             cluster = created;
             IntStream.range(0, 4).forEach(this::start);
             cluster.awaitRunning(0, 1, 2, 3);

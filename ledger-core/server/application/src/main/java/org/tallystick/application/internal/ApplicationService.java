@@ -30,7 +30,7 @@ import org.tallystick.application.internal.ApplicationDefinition.RegisteredOpera
 import org.tallystick.application.print.PrintFolder;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
@@ -172,7 +172,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
     /** Only custodians are notified of erasures. A read-only node, such as an auditor's, polls for them here. */
     private boolean purgeErased() {
         dispatcher.recent().expire(kit.now());
-        long rounds = kit.query(new DutiesOf(kit.service())).totals().turns();
+        long rounds = kit.query(new CustodianTasksOf(kit.service())).totals().turns();
         for (; erasuresSeen >= 0 && erasuresSeen < rounds; erasuresSeen++) {
             kit.query(new OrderInTurn(erasuresSeen + 1)).ifPresent(order -> evict(order.commitments()));
         }

@@ -57,7 +57,7 @@ class MandateTest {
 
     @Test
     void onlyTheErasureOfPrivateDossiersWaits() {
-        assertThat(all(AttachmentRecords.SetClass.class).map(AttachmentRecords.SetClass::callOffHours))
+        assertThat(all(AttachmentRecords.SetClass.class).map(AttachmentRecords.SetClass::cancellationHours))
                 .containsExactly(72, 72, 0, 0, 72);
     }
 

@@ -43,7 +43,7 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
  * governors.
  *
  * <pre>{@code
- * try (LocalCluster cluster = LocalCluster.in(directory).contract(new Guestbook()).found().startAll()) {
+ * try (LocalCluster cluster = LocalCluster.in(directory).contract(new Guestbook()).create().startAll()) {
  *     cluster.stop(3);
  *     cluster.node(0).account(cluster.accountKey("alice")).call(new Guestbook.Write("Hello")).join();
  *     cluster.start(3);
@@ -181,7 +181,7 @@ public final class LocalCluster implements AutoCloseable {
         started.stopAll();
     }
 
-    /** Stops all nodes and releases the ports. The files are retained, so {@link Builder#found()} can resume the cluster. */
+    /** Stops all nodes and releases the ports. The files are retained, so {@link Builder#create()} can resume the cluster. */
     @Override
     public void close() {
         try {
@@ -493,7 +493,7 @@ public final class LocalCluster implements AutoCloseable {
          * @throws IllegalArgumentException if the names do not fit the numbers of nodes or the cluster in the directory
          * @throws UncheckedIOException if the directory cannot be written
          */
-        public LocalCluster found() {
+        public LocalCluster create() {
             PortReservations ports = new PortReservations();
             try {
                 plan.createOrResume(directory, ports);

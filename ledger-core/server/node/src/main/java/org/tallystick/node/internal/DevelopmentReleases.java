@@ -112,7 +112,7 @@ public final class DevelopmentReleases {
     }
 
     private static boolean isActive(ContractCode code, Versions versions) {
-        return versions.inForce().stream().map(Versions.InForce::code).anyMatch(Optional.of(code.hash())::equals);
+        return versions.active().stream().map(Versions.ActiveVersion::code).anyMatch(Optional.of(code.hash())::equals);
     }
 
     private Versions await(Predicate<Versions> condition) {

@@ -21,7 +21,7 @@ class LocalClusterIT {
     @Test
     void aSpawnedValidatorIsKilledAndComesBackInThisJvm() {
         try (LocalCluster cluster =
-                LocalCluster.in(directory).contract(new Notebook()).found()) {
+                LocalCluster.in(directory).contract(new Notebook()).create()) {
             ChildJvm child = cluster.spawn(3);
             Ledger first = cluster.start(0);
             cluster.start(1);
@@ -48,7 +48,7 @@ class LocalClusterIT {
 
     @Test
     void aProcessThatCannotOpenItsNodeEndsTheWaitWithItsError() throws IOException {
-        try (LocalCluster cluster = LocalCluster.in(directory).validators(1).found()) {
+        try (LocalCluster cluster = LocalCluster.in(directory).validators(1).create()) {
             Files.writeString(directory.resolve("genesis.json"), "damaged");
             cluster.spawn(0);
 

@@ -41,7 +41,7 @@ class LocalClusterTest {
     void theGenesisHasValidatorsObserversAndGovernorsButNoNonMembers() {
         LocalCluster.Builder builder =
                 LocalCluster.in(directory).observers(1).nonMembers(1).network("towns");
-        try (LocalCluster cluster = builder.found()) {
+        try (LocalCluster cluster = builder.create()) {
             Genesis genesis = cluster.genesis();
             Governance governance = genesis.governance().orElseThrow();
 
@@ -64,7 +64,7 @@ class LocalClusterTest {
     @Test
     void anEngineThatCannotChangeItsValidatorsGetsNoGovernors() {
         try (LocalCluster cluster =
-                LocalCluster.in(directory).engine(new PoaEngine()).found()) {
+                LocalCluster.in(directory).engine(new PoaEngine()).create()) {
             assertThat(cluster.genesis().engine()).isEqualTo(PoaEngine.NAME);
             assertThat(cluster.genesis().governance()).isEmpty();
         }
@@ -72,32 +72,33 @@ class LocalClusterTest {
 
     @Test
     void namesMustFitTheNodesAndTheClusterInTheDirectory() {
-        assertThatThrownBy(() -> oneValidator().names("assen", "breda").found()).hasMessageContaining("1 different");
+        assertThatThrownBy(() -> oneValidator().names("assen", "breda").create())
+                .hasMessageContaining("1 different");
         assertThat(LocalCluster.existsIn(directory)).isFalse();
 
-        oneValidator().names("assen").found().close();
+        oneValidator().names("assen").create().close();
 
-        assertThatThrownBy(() -> oneValidator().names("breda").found()).hasMessageContaining("has the nodes [assen]");
+        assertThatThrownBy(() -> oneValidator().names("breda").create()).hasMessageContaining("has the nodes [assen]");
     }
 
     @Test
     void aCreationThatWasKilledBeforeItsLastFileIsResumed() throws IOException {
         Object validators;
-        try (LocalCluster first = LocalCluster.in(directory).found()) {
+        try (LocalCluster first = LocalCluster.in(directory).create()) {
             validators = first.genesis().validators();
         }
         Files.delete(directory.resolve("genesis.json"));
 
-        try (LocalCluster resumed = LocalCluster.in(directory).found()) {
+        try (LocalCluster resumed = LocalCluster.in(directory).create()) {
             assertThat(resumed.genesis().validators()).isEqualTo(validators);
         }
     }
 
     @Test
     void anotherProcessSeesTheSameKeysAndAddressesAndAnotherClusterDoesNot() {
-        try (LocalCluster cluster = oneValidator().found();
+        try (LocalCluster cluster = oneValidator().create();
                 LocalCluster attached = LocalCluster.attach(directory);
-                LocalCluster other = LocalCluster.in(directory.resolve("other")).found()) {
+                LocalCluster other = LocalCluster.in(directory.resolve("other")).create()) {
             assertThat(attached.genesis()).isEqualTo(cluster.genesis());
             assertThat(attached.validator(0)).isEqualTo(cluster.validator(0)).isNotEqualTo(other.validator(0));
             assertThat(attached.address(0)).isEqualTo(cluster.address(0)).isNotEqualTo(other.address(0));
@@ -110,7 +111,7 @@ class LocalClusterTest {
 
     @Test
     void aNodeHasAnOrdinaryDirectory() throws IOException {
-        try (LocalCluster cluster = oneValidator().found();
+        try (LocalCluster cluster = oneValidator().create();
                 NodeSettings settings = NodeSettings.load(cluster.directory(0), Map.of())) {
             assertThat(settings.genesis()).isEqualTo(cluster.genesis());
             assertThat(settings.validator("node-0")).isEqualTo(cluster.validator(0));
@@ -124,7 +125,7 @@ class LocalClusterTest {
     @Test
     void theLogTheKeyValueStoreAndTheTokenNeedNoSetup() {
         try (LocalCluster cluster =
-                LocalCluster.in(directory).validators(1).found().startAll()) {
+                LocalCluster.in(directory).validators(1).create().startAll()) {
             Ledger ledger = cluster.node(0);
             AccountClient alice = ledger.account(cluster.accountKey("alice"));
 
@@ -147,14 +148,14 @@ class LocalClusterTest {
     void aClusterResumesWithItsBlocksAndLeavesAPortThatIsTakenByThen() throws IOException {
         try (ServerSocket intruder = new ServerSocket()) {
             InetSocketAddress firstAddress;
-            try (LocalCluster cluster = oneValidator().found().startAll()) {
+            try (LocalCluster cluster = oneValidator().create().startAll()) {
                 cluster.decide(new Notebook.WritePage(1, "kept"));
                 cluster.stop(0);
                 firstAddress = cluster.address(0);
                 intruder.bind(firstAddress);
             }
 
-            try (LocalCluster cluster = oneValidator().found().startAll()) {
+            try (LocalCluster cluster = oneValidator().create().startAll()) {
                 assertThat(cluster.address(0)).isNotEqualTo(firstAddress);
                 assertThat(cluster.node(0).query(new Notebook.ReadPage(1)).join())
                         .contains(new Notebook.PageContent("kept"));
@@ -165,7 +166,7 @@ class LocalClusterTest {
     @Test
     void aMajorityOfGovernorsDecidesAndARevertIsThrown() {
         try (LocalCluster cluster =
-                oneValidator().governors("assen", "breda", "cuijk").found()) {
+                oneValidator().governors("assen", "breda", "cuijk").create()) {
             assertThatThrownBy(() -> cluster.decide(new Notebook.WritePage(1, "early")))
                     .hasMessageContaining("needs a node in this JVM");
             Ledger node = cluster.start(0);
@@ -183,7 +184,7 @@ class LocalClusterTest {
     @Test
     void waitingInVainNamesTheStateOfEachNodeAndAClosedClusterStartsNothing() {
         LocalCluster cluster =
-                oneValidator().observers(1).timeout(Duration.ofMillis(50)).found();
+                oneValidator().observers(1).timeout(Duration.ofMillis(50)).create();
         try (cluster) {
             assertThatThrownBy(() -> cluster.awaitHeight(0)).hasMessageContaining("no node to wait for");
             cluster.start(0);

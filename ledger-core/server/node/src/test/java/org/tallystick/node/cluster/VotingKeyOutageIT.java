@@ -39,7 +39,7 @@ class VotingKeyOutageIT {
 
     @Test
     void theOthersContinueAndItVotesAgainWithoutEquivocation(@TempDir Path directory) {
-        try (LocalCluster cluster = LocalCluster.in(directory).found()) {
+        try (LocalCluster cluster = LocalCluster.in(directory).create()) {
             Identity identity = cluster.identity(3);
             AtomicInteger signaturesLeft = new AtomicInteger(Integer.MAX_VALUE);
             Ledger unlucky = cluster.start(

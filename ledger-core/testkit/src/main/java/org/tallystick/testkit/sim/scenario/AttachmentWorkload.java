@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.model.Hash;
@@ -248,7 +248,7 @@ final class AttachmentWorkload {
         atRandomNode(
                 allMachines(),
                 machine -> custodians
-                        .request(machine, ledger -> ledger.query(new DutiesOf(custodian.account())))
+                        .request(machine, ledger -> ledger.query(new CustodianTasksOf(custodian.account())))
                         .thenAccept(tasks -> cluster.scheduler().after(1, () -> loseVolume(custodian, tasks.store()))));
     }
 

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.EntriesFrom;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
@@ -51,7 +51,7 @@ record RegisterSnapshot(
     }
 
     private static RegisterSnapshot read(SimCustodians sim, int machine, long height) {
-        Totals totals = query(sim, machine, new DutiesOf(sim.clerkId())).totals();
+        Totals totals = query(sim, machine, new CustodianTasksOf(sim.clerkId())).totals();
         List<Registration> entries = new ArrayList<>();
         while (entries.size() < totals.entries()) {
             entries.addAll(query(sim, machine, new EntriesFrom(entries.size())));
@@ -65,7 +65,7 @@ record RegisterSnapshot(
         for (SimCustodian custodian : sim.all()) {
             confirmed.put(
                     custodian.machine(),
-                    query(sim, machine, new DutiesOf(custodian.account()))
+                    query(sim, machine, new CustodianTasksOf(custodian.account()))
                             .confirmed()
                             .orElse(0L));
             if (rules.isHeldBy(custodian.key())) {

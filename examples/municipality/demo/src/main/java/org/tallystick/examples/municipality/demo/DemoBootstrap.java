@@ -59,7 +59,7 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
                 .genesis(genesis -> genesis.parameters(
                         Parameters.DEFAULT.toBuilder().timeZone(Town.ZONE).build()));
         application.contracts().forEach(cluster::contract);
-        return new DemoBootstrap(topology, cluster.found());
+        return new DemoBootstrap(topology, cluster.create());
     }
 
     /** Completes an organisation's settings. The gateway reuses its previous port if available. */

@@ -75,7 +75,8 @@ record Takeover(Path directory) {
                 trusted,
                 Set.of());
         Files.delete(backup);
-        AttachmentRecords.Duties duties = member.query(new AttachmentRecords.DutiesOf(AccountCodec.idOf(town.key())))
+        AttachmentRecords.CustodianTasks duties = member.query(
+                        new AttachmentRecords.CustodianTasksOf(AccountCodec.idOf(town.key())))
                 .join();
         DemoTownNode.set(draft, Map.of("declare-loss", duties.store().lossCode()));
         Files.createFile(draft.resolve(AWAITS_EPOCH));

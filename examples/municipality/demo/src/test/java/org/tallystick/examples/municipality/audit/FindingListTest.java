@@ -29,7 +29,7 @@ import org.tallystick.examples.municipality.audit.AuditOperations.ShownFinding;
 import org.tallystick.examples.municipality.audit.AuditOperations.WhoErased;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
-import org.tallystick.examples.municipality.families.FamilyOperations.CallOffErasure;
+import org.tallystick.examples.municipality.families.FamilyOperations.CancelPendingErasure;
 import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
 import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
@@ -131,7 +131,7 @@ class FindingListTest {
         assertThat(town.auditor(new WhoErased(List.of(number, 99L))))
                 .extracting(erased -> erased.order().order())
                 .containsExactly(erasure.draftOrder());
-        town.carryOut(new CallOffErasure(number));
+        town.carryOut(new CancelPendingErasure(number));
         assertThat(findings(FindingRule.ERASED_SOON)).isEmpty();
     }
 

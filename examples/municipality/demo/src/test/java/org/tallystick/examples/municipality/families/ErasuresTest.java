@@ -22,7 +22,7 @@ import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
-import org.tallystick.examples.municipality.families.FamilyOperations.CallOffErasure;
+import org.tallystick.examples.municipality.families.FamilyOperations.CancelPendingErasure;
 import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.ErasureObstacles;
 import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
@@ -178,20 +178,20 @@ class ErasuresTest {
         setMailAddressOnPhone();
         long number = erase();
 
-        town.carryOut(new CallOffErasure(number));
+        town.carryOut(new CancelPendingErasure(number));
 
         assertThat(town.auditor(new ListErasures(Optional.empty())))
                 .hasSizeGreaterThan(1)
                 .allMatch(receipt -> receipt.order().status() == OrderStatus.CALLED_OFF);
-        town.rejects("TooLateToCallOff", new CallOffErasure(number));
-        town.rejects("NotFound", new CallOffErasure(99));
+        town.rejects("TooLateToCancel", new CancelPendingErasure(number));
+        town.rejects("NotFound", new CancelPendingErasure(99));
     }
 
     @Test
     void anErasedChildGetsNoSecondRightInTheSameScheme() {
         long number = erase();
         town.advance(CANCELLATION_PERIOD);
-        town.rejects("TooLateToCallOff", new CallOffErasure(number));
+        town.rejects("TooLateToCancel", new CancelPendingErasure(number));
         town.enforceErasure();
         town.rejects("NotFound", new ShowFamily(family.id()));
 

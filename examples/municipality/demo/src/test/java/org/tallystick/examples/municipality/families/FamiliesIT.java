@@ -45,7 +45,7 @@ import org.tallystick.examples.municipality.demo.Postroom;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
-import org.tallystick.examples.municipality.families.FamilyOperations.CallOffErasure;
+import org.tallystick.examples.municipality.families.FamilyOperations.CancelPendingErasure;
 import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
 import org.tallystick.examples.municipality.families.FamilyOperations.EditFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
@@ -247,7 +247,7 @@ class FamiliesIT {
         List<Hash> sent = requestAndQuestionThatAreDealtWith();
         FamiliesDesk.erase(TOWN, family.id());
         rejected("BeingErased", new LiftBlock(right));
-        TOWN.carryOut(new CallOffErasure(view().erasure().orElseThrow()));
+        TOWN.carryOut(new CancelPendingErasure(view().erasure().orElseThrow()));
         assertThat(TOWN.officer(0).call(new ListErasures(Optional.empty())).subList(0, 2))
                 .allMatch(receipt -> receipt.order().status() == OrderStatus.CALLED_OFF);
 
@@ -265,7 +265,7 @@ class FamiliesIT {
                 .until(() -> sent.stream()
                         .allMatch(id ->
                                 TOWN.officer(0).call(new ShowChange(id, 1)).visibility() == Visibility.ERASED));
-        rejected("TooLateToCallOff", new CallOffErasure(number));
+        rejected("TooLateToCancel", new CancelPendingErasure(number));
         assertThat(TOWN.officer(0).call(new FindFamilies(child.bsn()))).isEmpty();
         assertThat(TOWN.officer(0).call(new ShowChange(family.id(), 1)).visibility())
                 .isEqualTo(Visibility.ERASED);

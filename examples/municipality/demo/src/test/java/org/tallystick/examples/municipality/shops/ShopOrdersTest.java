@@ -281,7 +281,7 @@ class ShopOrdersTest {
     void theFinderOfACodeCannotStopItsSuccessionByLeavingTheTown() {
         AdmitShop succession = succession(DETAILS);
         OrganisationChoice elsewhere = new OrganisationChoice(
-                "second founder", town.nextNumber(), town.now().plusSeconds(60), Optional.empty());
+                "second member", town.nextNumber(), town.now().plusSeconds(60), Optional.empty());
         town.send(shop, new ChooseOrganisation(town.sign(shop, elsewhere)));
 
         town.carryOut(succession);

@@ -107,7 +107,7 @@ function warnings({ standing, turn, yearWithoutBudget: year, row: agreed, shown,
 /** @param {AgreementView} view */
 function textCard({ id, versions, shown, row: agreed }) {
   const links = versions.map((version) => {
-    const label = version === agreed?.version ? t('versions.inForce', { version }) : t('versions.other', { version });
+    const label = version === agreed?.version ? t('versions.active', { version }) : t('versions.other', { version });
     return el(
       'li',
       version === shown.after.version ? el('b', label) : link(pathInRole('agreement', { id, version }), label),

@@ -121,7 +121,7 @@ export default {
   'next.setBudget': 'Set the budget',
   'versions.title': 'This text',
   'versions.checked': 'Your browser has checked that these figures and words are exactly those that the parties sign.',
-  'versions.inForce': 'Version {version}, in force',
+  'versions.active': 'Version {version}, in force',
   'versions.other': 'Version {version}',
   'versions.print': 'Print',
   'difference.title': 'What changes from version {version}',

@@ -125,7 +125,7 @@ export default {
   'versions.title': 'Deze tekst',
   'versions.checked':
     'Uw browser heeft gecontroleerd dat dit precies de getallen en woorden zijn die de partijen tekenen.',
-  'versions.inForce': 'Versie {version}, geldig',
+  'versions.active': 'Versie {version}, geldig',
   'versions.other': 'Versie {version}',
   'versions.print': 'Afdrukken',
   'difference.title': 'Wat verandert ten opzichte van versie {version}',

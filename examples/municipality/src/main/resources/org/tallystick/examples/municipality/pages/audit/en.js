@@ -120,7 +120,7 @@ export default {
   'totals.signedBy': 'As of {time}, signed by {signers} of {validators} validators.',
   'totals.export': 'Export the year',
   'totals.earlier': 'Earlier schemes',
-  'totals.compareId': 'Compare the id of this ledger with the one from its founding:',
+  'totals.compareId': 'Compare the id of this ledger with the one from its creation:',
   'totals.csvColumns': 'scheme day posting amount pseudonym shop account consent officers block transaction',
   'posting.GRANTED': 'Granted',
   'posting.PAID': 'Paid',

@@ -108,7 +108,7 @@ export default {
   'erase.confirm': 'We no longer have to keep these data. After the three days this cannot be undone.',
   'erase.ask': 'Ask approval to erase',
   'erase.pending': 'This family is about to be erased. Until then two officers can call that off.',
-  'erase.callOff': 'Ask approval to call it off',
+  'erase.cancelErasure': 'Ask approval to call it off',
 
   'erasures.title': 'Erased data',
   'erasures.none': 'Nothing has been erased.',
@@ -116,7 +116,7 @@ export default {
   'erasures.order': 'Erasure {number}',
   'erasures.versions': '{count} versions',
   'erasures.versions.one': '{count} version',
-  'erasures.calledOff': 'called off',
+  'erasures.cancelled': 'called off',
   'erasures.waits': 'waits until {until:moment}',
   'erasures.download': 'Download the receipt',
   'erasures.withLoss': '{organisation}: not complete. An old server or lost disk may still have the data.',
@@ -247,7 +247,7 @@ export default {
   'orderKind.unblock-right': 'Unblock a right',
   'orderKind.reverse-payment': 'Reverse a payment',
   'orderKind.erase-family': 'Erase a family',
-  'orderKind.call-off-erasure': 'Call off an erasure',
+  'orderKind.cancel-erasure': 'Call off an erasure',
 
   'operation.PreviewList': 'Compared a list with the families',
   'operation.ImportList': 'Prepared a list',
@@ -267,7 +267,7 @@ export default {
   'operation.ReversePayment': 'Prepared to reverse a payment',
   'operation.ErasureObstacles': 'Checked whether a family can be erased',
   'operation.EraseFamily': 'Prepared to erase a family',
-  'operation.CallOffErasure': 'Prepared to call off an erasure',
+  'operation.CancelPendingErasure': 'Prepared to call off an erasure',
 
   'dossier.Household': 'Family',
   'dossier.ErasedGrants': 'Marks against a second right',
@@ -355,7 +355,7 @@ export default {
   'reason.StillOpen': 'A request, question or complaint of this family is open. Deal with it first.',
   'reason.RecentlyUsed':
     'Credit, paper, letters or details were used or changed lately. Erasing is possible from {until:day}.',
-  'reason.TooLateToCallOff': 'This erasure no longer waits. Reload the page.',
+  'reason.TooLateToCancel': 'This erasure no longer waits. Reload the page.',
 
   'call.issue': 'Grant {amount} in {scheme}.',
 };

@@ -45,7 +45,7 @@ function eraseForm({ id }) {
  * @returns {Child}
  */
 export function cancellationButton(number) {
-  return buttons({ label: t('erase.callOff'), run: () => saveAndRedraw('CallOffErasure', { number }) });
+  return buttons({ label: t('erase.cancelErasure'), run: () => saveAndRedraw('CancelPendingErasure', { number }) });
 }
 
 /**

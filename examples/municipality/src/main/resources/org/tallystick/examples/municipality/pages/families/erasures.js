@@ -69,7 +69,7 @@ function receiptLine({ order, words }) {
     el('small', formatMoment(order.at), ', ', t('erasures.versions', { count: order.commitments.length })),
   ];
   if (order.status === 'CALLED_OFF') {
-    return [heading, row(badge('warn', t('erasures.calledOff')))];
+    return [heading, row(badge('warn', t('erasures.cancelled')))];
   }
   if (order.status === 'PENDING') {
     const waits = row(badge('warn', t('erasures.waits', { until: order.dueAt })));

@@ -109,7 +109,7 @@ export default {
   'erase.confirm': 'Wij hoeven deze gegevens niet meer te bewaren. Na de drie dagen kan dit niet terug.',
   'erase.ask': 'Vraag akkoord voor wissen',
   'erase.pending': 'Dit gezin wordt binnenkort gewist. Tot dan kunnen twee medewerkers dat intrekken.',
-  'erase.callOff': 'Vraag akkoord voor intrekken',
+  'erase.cancelErasure': 'Vraag akkoord voor intrekken',
 
   'erasures.title': 'Gewiste gegevens',
   'erasures.none': 'Er is niets gewist.',
@@ -117,7 +117,7 @@ export default {
   'erasures.order': 'Wisopdracht {number}',
   'erasures.versions': '{count} versies',
   'erasures.versions.one': '{count} versie',
-  'erasures.calledOff': 'ingetrokken',
+  'erasures.cancelled': 'ingetrokken',
   'erasures.waits': 'wacht tot {until:moment}',
   'erasures.download': 'Download het bewijs',
   'erasures.withLoss': '{organisation}: niet volledig. Een oude server of verloren schijf kan de gegevens nog hebben.',
@@ -251,7 +251,7 @@ export default {
   'orderKind.unblock-right': 'Tegoed deblokkeren',
   'orderKind.reverse-payment': 'Betaling terugdraaien',
   'orderKind.erase-family': 'Gezin wissen',
-  'orderKind.call-off-erasure': 'Wissen intrekken',
+  'orderKind.cancel-erasure': 'Wissen intrekken',
 
   'operation.PreviewList': 'Lijst met de gezinnen vergeleken',
   'operation.ImportList': 'Lijst klaargezet',
@@ -271,7 +271,7 @@ export default {
   'operation.ReversePayment': 'Terugdraaien van een betaling klaargezet',
   'operation.ErasureObstacles': 'Nagegaan of een gezin gewist kan worden',
   'operation.EraseFamily': 'Wissen van een gezin klaargezet',
-  'operation.CallOffErasure': 'Intrekken van wissen klaargezet',
+  'operation.CancelPendingErasure': 'Intrekken van wissen klaargezet',
 
   'dossier.Household': 'Gezin',
   'dossier.ErasedGrants': 'Kenmerken tegen een tweede tegoed',
@@ -363,7 +363,7 @@ export default {
   'reason.StillOpen': 'Er staat nog een aanvraag, vraag of klacht van dit gezin open. Handel die eerst af.',
   'reason.RecentlyUsed':
     'Tegoed, papier, brieven of gegevens zijn pas gebruikt of gewijzigd. Wissen kan vanaf {until:day}.',
-  'reason.TooLateToCallOff': 'Deze wisopdracht wacht niet meer. Laad de pagina opnieuw.',
+  'reason.TooLateToCancel': 'Deze wisopdracht wacht niet meer. Laad de pagina opnieuw.',
 
   'call.issue': 'Ken {amount} toe in {scheme}.',
 };

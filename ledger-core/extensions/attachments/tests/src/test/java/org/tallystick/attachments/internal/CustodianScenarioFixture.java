@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
@@ -57,7 +57,7 @@ abstract class CustodianScenarioFixture {
     }
 
     private boolean hasMadeItsStore(int holder) {
-        return query(new DutiesOf(sim.on(holder).account())).store().generation() > 0;
+        return query(new CustodianTasksOf(sim.on(holder).account())).store().generation() > 0;
     }
 
     @AfterEach

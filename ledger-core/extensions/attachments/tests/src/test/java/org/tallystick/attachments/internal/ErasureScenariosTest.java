@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureCause;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contract.attachments.AttachmentRecords.LogRootOf;
@@ -84,7 +84,8 @@ class ErasureScenariosTest extends CustodianScenarioFixture {
         sim.on(ARCHIVE).volume().wipe();
         long order = erase(goes);
         cluster.start(ARCHIVE);
-        String code = query(new DutiesOf(sim.on(ARCHIVE).account())).store().lossCode();
+        String code =
+                query(new CustodianTasksOf(sim.on(ARCHIVE).account())).store().lossCode();
         until(() -> warns(ARCHIVE, "declare-loss=" + code));
         assertThat(missing(order)).containsExactly("v2");
 

@@ -20,9 +20,9 @@ import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasks;
+import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.DueFor;
-import org.tallystick.contract.attachments.AttachmentRecords.Duties;
-import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.EntriesFrom;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureCause;
@@ -113,7 +113,7 @@ final class ScriptedLink implements AttachmentLink {
                 ErasureCause.ORGANISATION,
                 NOW,
                 NOW,
-                OrderStatus.IN_FORCE,
+                OrderStatus.ACTIVE,
                 turn,
                 block.hash(),
                 block.height(),
@@ -138,10 +138,10 @@ final class ScriptedLink implements AttachmentLink {
     @Override
     @SuppressWarnings("unchecked") // each result has the type declared by its query
     public <R> R query(Query<R> query) {
-        if (query instanceof DutiesOf) {
+        if (query instanceof CustodianTasksOf) {
             Totals totals = new Totals(0, orders.size(), orders.size());
             Optional<Long> turn = isInvited ? Optional.of(confirmed) : Optional.empty();
-            return (R) new Duties(totals, turn, lastCheckIn.store(), lastCheckIn.holdsFor(), 0);
+            return (R) new CustodianTasks(totals, turn, lastCheckIn.store(), lastCheckIn.holdsFor(), 0);
         } else if (query instanceof OrderInTurn order) {
             ordersRead++;
             return (R) Optional.of(orders.get((int) order.turn() - 1));

@@ -281,7 +281,7 @@ public final class Documents {
 
     /** The past and active versions, oldest first; the pending version; and a version that this node will not run. */
     public record VersionList(
-            List<Versions.InForce> versions, Optional<ComingVersion> coming, Optional<MissingCode> missing) {}
+            List<Versions.ActiveVersion> versions, Optional<ComingVersion> coming, Optional<MissingCode> missing) {}
 
     /** An approved version. It takes effect at its height, once no validator is awaited, or with a quorum after the grace period. */
     public record ComingVersion(

@@ -62,7 +62,8 @@ public final class ReleaseRoutes {
 
     private VersionList versions(AuthorizedRequest request) {
         ContractId contract = new ContractId(request.parameters().get("contract"));
-        List<Versions.InForce> versions = ledger.state().versions(contract).join();
+        List<Versions.ActiveVersion> versions =
+                ledger.state().versions(contract).join();
         Optional<ComingVersion> coming = pendingRelease(contract).map(this::withProgress);
         if (versions.isEmpty() && coming.isEmpty()) {
             throw HttpProblem.notFound("version of a contract " + contract);

@@ -41,7 +41,7 @@ import { t } from './texts.js';
  * @property {Key} [key] this browser's
  * @property {Status} status
  * @property {boolean} [isOffline] whether the connection to the gateway is lost
- * @property {Record<'inForce' | 'coming', {name: string, code?: string}[]> | null} [versions] of the contracts
+ * @property {Record<'active' | 'coming', {name: string, code?: string}[]> | null} [versions] of the contracts
  * @property {string} governorsAccount under which the governors act together
  * @property {string} keeperAccount the sender of calls that are due
  * @property {Map<string, string>} names by the id of an account

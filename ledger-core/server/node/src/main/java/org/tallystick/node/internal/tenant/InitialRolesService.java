@@ -39,7 +39,7 @@ import org.tallystick.support.RetryPolicy;
 /**
  * Grants a template's initial roles, which a genesis cannot express.
  *
- * <p>The first founding member proposes them. Each other member approves that proposal if it has exactly the calls from its own
+ * <p>The first initial member proposes them. Each other member approves that proposal if it has exactly the calls from its own
  * template, for immediate execution. A host votes once, in the first epoch and within 30 days; until then, the calls are stored
  * in a file in the tenant's directory.
  */
@@ -66,7 +66,7 @@ public final class InitialRolesService implements LedgerService {
         this.account = account;
     }
 
-    /** Stores the pending grants in a tenant or staging directory; {@code proposer} is the first founding member's account. */
+    /** Stores the pending grants in a tenant or staging directory; {@code proposer} is the first initial member's account. */
     public static void savePending(Path directory, AccountId proposer, Instant now, List<Grant> grants)
             throws IOException {
         List<Map<String, Object>> items = grants.stream()
@@ -156,7 +156,7 @@ public final class InitialRolesService implements LedgerService {
         } else if (pending.proposer().equals(governor.id())) {
             submitter.propose(own).resultOrThrow();
         } else {
-            return Optional.of("the first founding member has not proposed the roles in this host's template");
+            return Optional.of("the first initial member has not proposed the roles in this host's template");
         }
         return Optional.empty();
     }

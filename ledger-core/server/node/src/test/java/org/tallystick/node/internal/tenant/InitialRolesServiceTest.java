@@ -42,7 +42,7 @@ class InitialRolesServiceTest {
     private static final PrivateKey FIRST = key(1);
     private static final PrivateKey SECOND = key(2);
     private static final PrivateKey THIRD = key(3);
-    private static final String NOT_PROPOSED = "the first founding member has not proposed";
+    private static final String NOT_PROPOSED = "the first initial member has not proposed";
 
     private static Ledger ledger;
 

@@ -67,14 +67,14 @@ function grantLine({ role, purpose, until }) {
 
 /** @param {{organisation: string, name: string}} dataClass */
 async function classLine(dataClass) {
-  const { holders, invited, days, callOffHours, grants } = await queryRegister('RulesOf', { dataClass });
+  const { holders, invited, days, cancellationHours, grants } = await queryRegister('RulesOf', { dataClass });
   const none = t('common.none');
   const rules = facts(
     [t('privacy.responsible'), el('bdi', dataClass.organisation)],
     [t('privacy.holders'), holders.length > 0 ? organisationsOf(holders) : none],
     [t('privacy.notConsented'), invited.length > 0 ? organisationsOf(invited) : null],
     [t('privacy.term'), phrase('privacy.days', { days: number(days) })],
-    [t('privacy.callOffPeriod'), callOffHours > 0 ? phrase('privacy.hours', { hours: number(callOffHours) }) : none],
+    [t('privacy.cancellationPeriod'), cancellationHours > 0 ? phrase('privacy.hours', { hours: number(cancellationHours) }) : none],
     [t('privacy.readers'), grants.length > 0 ? grants.map(grantLine) : none],
   );
   const where = `value.terms.dataClass.name:eq:${encodeURIComponent(dataClass.name)}`;
@@ -104,9 +104,9 @@ function confirmationLine(confirmation) {
  * @param {HTMLElement} result
  */
 function cancellationButton(order, result) {
-  return actionButton(t('erasure.callOff'), result, async () => {
+  return actionButton(t('erasure.cancelErasure'), result, async () => {
     try {
-      return await send('attachments', 'CallOff', { order: order.number });
+      return await send('attachments', 'CancelErasure', { order: order.number });
     } finally {
       result.focus(); // a focused region is not refreshed
       await refresh();
@@ -125,14 +125,14 @@ function orderLine({ order, words: confirmations }, result) {
     phrase('erasure.orderedBy', { time: time(order.at), cause, count: order.commitments.length }),
   );
   if (order.status === 'CALLED_OFF') {
-    return [el('strong', phrase('erasure.orderCalledOff', { number: order.number })), origin];
+    return [el('strong', phrase('erasure.orderCancelled', { number: order.number })), origin];
   }
   if (order.status === 'PENDING') {
     const mayCancel = session.key !== undefined && order.cause !== 'MAJORITY';
     return [
       el('strong', phrase('erasure.orderPending', { number: order.number })),
       origin,
-      el('p', phrase('erasure.callOffUntil', { time: time(order.dueAt) })),
+      el('p', phrase('erasure.cancelUntil', { time: time(order.dueAt) })),
       mayCancel && cancellationButton(order, result),
     ];
   }
@@ -145,9 +145,9 @@ function orderLine({ order, words: confirmations }, result) {
   ];
 }
 
-/** Orders are numbered from 1. The duties query returns the ledger-wide totals for any id. */
+/** Orders are numbered from 1. This query returns the ledger-wide totals for any id. */
 async function countOrders() {
-  const { totals } = await queryRegister('DutiesOf', { node: session.governorsAccount });
+  const { totals } = await queryRegister('CustodianTasksOf', { node: session.governorsAccount });
   return Number(totals.orders);
 }
 

@@ -56,7 +56,7 @@ function proposeButton(contracts, partBytes) {
 
 /** @param {ReleaseReview} review */
 function isActive({ code }) {
-  return session.versions?.inForce.some((version) => version.code === code) ?? false;
+  return session.versions?.active.some((version) => version.code === code) ?? false;
 }
 
 /**
@@ -71,7 +71,7 @@ function packagedJar({ contracts, problems, partBytes }) {
     contracts.map(({ review }) =>
       card(
         phrase('release.heading', { name: review.name, version: review.version }),
-        isActive(review) ? el('p', t('release.inForce')) : reviewOf(review),
+        isActive(review) ? el('p', t('release.active')) : reviewOf(review),
       ),
     ),
     isFit && changed.length > 0 && proposeButton(changed, partBytes),

@@ -16,13 +16,13 @@ import org.tallystick.p2p.NettyTransport;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /** One organisation's embedded validator, with its keys, genesis and store in one directory. */
-public final class FoundingMember {
+public final class InitialMember {
     private final String name;
     private final Path directory;
     private final Identity identity;
 
     /** Opens the organisation's keys, or generates them on first use. */
-    public FoundingMember(String name, Path directory, char[] passphrase) throws IOException {
+    public InitialMember(String name, Path directory, char[] passphrase) throws IOException {
         this.name = name;
         this.directory = Files.createDirectories(directory);
         this.identity = Identity.openOrCreate(directory.resolve("keys.p12"), passphrase);
