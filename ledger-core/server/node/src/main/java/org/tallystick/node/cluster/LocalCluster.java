@@ -329,9 +329,7 @@ public final class LocalCluster implements AutoCloseable {
      * node is stopped.
      */
     public RocksDbStorage storage(int index) {
-        try (NodeSettings settings = settings(index)) {
-            return settings.storage();
-        }
+        return RocksDbStorage.at(directory(index).resolve(TenantFiles.STORE));
     }
 
     /** Returns the vault holding a node's attachment root key, stored in the file {@code vault}. */
