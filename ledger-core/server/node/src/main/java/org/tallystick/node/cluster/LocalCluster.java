@@ -128,7 +128,13 @@ public final class LocalCluster implements AutoCloseable {
     /** Starts a node with customisations for this start only, such as a different clock, extra contracts or a service. */
     public Ledger start(int index, UnaryOperator<LedgerBuilder> change) {
         stop(index);
-        Ledger ledger = change.apply(builder(index)).open();
+        return start(index, change.apply(builder(index)));
+    }
+
+    /** Starts a node from the caller's own builder, for example one with a SQL projection, stopping it first if it is running. */
+    public Ledger start(int index, LedgerBuilder builder) {
+        stop(index);
+        Ledger ledger = builder.open();
         started.add(index, new StartedNode.Embedded(ledger));
         return ledger;
     }

@@ -324,7 +324,7 @@ public final class DemoTown implements AutoCloseable {
                 List<Contract<?>> typed = needsTypedClients ? new TownApplication().contracts() : List.of();
                 LedgerBuilder builder = DemoTownNode.builder(node, clock(), typed);
                 anchoring.filter(any -> organisation.equals(TOWN)).ifPresent(own -> builder.service(own.newService()));
-                cluster.start(index, unused -> builder);
+                cluster.start(index, builder);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the node of " + organisation, e);
