@@ -19,6 +19,8 @@ module org.tallystick.node {
             org.tallystick,
             org.tallystick.cli,
             org.tallystick.spring;
+    exports org.tallystick.node.internal.setup to
+            org.tallystick.cli;
     exports org.tallystick.node.internal.tenant to
             org.tallystick,
             org.tallystick.cli;

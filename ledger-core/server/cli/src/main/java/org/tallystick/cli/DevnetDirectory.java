@@ -36,8 +36,8 @@ import org.tallystick.node.SettingsFile;
 import org.tallystick.node.cluster.PortReservations;
 import org.tallystick.node.internal.EngineJarFiles;
 import org.tallystick.node.internal.MemberCard;
-import org.tallystick.node.internal.TestNetworkWriter;
-import org.tallystick.node.internal.TestNetworkWriter.Node;
+import org.tallystick.node.internal.setup.TestNetworkWriter;
+import org.tallystick.node.internal.setup.TestNetworkWriter.Node;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 

@@ -19,7 +19,7 @@ import org.tallystick.consensus.pow.PowEngine;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.node.internal.EngineJarFiles;
-import org.tallystick.node.internal.TestNetworkWriter;
+import org.tallystick.node.internal.setup.TestNetworkWriter;
 
 /** What a devnet prints when it is ready, and the check that the printed commands work. */
 final class DevnetInstructions {

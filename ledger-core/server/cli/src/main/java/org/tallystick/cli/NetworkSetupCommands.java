@@ -45,7 +45,7 @@ import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.MemberCard;
-import org.tallystick.node.internal.SettingsTemplate;
+import org.tallystick.node.internal.setup.SettingsTemplate;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;

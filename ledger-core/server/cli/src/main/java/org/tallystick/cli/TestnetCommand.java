@@ -18,7 +18,7 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
-import org.tallystick.node.internal.TestNetworkWriter;
+import org.tallystick.node.internal.setup.TestNetworkWriter;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Command;

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.tallystick.cli.TestnetLayout.TestnetNode;
 import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.node.Setting;
-import org.tallystick.node.internal.TestNetworkWriter;
+import org.tallystick.node.internal.setup.TestNetworkWriter;
 
 /**
  * Writes what runs and monitors a test network, next to its nodes' directories. The templates are in the resource folder

@@ -9,7 +9,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.node.internal.SettingsTemplate;
+import org.tallystick.node.internal.setup.SettingsTemplate;
 
 class SettingsTemplateTest {
     @Test

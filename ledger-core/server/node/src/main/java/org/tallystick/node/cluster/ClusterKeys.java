@@ -5,7 +5,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.Bytes;
-import org.tallystick.node.internal.TestNetworkWriter;
+import org.tallystick.node.internal.setup.TestNetworkWriter;
 
 /**
  * All keys of a cluster, derived from one secret. Every process that knows it has the keys without opening their files.

@@ -31,7 +31,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.node.internal.TestNetworkWriter;
+import org.tallystick.node.internal.setup.TestNetworkWriter;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.KeyVault;

@@ -1,4 +1,4 @@
-package org.tallystick.node.internal;
+package org.tallystick.node.internal.setup;
 
 import java.util.Map;
 import java.util.Set;

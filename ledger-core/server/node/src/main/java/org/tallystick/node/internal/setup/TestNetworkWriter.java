@@ -1,4 +1,4 @@
-package org.tallystick.node.internal;
+package org.tallystick.node.internal.setup;
 
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -28,6 +28,8 @@ import org.tallystick.model.Governor;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
+import org.tallystick.node.internal.EngineJarFiles;
+import org.tallystick.node.internal.MemberCard;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 

@@ -1,4 +1,4 @@
-package org.tallystick.node.internal;
+package org.tallystick.node.internal.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,7 +17,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Governor;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.node.internal.TestNetworkWriter.Node;
+import org.tallystick.node.internal.setup.TestNetworkWriter.Node;
 
 @Tag("slow")
 class TestNetworkWriterTest {

@@ -1,0 +1,2 @@
+/** Writes the directories of new nodes. Not API. */
+package org.tallystick.node.internal.setup;
