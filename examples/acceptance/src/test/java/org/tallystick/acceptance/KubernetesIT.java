@@ -101,7 +101,7 @@ class KubernetesIT {
         account = json(assen, "keys").get("account").asText();
         ok(
                 assen,
-                "tenant template " + assen + "/towns.json " + assen + "/card.json=hosts.towns.svc:30303 " + directory
+                "tenant template --closed " + assen + "/towns.json " + assen + "/card.json=hosts.towns.svc:30303 " + directory
                         + "/breda/card.json=breda.example:30303");
         Files.writeString(assen.resolve("metrics-token"), UUID.randomUUID().toString());
         Files.writeString(assen.resolve("database-password"), lists.source().getPassword());
@@ -136,7 +136,7 @@ class KubernetesIT {
         pods.awaitProbes();
         awaitWithTimeout().untilAsserted(() -> pods.names().forEach(pod -> ok(pods.volumeOf(pod), "tenant list")));
         awaitWithTimeout().untilAsserted(() -> ok(directory.resolve("breda"), "tenant list"));
-        typeThrough("tenant found pair");
+        typeThrough("tenant create pair");
         ok(pods.volumeOf("hosts-0"), "tenant set pair gateway.public=all");
         ok(pods.volumeOf("hosts-1"), founding("delft") + " --set gateway.public=all");
         podsByTenant.keySet().forEach(tenant -> ok(directory.resolve("breda"), founding(tenant)));
@@ -144,7 +144,7 @@ class KubernetesIT {
     }
 
     private String founding(String tenant) {
-        return "tenant found " + tenant + " " + directory + "/assen/towns.json assen breda";
+        return "tenant create " + tenant + " " + directory + "/assen/towns.json assen breda";
     }
 
     private void grow() throws Exception {

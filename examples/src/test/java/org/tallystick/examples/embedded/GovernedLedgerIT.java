@@ -15,13 +15,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -32,10 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Health;
-import org.tallystick.api.Keeper;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
 import org.tallystick.api.LedgerGovernance;
@@ -46,6 +41,7 @@ import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.api.bootstrap.LedgerStores;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.bft.BftEngine;
@@ -62,7 +58,6 @@ import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.contracts.entitlement.PaymentRecords.Confirm;
-import org.tallystick.contracts.entitlement.PaymentRecords.Due;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
 import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
@@ -104,7 +99,7 @@ class GovernedLedgerIT {
                 .observers(observers)
                 .nonMembers(1)
                 .genesis(genesis)
-                .found();
+                .create();
     }
 
     @AfterEach
@@ -211,7 +206,7 @@ class GovernedLedgerIT {
                 .separateOperators()
                 .timeout(TIMEOUT)
                 .genesis(genesis -> genesis.contract(ContractRefs.of(new Visits())))
-                .found();
+                .create();
         IntStream.range(0, 3)
                 .forEach(node -> cluster.start(
                         node, builder -> builder.contract(new Visits()).contract(new VisitsV2())));
@@ -281,7 +276,7 @@ class GovernedLedgerIT {
                 .separateOperators()
                 .timeout(TIMEOUT)
                 .genesis(genesis -> genesis.contract(ContractRefs.of(new Visits())))
-                .found();
+                .create();
         IntStream.range(0, 4).forEach(node -> cluster.start(node, builder -> builder.contract(new Visits())));
         Ledger ledger = cluster.node(0);
         AccountClient alice = newAccount(0);
@@ -314,10 +309,10 @@ class GovernedLedgerIT {
     void aContractIsAddedAndTheProtocolRaisedUpToWhatTheNodesKnow() throws Exception {
         createNetwork(1, 1, genesis -> {});
         Ledger ledger = daysLater(0);
-        cluster.decide(Release.builtIn(AccountsContract.ID));
+        cluster.decide(Release.builtIn(BridgeContract.ID));
         await().atMost(TIMEOUT)
                 .until(() ->
-                        ledger.query(new RegistryContract.AllVersions()).get().versionOf("accounts") == 1);
+                        ledger.query(new RegistryContract.AllVersions()).get().versionOf("bridge") == 1);
         List<Signer> both = List.of(newKey(), newKey());
         AccountClient alice = ledger.account(both.get(0));
         call(
@@ -418,7 +413,7 @@ class GovernedLedgerIT {
 
     @Test
     void delegatesReplaceALostKey() throws Exception {
-        createNetwork(1, 1, genesis -> genesis.contract(AccountsContract.ID, AccountsContract.VERSION));
+        createNetwork(1, 1, genesis -> {});
         Ledger ledger = daysLater(0);
         PrivateKey key = newKey();
         PrivateKey newKey = newKey();
@@ -496,26 +491,12 @@ class GovernedLedgerIT {
         createNetwork(1, 1, genesis -> genesis.contract(ContractRefs.of(new Entitlement())));
         daysLater(0);
         AccountClient shop = newAccount(1);
-        PaymentId payment = new Reservations(cluster, SCHEME).reserve(shop);
-        daysLater(15);
-        Queue<CallResult<?>> log = new ConcurrentLinkedQueue<>();
-        List<Keeper> keepers = new ArrayList<>();
+        new Reservations(cluster, SCHEME).reserve(shop);
 
-        for (Ledger ledger : cluster.nodes()) {
-            AccountClient account = ledger.account(newKey());
-            Keeper keeper = ledger.keeper(account, Duration.ofSeconds(1), Due::new, log::add);
-            keepers.add(keeper);
-        }
+        Ledger ledger = daysLater(15);
 
-        await().atMost(TIMEOUT)
-                .until(() ->
-                        log.stream().anyMatch(result -> result.receiptOrThrow().succeeded()));
-        keepers.forEach(Keeper::close);
-        assertThat(log).allMatch(result -> result.call().equals(new Confirm(payment)));
-        assertThat(cluster.node(0)
-                        .query(new BalanceOf(new Payee(SCHEME, shop.id())))
-                        .get()
-                        .owed())
-                .isEqualTo(Amount.of(9_000));
+        BalanceOf balance = new BalanceOf(new Payee(SCHEME, shop.id()));
+        await().atMost(TIMEOUT).until(() -> !ledger.query(balance).get().owed().isZero());
+        assertThat(ledger.query(balance).get().owed()).isEqualTo(Amount.of(9_000));
     }
 }

@@ -261,7 +261,7 @@ public final class LedgerBuilder {
      * and cannot fetch now. The validator then votes without its earlier votes, which can fork the ledger if such a block exists.
      *
      * @param code from the message of {@link #open()} or of the node's health; for a successor that has neither attachments
-     *     nor vault, also {@code DutiesOf(account).store().lossCode()} at any node. It names one loss and has no effect on any other.
+     *     nor vault, also {@code CustodianTasksOf(account).store().lossCode()} at any node. It names one loss and has no effect on any other.
      */
     public LedgerBuilder declareLoss(String code) {
         declaredLosses.add(Objects.requireNonNull(code, "code"));
@@ -296,8 +296,8 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Enables the {@link org.tallystick.api.Keeper}, which submits the due calls of all active contracts and executes timelocked proposals. It
-     * needs no contract classes. The account pays for the calls, but is not their sender.
+     * Enables the keeper, a background task that submits the calls returned by each contract's {@code Due(Instant now)} query, and
+     * executes timelocked proposals. It needs no contract classes. The account pays for the calls, but is not their sender.
      *
      * @param account supplies the signing account, as in {@code ledger -> ledger.account(key)}; invoked when the first call is
      *     due, and may block. An exception becomes a health warning.

@@ -25,7 +25,6 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.ContractCodec;
-import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.GrantToGuest;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.access.AccessContract.Terms;
@@ -71,8 +70,7 @@ class CheckProofCommandTest {
                 .network("guests\u001b[8m\n")
                 .validators(1)
                 .contract(new Notebook())
-                .builtInContracts(AccessContract.ID, ApprovalsContract.ID)
-                .found();
+                .create();
         ledger = cluster.start(0);
         AccountClient guest = ledger.account(cluster.accountKey("guest"));
         succeeded = writeAndProve(guest);

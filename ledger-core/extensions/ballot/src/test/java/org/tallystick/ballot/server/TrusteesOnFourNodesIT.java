@@ -42,6 +42,7 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Amount;
+import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.LocalCluster;
 
 /** Four nodes with sockets and disks, each with its trustee. */
@@ -61,9 +62,9 @@ class TrusteesOnFourNodesIT {
     void oneRestartsDuringTheCeremonyAndMissesTheVoteWhileAnotherLosesItsSeed() throws Exception {
         try (LocalCluster created = LocalCluster.in(directory)
                 .validators(4)
-                .builtInContracts(AccessContract.ID)
                 .contract(new Poll())
-                .found()) {
+                .setting(Setting.KEEPER, "false") // the test sends the due calls
+                .create()) {
             cluster = created;
             IntStream.range(0, 4).forEach(this::start);
             cluster.awaitRunning(0, 1, 2, 3);

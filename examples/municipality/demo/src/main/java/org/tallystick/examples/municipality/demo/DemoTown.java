@@ -179,7 +179,7 @@ public final class DemoTown implements AutoCloseable {
 
     /** Like {@link #open}, but leaves some members, which neither validate nor run the application, for a later {@link #start}. */
     public void openWithout(List<String> latecomers, Consumer<String> progress) {
-        progress.accept("Writing the keys and settings of each organisation");
+        progress.accept("Writing the settings of each organisation");
         topology.ids().parallelStream().forEach(name -> bootstrap.install(name, home(name)));
         finance.connect(this);
         registerServer.connect(this);
@@ -324,7 +324,7 @@ public final class DemoTown implements AutoCloseable {
                 List<Contract<?>> typed = needsTypedClients ? new TownApplication().contracts() : List.of();
                 LedgerBuilder builder = DemoTownNode.builder(node, clock(), typed);
                 anchoring.filter(any -> organisation.equals(TOWN)).ifPresent(own -> builder.service(own.newService()));
-                cluster.start(index, unused -> builder);
+                cluster.start(index, builder);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the node of " + organisation, e);
