@@ -144,7 +144,12 @@ test('several calls are signed as one transaction, and a revert names its place'
   const receipt = { height: '9', revert: { contract: 'token', name: 'AssetExists' }, revertedPart: 1 };
   const { client, requests } = await clientWith(context, Response.json({ status: 'REVERTED', receipt }));
   const issue = { contract: 'token', name: 'Issue', value: { ...ISSUE, amount: 'unlimited' } };
-  await assert.rejects(client.callAll([issue, issue]), { reason: 'AssetExists', revertedPart: 1 });
+  await assert.rejects(client.callAll([issue, issue]), {
+    outcome: 'reverted',
+    reason: 'AssetExists',
+    revertedPart: 1,
+    receipt,
+  });
   const encodedIssue = `${Buffer.from('Issue\0EUR\0').toString('hex')}${KEY_B.account}7fffffffffffffff`;
   assert.equal(String(requests[0].body).split(encodedIssue).length - 1, 2);
   await assert.rejects(client.callAll([]), { reason: 'MALFORMED' });
@@ -155,10 +160,10 @@ test('a rejection is certain at the first attempt, and indeterminate after it', 
   const rejection = () => problem(409, 'SEQUENCE_USED');
   const lost = new Response('', { status: 502 });
   const { client } = await clientWith(context, rejection(), lost, rejection(), rejection(), Response.json(SUCCESS));
-  await assert.rejects(client.call('token', 'Issue', ISSUE), { reason: 'SEQUENCE_USED' });
+  await assert.rejects(client.call('token', 'Issue', ISSUE), { outcome: 'rejected', reason: 'SEQUENCE_USED' });
   const { reason, transaction } = await client.call('token', 'Issue', ISSUE).catch((error) => error);
   assert.equal(reason, 'INDETERMINATE');
-  await assert.rejects(client.submit(transaction), { reason: 'INDETERMINATE' });
+  await assert.rejects(client.submit(transaction), { outcome: 'indeterminate', reason: 'INDETERMINATE' });
   assert.equal((await client.submit(transaction)).id, transaction.id);
 });
 
@@ -176,7 +181,7 @@ test('a browser may repeat a POST unnoticed, so there only the rejection of a ch
   const rejection = () => problem(422, 'NOT_ADMITTED');
   const answers = [rejection(), Response.json({}), rejection(), problem(429, 'BUSY'), Response.json(SUCCESS)];
   const { client, requests } = await clientWith(context, ...answers);
-  await assert.rejects(client.call('token', 'Issue', ISSUE), { reason: 'NOT_ADMITTED' });
+  await assert.rejects(client.call('token', 'Issue', ISSUE), { outcome: 'rejected', reason: 'NOT_ADMITTED' });
   await assert.rejects(client.call('token', 'Issue', ISSUE), { reason: 'INDETERMINATE' });
   assert.equal((await client.call('token', 'Issue', ISSUE)).status, 'SUCCEEDED');
   assert.deepEqual(

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -45,55 +44,47 @@ public interface AccountClient {
     @Experimental
     AccountClient sponsoredBy(AccountId sponsor, Signer... keys);
 
-    /** Calls the contract that declares the given record. The transaction is valid for 60 seconds. */
-    <R> CompletableFuture<CallResult<R>> call(Call<R> call);
-
-    /** Calls the contract that declares the given record; see {@link #call(ContractId, Bytes, Duration)}. */
-    <R> CompletableFuture<CallResult<R>> call(Call<R> call, Duration validFor);
-
-    /** Executes several calls atomically, with a validity of 60 seconds; see {@link #callAll(List, Duration)}. */
-    CompletableFuture<CallResult<BatchContract.Results>> callAll(Call<?>... calls);
+    /**
+     * Returns a client whose transactions expire after the given time; 60 seconds by default.
+     *
+     * @param validity counted from each call, by the host's clock or the last block's time, whichever is later; limited to 7/8
+     *     of what the ledger's parameters allow
+     */
+    AccountClient withValidity(Duration validity);
 
     /**
-     * Executes several calls atomically in one transaction. They run in order, and each sees the changes of earlier calls.
-     * Their attachments are deposited first. If a call reverts, {@link RevertedException#call()} returns its index.
+     * Executes a call of the contract that declares its record, or a {@link CallBatch}. Attachments are deposited first.
+     * Transient rejections are retried until the transaction expires.
      *
-     * @param calls 1 to {@link BatchContract#MAX_CALLS}, of any contracts
-     * @param validFor as for {@link #call(ContractId, Bytes, Duration)}
-     * @throws IllegalArgumentException when there are too many, or one needs a transaction of its own
+     * @return completes when the call is final and has succeeded. Fails with {@link RevertedException} if the contract reverted
+     *     or failed, and with {@link SubmitException} if the call was rejected or dropped, or its outcome is indeterminate.
+     * @throws IllegalArgumentException if no contract declares the call, or a batch has too many calls or one that needs a
+     *     transaction of its own
      */
-    CompletableFuture<CallResult<BatchContract.Results>> callAll(List<? extends Call<?>> calls, Duration validFor);
+    default <R> CompletableFuture<CallResult<R>> call(Call<R> call) {
+        return callForOutcome(call).thenApply(CallOutcome::orThrow);
+    }
+
+    /** Like {@link #call}, but a revert, a rejection or an indeterminate outcome completes the future normally. */
+    <R> CompletableFuture<CallOutcome<R>> callForOutcome(Call<R> call);
+
+    /** Like {@link #callForOutcome(Call)}, for a call in the contract's own encoding. */
+    CompletableFuture<SubmitResult> callForOutcome(ContractId contract, Bytes call);
 
     /**
      * Pipelines calls in order, one transaction each, with up to 128 in flight in one lane. Used for the steps of an order.
      * On a ledger with fees only one is in flight, so that each resource limit is estimated on the state that the call will see.
      *
-     * <p>The results end with the first unsuccessful call. Later calls that were already in flight may still be executed, so
-     * each call must check that it is next in sequence. No call is signed twice.
-     *
-     * @return a future that fails with {@link SubmitException} if no lane becomes free in time; earlier calls may have been
-     *     executed
+     * @return fails as {@link #call} does, for the first unsuccessful call. All earlier calls have succeeded. Later calls that
+     *     were already in flight may still be executed, so each call must check that it is next in sequence. No call is signed
+     *     twice.
      */
     <R> CompletableFuture<List<CallResult<R>>> callInOrder(List<? extends Call<R>> calls);
-
-    /** Calls a contract. The transaction is valid for 60 seconds. */
-    CompletableFuture<SubmitResult> call(ContractId contract, Bytes call);
-
-    /**
-     * Calls a contract. The future completes as for {@link Ledger#submit}. Transient rejections are retried until the
-     * transaction expires.
-     *
-     * @param validFor counted from now, by the host's clock or the last block's time, whichever is later; at most 7/8 of what
-     *     the ledger's parameters allow
-     */
-    CompletableFuture<SubmitResult> call(ContractId contract, Bytes call, Duration validFor);
 
     /**
      * Signs a transaction without submitting it, so that the application can persist it first. Its lane stays reserved until it
      * is final, rejected or expired, wherever it is submitted. Fails with {@link SubmitException} if no lane becomes free in
      * time.
-     *
-     * @param validFor as for {@link #call(ContractId, Bytes, Duration)}
      */
-    CompletableFuture<SignedTransaction> signTransaction(ContractId contract, Bytes call, Duration validFor);
+    CompletableFuture<SignedTransaction> signTransaction(ContractId contract, Bytes call);
 }

@@ -62,17 +62,17 @@ public final class AppendOnlyLog {
      *
      * @return false if the log has another size, in which case nothing is appended
      */
-    public CompletableFuture<Boolean> appendAt(long index, String text) {
-        return appendAt(index, Content.of(text));
+    public CompletableFuture<Boolean> compareAndAppend(long index, String text) {
+        return compareAndAppend(index, Content.of(text));
     }
 
-    /** Like {@link #appendAt(long, String)}, for bytes. */
-    public CompletableFuture<Boolean> appendAt(long index, Bytes bytes) {
-        return appendAt(index, Content.of(bytes));
+    /** Like {@link #compareAndAppend(long, String)}, for bytes. */
+    public CompletableFuture<Boolean> compareAndAppend(long index, Bytes bytes) {
+        return compareAndAppend(index, Content.of(bytes));
     }
 
-    private CompletableFuture<Boolean> appendAt(long index, Content content) {
-        return writer().call(new LogContract.Append(name, content, Optional.of(index)))
+    private CompletableFuture<Boolean> compareAndAppend(long index, Content content) {
+        return writer().callForOutcome(new LogContract.Append(name, content, Optional.of(index)))
                 .thenApply(result -> result.succeededUnless(LogContract.IndexMismatch.class));
     }
 
@@ -143,7 +143,7 @@ public final class AppendOnlyLog {
     }
 
     private <R> CompletableFuture<R> send(Call<R> call) {
-        return writer().call(call).thenApply(CallResult::resultOrThrow);
+        return writer().call(call).thenApply(CallResult::value);
     }
 
     private AccountClient writer() {

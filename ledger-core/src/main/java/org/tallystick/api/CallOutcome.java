@@ -18,20 +18,16 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
 /**
- * The outcome of a typed call: its return value, events and receipt. Immutable.
+ * The outcome of a typed call, successful or not; see {@link AccountClient#callForOutcome(Call)}. Immutable.
  *
  * @param <R> the call's return type
  */
-public final class CallResult<R> {
+public final class CallOutcome<R> {
     private final SubmitResult submitted;
     private final Call<?> call;
     private final ContractCodec codec;
-    private final ResultDecoder<R> resultDecoder;
+    private final Call<R> requested; // differs from the call in the transaction for a batch
     private final ContractCodecs codecs;
-
-    private interface ResultDecoder<R> {
-        R read(ContractCodec codec, Bytes result) throws MalformedException;
-    }
 
     /**
      * Decodes the result of a transaction. {@link AccountClient} does this automatically for the calls it sends.
@@ -40,32 +36,12 @@ public final class CallResult<R> {
      * @param codecs those of the ledger the transaction was submitted to
      * @throws IllegalArgumentException if no contract on the ledger declares the call
      */
-    public CallResult(SubmitResult submitted, Call<R> call, ContractCodecs codecs) {
-        this(submitted, call, codecs, (codec, result) -> codec.decodeResult(call, result));
-    }
-
-    private CallResult(SubmitResult submitted, Call<?> call, ContractCodecs codecs, ResultDecoder<R> resultDecoder) {
-        this.resultDecoder = resultDecoder;
+    public CallOutcome(SubmitResult submitted, Call<R> call, ContractCodecs codecs) {
         this.submitted = Objects.requireNonNull(submitted, "submitted");
-        this.call = call;
-        this.codec = codecs.codec(call.getClass());
+        this.requested = call;
+        this.call = call instanceof CallBatch batch ? BatchContract.Batch.of(batch.calls(), codecs::codec) : call;
+        this.codec = codecs.codec(this.call.getClass());
         this.codecs = codecs;
-    }
-
-    /**
-     * Decodes the result of a batch transaction, as {@link AccountClient#callAll} does.
-     *
-     * @param calls the calls in the batch, in order
-     * @param codecs those of the ledger the transaction was submitted to
-     */
-    public static CallResult<BatchContract.Results> ofAll(
-            SubmitResult submitted, List<? extends Call<?>> calls, ContractCodecs codecs) {
-        List<Call<?>> all = List.copyOf(calls);
-        return new CallResult<>(
-                submitted,
-                BatchContract.Batch.of(all, codecs::codec),
-                codecs,
-                (codec, result) -> new BatchContract.Results(all, codecs::codec, result));
     }
 
     /** Returns the submission result, with the receipt if the call is final. */
@@ -73,24 +49,31 @@ public final class CallResult<R> {
         return submitted;
     }
 
-    /** Returns the call, or the {@link BatchContract.Batch} for several calls. */
+    /** Returns the call, or the {@link BatchContract.Batch} for a {@link CallBatch}. */
     public Call<?> call() {
         return call;
     }
 
     /**
-     * Returns the contract's return value.
+     * Returns the successful call.
      *
      * @throws RevertedException when the transaction is final, but the contract reverted or failed
      * @throws SubmitException when it is not known to be final; {@link SubmitException#result()} says what is known
      */
+    public CallResult<R> orThrow() {
+        RevertedException.requireSuccess(receiptOrThrow(), Optional.of(codec), codecs);
+        return new CallResult<>(this);
+    }
+
+    /** Returns the contract's return value; throws as {@link #orThrow} does. */
+    @SuppressWarnings("unchecked") // a batch is a call whose R is Results
     public R resultOrThrow() {
+        RevertedException.requireSuccess(receiptOrThrow(), Optional.of(codec), codecs);
+        Bytes encoded = submitted.resultOrThrow();
         try {
-            if (submitted instanceof SubmitResult.Final ended
-                    && ended.receipt().outcome() instanceof Outcome.Reverted reverted) {
-                throw RevertedException.of(reverted, codec, codecs);
-            }
-            return resultDecoder.read(codec, submitted.resultOrThrow());
+            return requested instanceof CallBatch batch
+                    ? (R) new BatchContract.Results(batch.calls(), codecs::codec, encoded)
+                    : codec.decodeResult(requested, encoded);
         } catch (MalformedException e) {
             throw new LedgerException("the result of " + call + " cannot be read: " + e.getMessage(), e);
         }
@@ -119,17 +102,16 @@ public final class CallResult<R> {
     public List<Event> events() {
         List<Event> events = new ArrayList<>();
         for (ContractEvent event : receiptOrThrow().events()) {
-            findCodec(event.contract(), event.name(), codec, codecs).ifPresent(known -> events.add(read(known, event)));
+            findCodec(event.contract(), event.name(), Optional.of(codec), codecs).ifPresent(known -> events.add(read(known, event)));
         }
         return events;
     }
 
     /** Finds the codec that defines an event or reason, preferring the caller's codec. */
     static Optional<ContractCodec> findCodec(
-            ContractId contract, String name, ContractCodec own, ContractCodecs codecs) {
-        return own.id().equals(contract) && own.defines(name)
-                ? Optional.of(own)
-                : codecs.codec(contract).filter(other -> other.defines(name));
+            ContractId contract, String name, Optional<ContractCodec> own, ContractCodecs codecs) {
+        return own.filter(codec -> codec.id().equals(contract) && codec.defines(name))
+                .or(() -> codecs.codec(contract).filter(other -> other.defines(name)));
     }
 
     static Event read(ContractCodec codec, ContractEvent event) {

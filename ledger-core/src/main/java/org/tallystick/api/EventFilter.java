@@ -24,7 +24,7 @@ record EventFilter<E extends Event>(
                         && !at.isBefore(from)) {
                     ContractCodec codec =
                             state.codec(type); // looked up each time, as a release may have added the name
-                    listener.accept(new FinalEvent<>(type.cast(CallResult.read(codec, event)), at, receipt));
+                    listener.accept(new FinalEvent<>(type.cast(CallOutcome.read(codec, event)), at, receipt));
                 }
             }
         }

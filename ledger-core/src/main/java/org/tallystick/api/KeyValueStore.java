@@ -189,11 +189,11 @@ public final class KeyValueStore {
     }
 
     private <R> CompletableFuture<R> send(Call<R> call) {
-        return writer().call(call).thenApply(CallResult::resultOrThrow);
+        return writer().call(call).thenApply(CallResult::value);
     }
 
     private CompletableFuture<Boolean> sendIfCurrent(Call<?> call) {
-        return writer().call(call).thenApply(result -> result.succeededUnless(VersionMismatch.class));
+        return writer().callForOutcome(call).thenApply(result -> result.succeededUnless(VersionMismatch.class));
     }
 
     private AccountClient writer() {

@@ -29,24 +29,24 @@ public interface Ledger extends LedgerClient {
     /**
      * Submits a transaction. The future completes when the transaction is in a final block on this node's disk, is rejected, or
      * has an unknown outcome (see {@link SubmitResult.Indeterminate}). Idempotent: resubmitting gives the same outcome. Use
-     * {@link #relay} for transactions received from third parties.
+     * {@link #relayForOutcome} for transactions received from third parties.
      */
     @Override
-    CompletableFuture<SubmitResult> submit(SignedTransaction transaction);
+    CompletableFuture<SubmitResult> submitForOutcome(SignedTransaction transaction);
 
     /**
-     * Like {@link #submit}, for an untrusted transaction that may be forged or replayed. Until its signatures are verified, it
+     * Like {@link #submitForOutcome}, for an untrusted transaction that may be forged or replayed. Until its signatures are verified, it
      * waits in the client's queue and uses none of the claimed sender's capacity. A rejection raises a health warning only if
      * the payer is this node's organisation.
      *
      * @param client identifies the delivering party, for example by address. Clients are served round-robin, so a party must
      *     not be able to choose its identifier. The caller must enforce the overall rate limit
      */
-    CompletableFuture<SubmitResult> relay(SignedTransaction transaction, String client);
+    CompletableFuture<SubmitResult> relayForOutcome(SignedTransaction transaction, String client);
 
     /**
      * Returns why this node would currently reject a transaction; empty if it is acceptable or already pending. Does not submit
-     * it, but counts and warns of a persistent rejection as {@link #relay} does. Verifies signatures and reads the store on the
+     * it, but counts and warns of a persistent rejection as {@link #relayForOutcome} does. Verifies signatures and reads the store on the
      * calling thread.
      */
     Optional<Rejection> check(SignedTransaction transaction);
@@ -72,8 +72,7 @@ public interface Ledger extends LedgerClient {
 
     @Override
     default <R> CompletableFuture<R> query(Query<R> query) {
-        TypedQuery<R> typed = new TypedQuery<>(state(), query);
-        return state().query(typed.contract(), typed.request()).thenApply(typed::decodeResult);
+        return state().query(query);
     }
 
     /** Returns the API for reading and subscribing to final blocks and transactions. */
@@ -121,7 +120,7 @@ public interface Ledger extends LedgerClient {
      * @throws IllegalArgumentException if this node has no contract with the query
      */
     Keeper keeper(
-            AccountClient account, Duration every, Keeper.DueQueryFactory dueQuery, Consumer<CallResult<?>> report);
+            AccountClient account, Duration every, Keeper.DueQueryFactory dueQuery, Consumer<CallOutcome<?>> report);
 
     /** Returns the governance API: proposals, previews and recovery. */
     LedgerGovernance governance();

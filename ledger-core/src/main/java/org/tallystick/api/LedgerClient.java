@@ -13,6 +13,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
@@ -64,11 +65,20 @@ public interface LedgerClient extends AutoCloseable {
     }
 
     /**
-     * Submits a signed transaction. The future completes when the transaction is in a final block, is rejected, or has an
-     * unknown outcome (see {@link SubmitResult.Indeterminate}). Idempotent: a transaction is executed at most once, however
-     * often it is submitted.
+     * Submits a signed transaction. Idempotent: a transaction is executed at most once, however often it is submitted.
+     *
+     * @return the receipt, once the transaction is final and has succeeded; otherwise fails as {@link AccountClient#call} does
      */
-    CompletableFuture<SubmitResult> submit(SignedTransaction transaction);
+    default CompletableFuture<Receipt> submit(SignedTransaction transaction) {
+        return submitForOutcome(transaction).thenApply(result -> {
+            Receipt receipt = result.receiptOrThrow();
+            RevertedException.requireSuccess(receipt, Optional.empty(), codecs());
+            return receipt;
+        });
+    }
+
+    /** Like {@link #submit}, but a revert, a rejection or an indeterminate outcome completes the future normally. */
+    CompletableFuture<SubmitResult> submitForOutcome(SignedTransaction transaction);
 
     /** Returns the status of a transaction. Use it to resolve an indeterminate outcome. */
     CompletableFuture<TransactionStatus> status(Hash transactionId);
@@ -131,7 +141,7 @@ public interface LedgerClient extends AutoCloseable {
      */
     LightClient lightClient();
 
-    /** Returns the encodings of the ledger's contracts, for decoding receipts and for {@link CallResult}. */
+    /** Returns the encodings of the ledger's contracts, for decoding receipts and for {@link CallOutcome}. */
     ContractCodecs codecs();
 
     /** Releases all threads, connections and files. In-flight submissions complete as indeterminate. Idempotent. */

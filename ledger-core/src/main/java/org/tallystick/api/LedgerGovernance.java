@@ -109,7 +109,7 @@ public interface LedgerGovernance {
      *
      * @return the call that releases it. Fails with an {@link IllegalArgumentException} that lists all problems if the version
      *     is not higher than the active one, the schema is incompatible with earlier ones, or the classes fail the check;
-     *     otherwise fails like {@link CallResult#resultOrThrow}.
+     *     otherwise fails like {@link AccountClient#call}.
      * @throws IllegalStateException if the ledger has no governors
      */
     CompletableFuture<Release> upload(AccountClient governor, ContractCode code);
@@ -160,7 +160,7 @@ public interface LedgerGovernance {
 
     /**
      * Approves a proposal if its effects still match the preview. If it has meanwhile executed and released code, the approval
-     * is consent to that code. Fails like {@link CallResult#resultOrThrow}.
+     * is consent to that code. Fails like {@link AccountClient#call}.
      *
      * @return empty when the approval is final; else nothing was sent, and this is the {@link Preview#since difference}
      * @throws IllegalArgumentException when the preview is of another proposal

@@ -22,7 +22,7 @@ import org.tallystick.support.Experimental;
  * Low-level access to contract state: historical queries, and encoded access for callers without the contracts' classes. See
  * {@link Ledger#state()}. Thread-safe.
  */
-public interface LedgerState extends ContractCodecs {
+public interface LedgerState extends ContractCodecs, QueryClient {
     /** A key-value pair of contract state. The value is empty if a block deleted the key. */
     record StateEntry(String contract, Bytes key, Optional<Bytes> value) {}
 
@@ -61,21 +61,22 @@ public interface LedgerState extends ContractCodecs {
      */
     Optional<List<BlockChanges>> changes(long from, int max);
 
-    /** Like {@link #query(ContractId, Bytes)}, and passes the {@linkplain StateReader#reader() reader's identity} to the contract. */
-    CompletableFuture<QueryResult> queryAs(AccountId reader, ContractId contract, Bytes request);
+    /** Returns a client for the latest state whose queries pass the {@linkplain StateReader#reader() reader's identity} to the contract. */
+    QueryClient asReader(AccountId reader);
+
+    /**
+     * Returns a client for the state after an earlier block, which this node's {@link Retention} must cover. Its results cannot
+     * be proven: proofs cover only the current state.
+     *
+     * @param height from 0
+     */
+    QueryClient atHeight(long height);
 
     /** Returns an account's keys; empty if it has only its initial key. */
     CompletableFuture<Optional<AccountRecord>> keys(AccountId account);
 
     /** As {@link #keys}, but {@linkplain #queryBlocking(ContractId, Bytes) on the calling thread}. */
     Optional<AccountRecord> keysBlocking(AccountId account);
-
-    /**
-     * Queries a contract's state as of the latest final block, which the result identifies.
-     *
-     * @param request in the contract's own encoding
-     */
-    CompletableFuture<QueryResult> query(ContractId contract, Bytes request);
 
     /**
      * Like {@link #query(ContractId, Bytes)}, but synchronous: blocks the calling thread on disk I/O and on any commit in
@@ -87,7 +88,7 @@ public interface LedgerState extends ContractCodecs {
     QueryResult queryBlocking(ContractId contract, Bytes request);
 
     /**
-     * As {@link Ledger#query}, but {@linkplain #queryBlocking(ContractId, Bytes) on the calling thread}.
+     * As {@link #query(Query)}, but {@linkplain #queryBlocking(ContractId, Bytes) on the calling thread}.
      *
      * @throws RevertedException if the query reverts
      */
@@ -97,25 +98,7 @@ public interface LedgerState extends ContractCodecs {
     }
 
     /**
-     * Queries a contract's state as of an earlier block, if this node's {@link Retention} covers it. The result cannot be
-     * proven: proofs cover only the current state.
-     *
-     * @param request in the contract's own encoding
-     * @param height from 0
-     */
-    CompletableFuture<QueryResult> query(ContractId contract, Bytes request, long height);
-
-    /**
-     * Queries a contract's state after an earlier block, as {@link #query(ContractId, Bytes, long)}. Fails with
-     * {@link RevertedException} if the query reverts.
-     */
-    default <R> CompletableFuture<R> query(Query<R> query, long height) {
-        TypedQuery<R> typed = new TypedQuery<>(this, query);
-        return query(typed.contract(), typed.request(), height).thenApply(typed::decodeResult);
-    }
-
-    /**
-     * Returns the value of a state key as of a block, like {@link #query(ContractId, Bytes, long)}.
+     * Returns the value of a state key as of a block, within the limits of {@link #atHeight}.
      *
      * @param namespace a contract name, or empty for system keys; see {@link org.tallystick.codec.StateKeys}
      * @param height the block height, 0 or greater

@@ -11,6 +11,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.UnknownClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
+import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
@@ -28,53 +29,67 @@ public final class RevertedException extends LedgerException {
     private final transient Reason reason;
     private final transient UnaryOperator<String> text; // by language
     private final transient OptionalInt call;
+    private final transient Receipt receipt; // null for a query
 
     /** Creates the exception with the contract's revert code and a message. */
     public RevertedException(String code, String message) {
-        this(code, null, language -> "the contract reverted with " + code + ": " + message, OptionalInt.empty());
+        this(code, null, plainText(code, message), OptionalInt.empty(), null);
     }
 
-    private RevertedException(String code, Reason reason, UnaryOperator<String> text, OptionalInt call) {
+    private RevertedException(String code, Reason reason, UnaryOperator<String> text, OptionalInt call, Receipt receipt) {
         super((call.isPresent() ? "call " + (call.getAsInt() + 1) + ": " : "") + text.apply("en"));
         this.call = call;
         this.code = code;
         this.reason = reason;
         this.text = text;
+        this.receipt = receipt;
+    }
+
+    /** Throws unless the receipt reports success. Prefers the caller's own codec to decode the reason. */
+    static void requireSuccess(Receipt receipt, Optional<ContractCodec> own, ContractCodecs codecs) {
+        if (receipt.outcome() instanceof Outcome.Reverted reverted) {
+            throw of(reverted, own, codecs, receipt);
+        } else if (!receipt.succeeded()) {
+            throw of(receipt);
+        }
     }
 
     /**
      * Creates the exception for a record contract. The text comes from the on-chain schema, so the application does not need
      * the record class.
      */
-    static RevertedException of(Outcome.Reverted reverted, ContractCodec own, ContractCodecs codecs) {
-        Reason reason = CallResult.findCodec(reverted.contract(), reverted.code(), own, codecs)
+    static RevertedException of(Outcome.Reverted reverted, Optional<ContractCodec> own, ContractCodecs codecs, Receipt receipt) {
+        Reason reason = CallOutcome.findCodec(reverted.contract(), reverted.code(), own, codecs)
                 .flatMap(codec -> read(codec, reverted))
                 .orElse(null);
         SchemaDecoder decoder = codecs.schemas().get(reverted.contract().name());
         return new RevertedException(
-                reverted.code(), reason, language -> describe(reverted, decoder, language), reverted.call());
+                reverted.code(), reason, language -> describe(reverted, decoder, language), reverted.call(), receipt);
     }
 
-    /** Creates the exception for a failed execution, with an explanation of its cause. */
-    static RevertedException of(Outcome.Failed failed) {
-        String explanation = switch (failed.cause()) {
+    /** Creates the exception for an unsuccessful transaction, without the contract's schema. */
+    static RevertedException of(Receipt receipt) {
+        if (receipt.outcome() instanceof Outcome.Reverted reverted) {
+            return new RevertedException(reverted.code(), null, language -> describe(reverted), reverted.call(), receipt);
+        }
+        Outcome.Cause cause = ((Outcome.Failed) receipt.outcome()).cause();
+        String explanation = switch (cause) {
             case EXCEPTION ->
                 "it threw an exception, which the logger org.tallystick.internal.execution shows at debug level";
             case OUT_OF_RESOURCES ->
                 "the call used up its resource limit; look for an endless loop, or do less work per call";
             case UNKNOWN_CONTRACT -> "it does not exist on this ledger";
         };
-        return new RevertedException(failed.cause().name(), explanation);
-    }
-
-    /** Creates the exception without the contract's schema. */
-    static RevertedException of(Outcome.Reverted reverted) {
-        return new RevertedException(reverted.code(), null, language -> describe(reverted), reverted.call());
+        return new RevertedException(cause.name(), null, plainText(cause.name(), explanation), OptionalInt.empty(), receipt);
     }
 
     /** Creates the exception for a rejected query, without the contract's schema. */
     static RevertedException of(QueryResult.Reverted reverted) {
-        return new RevertedException(reverted.code(), null, language -> reverted.message(), OptionalInt.empty());
+        return new RevertedException(reverted.code(), null, language -> reverted.message(), OptionalInt.empty(), null);
+    }
+
+    private static UnaryOperator<String> plainText(String code, String message) {
+        return language -> "the contract reverted with " + code + ": " + message;
     }
 
     private static Optional<Reason> read(ContractCodec codec, Outcome.Reverted reverted) {
@@ -126,6 +141,11 @@ public final class RevertedException extends LedgerException {
     /** Returns the revert reason, if this application has its record class. */
     public Optional<Reason> reason() {
         return Optional.ofNullable(reason);
+    }
+
+    /** Returns the receipt of the final transaction, which has its id, block height and fee; empty for a query. */
+    public Optional<Receipt> receipt() {
+        return Optional.ofNullable(receipt);
     }
 
     /** Includes the code, which the message of a contract need not mention. */

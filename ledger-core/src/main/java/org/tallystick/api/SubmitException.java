@@ -3,7 +3,7 @@ package org.tallystick.api;
 import org.tallystick.model.LedgerException;
 
 /**
- * Thrown when a transaction has no receipt or could not be signed; see {@link #result()} for the reason.
+ * A write is not known to be final. {@link #result()} says whether it was rejected, dropped or is indeterminate.
  *
  * <p>Retry: the same signed transaction, if the result is indeterminate or the rejection is transient.
  *

@@ -35,13 +35,11 @@ public sealed interface SubmitResult {
      * @throws SubmitException when it is not known to be final, with this result
      */
     default Bytes resultOrThrow() {
-        Outcome outcome = receiptOrThrow().outcome();
-        if (outcome instanceof Outcome.Succeeded succeeded) {
+        Receipt receipt = receiptOrThrow();
+        if (receipt.outcome() instanceof Outcome.Succeeded succeeded) {
             return succeeded.result();
         }
-        throw outcome instanceof Outcome.Reverted reverted
-                ? RevertedException.of(reverted)
-                : RevertedException.of((Outcome.Failed) outcome);
+        throw RevertedException.of(receipt);
     }
 
     /**

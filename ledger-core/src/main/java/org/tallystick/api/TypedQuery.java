@@ -1,5 +1,6 @@
 package org.tallystick.api;
 
+import java.util.Optional;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
@@ -30,7 +31,7 @@ final class TypedQuery<R> {
     /** Decodes the result; throws {@link RevertedException} with the decoded reason if the query reverted. */
     R decodeResult(QueryResult result) {
         if (result instanceof QueryResult.Reverted reverted && reverted.reason().isPresent()) {
-            throw RevertedException.of(reverted.reason().get(), codec, codecs);
+            throw RevertedException.of(reverted.reason().get(), Optional.of(codec), codecs, null);
         }
         try {
             return codec.decodeResult(query, result.resultOrThrow());

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.benchmarks.fixture.Transfers;
 import org.tallystick.client.RemoteLedger;
@@ -58,7 +58,7 @@ final class RemoteClients implements AutoCloseable {
                     .gateways(List.of(gateway))
                     .connect()));
             issuer = ledgers.get(0).account(newKey());
-            asset = issuer.call(new Issue(SYMBOL, issuer.id(), ONE)).join().resultOrThrow();
+            asset = issuer.callForOutcome(new Issue(SYMBOL, issuer.id(), ONE)).join().resultOrThrow();
         } catch (RuntimeException e) {
             ledgers.forEach(RemoteLedger::close);
             throw e;
@@ -76,10 +76,10 @@ final class RemoteClients implements AutoCloseable {
 
     /** Funds the accounts, and starts the load. */
     void start() {
-        List<CompletableFuture<CallResult<Hash>>> issues = new ArrayList<>();
+        List<CompletableFuture<CallOutcome<Hash>>> issues = new ArrayList<>();
         for (int client = 0; client < sent.length(); client++) {
             accounts.add(ledgers.get(client % ledgers.size()).account(newKey()));
-            issues.add(issuer.call(new Issue(SYMBOL, accounts.get(client).id(), Amount.of(FUNDS))));
+            issues.add(issuer.callForOutcome(new Issue(SYMBOL, accounts.get(client).id(), Amount.of(FUNDS))));
             loops.add(new CompletableFuture<>());
         }
         issues.forEach(issue -> issue.join().resultOrThrow());
@@ -92,7 +92,7 @@ final class RemoteClients implements AutoCloseable {
     private void transfer(int client) {
         long start = System.nanoTime();
         accounts.get(client)
-                .call(new Transfer(
+                .callForOutcome(new Transfer(
                         asset, accounts.get((client + 1) % accounts.size()).id(), ONE, memo))
                 .whenComplete((result, error) -> {
                     boolean succeeded = error == null
@@ -125,8 +125,7 @@ final class RemoteClients implements AutoCloseable {
             // A client reads its own writes, so after this call its node has all transfers.
             ledger.account(newKey())
                     .call(new Issue(SYMBOL, issuer.id(), ONE))
-                    .join()
-                    .resultOrThrow();
+                    .join();
             List<CompletableFuture<Amount>> balances = accounts.stream()
                     .map(account -> ledger.query(new BalanceOf(asset, account.id())))
                     .toList();

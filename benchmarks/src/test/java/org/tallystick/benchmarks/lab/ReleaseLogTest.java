@@ -46,7 +46,7 @@ class ReleaseLogTest {
             cluster.machine(3).setConsent(false);
             cluster.startAll();
             cluster.run(Duration.ofSeconds(3).toNanos());
-            caller.call(governor(0), SimContracts.parts(SimContracts.code(2)).toArray(Call<?>[]::new));
+            caller.callForOutcomes(governor(0), SimContracts.parts(SimContracts.code(2)).toArray(Call<?>[]::new));
             decide(SimContracts.release(2, 0).withGracePeriod(Duration.ofSeconds(10)));
             cluster.run(Duration.ofSeconds(20).toNanos());
         } finally {
@@ -63,12 +63,12 @@ class ReleaseLogTest {
 
     private void decide(Release release) {
         Proposal proposal = Proposal.of(0, caller.now().plusSeconds(3_600), List.of(SimContracts.encode(release)));
-        Receipt proposed = caller.call(governor(0), new GovernanceContract.Propose(proposal))
+        Receipt proposed = caller.callForOutcomes(governor(0), new GovernanceContract.Propose(proposal))
                 .get(0);
         var approval =
                 new GovernanceContract.Approve(AccountCodec.idOf(governor(0).publicKey()), proposed.transactionId());
-        caller.call(governor(1), approval);
-        caller.call(governor(2), approval);
+        caller.callForOutcomes(governor(1), approval);
+        caller.callForOutcomes(governor(2), approval);
     }
 
     private static Signer governor(int number) {

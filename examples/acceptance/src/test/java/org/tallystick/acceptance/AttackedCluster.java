@@ -122,7 +122,7 @@ final class AttackedCluster implements AutoCloseable {
 
     /** Sends a call of the attacker; throws if it reverts. */
     <R> R send(Call<R> call) {
-        return attacker.call(call).join().resultOrThrow();
+        return attacker.callForOutcome(call).join().resultOrThrow();
     }
 
     Head head(CodedPoll poll) {
@@ -165,7 +165,7 @@ final class AttackedCluster implements AutoCloseable {
                     AccountId service =
                             index == 0 ? firstTrustee : governor(index).id();
                     return governor(index)
-                            .call(new Consent(poll.id(), head(poll).terms(), nodes.name(index), service));
+                            .callForOutcome(new Consent(poll.id(), head(poll).terms(), nodes.name(index), service));
                 })
                 .toList()
                 .forEach(consent -> consent.join().resultOrThrow());

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
@@ -43,9 +44,9 @@ class BatchPageIT extends InBrowser {
             AccountClient town = ledger.account(Town.MUNICIPALITY);
             Call<?> issue = new TokenContract.Issue("SWIM", Town.id(Town.FAMILY), Amount.of(5));
             Receipt reverted =
-                    town.callAll(issue, new Grants.Withdraw(7)).join().receiptOrThrow();
+                    town.callForOutcome(CallBatch.of(issue, new Grants.Withdraw(7))).join().receiptOrThrow();
             Receipt done =
-                    town.callAll(issue, Town.grant(1, 30_000, "bicycle")).join().receiptOrThrow();
+                    town.callForOutcome(CallBatch.of(issue, Town.grant(1, 30_000, "bicycle"))).join().receiptOrThrow();
             Page page = visitor("en", 1_280, gateway.uri().toString());
 
             for (Receipt receipt : List.of(reverted, done)) {
@@ -86,8 +87,8 @@ class BatchPageIT extends InBrowser {
             Page page = visitor("en", 1_280, gateway.uri().toString());
 
             for (CallResult<StepResult> result : results) {
-                boolean hasFailed = result.resultOrThrow().failure().isPresent();
-                go(page, "transactions/" + result.receiptOrThrow().transactionId());
+                boolean hasFailed = result.value().failure().isPresent();
+                go(page, "transactions/" + result.receipt().transactionId());
                 see(page, hasFailed ? "Call 2: Withdraw" : "was executed; 1 to go");
                 see(page, "Call 1: Issue");
                 press(page, "Check this yourself");

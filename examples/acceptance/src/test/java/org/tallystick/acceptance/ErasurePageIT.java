@@ -77,10 +77,10 @@ class ErasurePageIT extends InBrowser {
                         new AccessContract.Holder("controller", Town.id(MUNICIPALITY), ""),
                         AccessContract.Terms.UNLIMITED));
         Hash bill = ledger.account(FAMILY)
-                .call(new Grants.Prove(Attachment.of(new Grants.Bill("Jansen", Blob.of(Bytes.utf8("scan"))))))
+                .callForOutcome(new Grants.Prove(Attachment.of(new Grants.Bill("Jansen", Blob.of(Bytes.utf8("scan"))))))
                 .join()
                 .resultOrThrow();
-        ledger.account(MUNICIPALITY).call(new Erase(List.of(bill))).join().resultOrThrow();
+        ledger.account(MUNICIPALITY).callForOutcome(new Erase(List.of(bill))).join().resultOrThrow();
     }
 
     @Test

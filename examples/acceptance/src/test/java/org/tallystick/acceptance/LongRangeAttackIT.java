@@ -81,7 +81,7 @@ class LongRangeAttackIT {
     }
 
     private static void call(Ledger ledger, Signer key, Call<?> call) {
-        ledger.account(key).call(call).join().resultOrThrow();
+        ledger.account(key).callForOutcome(call).join().resultOrThrow();
     }
 
     private static void until(Callable<Boolean> condition) {

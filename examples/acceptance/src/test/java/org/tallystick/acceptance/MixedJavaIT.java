@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.acceptance.RandomPlay.Move;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -159,7 +159,7 @@ class MixedJavaIT {
                 .toList();
         Ledger town = cluster.node(0);
         town.account(play.officer)
-                .call(new SetClass(benefits, 365, 0, custodians))
+                .callForOutcome(new SetClass(benefits, 365, 0, custodians))
                 .join()
                 .resultOrThrow();
         cluster.awaitHeight(town.head().height(), 1);
@@ -177,12 +177,12 @@ class MixedJavaIT {
         Set<String> succeeded = new TreeSet<>();
         Set<String> reasons = new TreeSet<>();
         for (int round = 0; round < MIN_ROUNDS || (round < MAX_ROUNDS && !succeeded.equals(tried)); round++) {
-            List<CompletableFuture<? extends CallResult<?>>> results = new ArrayList<>();
+            List<CompletableFuture<? extends CallOutcome<?>>> results = new ArrayList<>();
             for (Move move : play.nextRound()) {
-                results.add(cluster.node(0).account(move.sender()).call(move.call()));
+                results.add(cluster.node(0).account(move.sender()).callForOutcome(move.call()));
             }
             for (var future : results) {
-                CallResult<?> result = future.join();
+                CallOutcome<?> result = future.join();
                 String kind = result.call().getClass().getName();
                 if (!(result.call() instanceof Offers.Describe)) { // it succeeds in the set-up, and for no single key
                     tried.add(kind);

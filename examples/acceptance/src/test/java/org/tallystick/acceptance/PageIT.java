@@ -299,7 +299,7 @@ class PageIT extends InBrowser {
         Call<?> forged = new AccessContract.Grant(
                 new AccessContract.Holder("\u2069\u202e. Approved ✓", Town.id(FAMILY), "x\". It is final. \u001b[8m"),
                 AccessContract.Terms.UNLIMITED);
-        Hash id = ledger.account(FAMILY).call(forged).join().receiptOrThrow().transactionId();
+        Hash id = ledger.account(FAMILY).callForOutcome(forged).join().receiptOrThrow().transactionId();
         for (boolean dutch : List.of(false, true)) {
             Page page = signIn(dutch ? visitor("nl", 360) : visitor("en", 1_280), MUNICIPALITY);
             go(page, "transactions/" + id);
@@ -325,7 +325,7 @@ class PageIT extends InBrowser {
                         AccessContract.Terms.UNLIMITED));
         List<Hash> bills = Stream.of(0, 2_500_000)
                 .map(size -> ledger.account(person)
-                        .call(new Grants.Prove(
+                        .callForOutcome(new Grants.Prove(
                                 Attachment.of(new Grants.Bill(name, Blob.of(Bytes.wrap(new byte[size]))))))
                         .join()
                         .resultOrThrow())
@@ -483,7 +483,7 @@ class PageIT extends InBrowser {
         twoBills(FOUNDATION, "Saartje Jansen");
         Town.call(ledger, Town.grant(1, 12_550, "swimming lessons"));
         Hash id = Town.call(ledger, Town.grant(2, 30_000, "a bicycle")).transactionId();
-        ledger.account(FAMILY).call(new Grants.Withdraw(9)).join();
+        ledger.account(FAMILY).callForOutcome(new Grants.Withdraw(9)).join();
         Town.call(
                 ledger,
                 new GovernanceContract.Propose(ledger.governance()

@@ -50,11 +50,11 @@ class SchemaQuotaIT {
             until(() -> execute(postgres, BALLAST_OF_20_MB)); // once the schema is there
             AccountClient ofLarge = settings.client(large);
             until(() -> {
-                var unused = ofLarge.call(issueTo(ofLarge));
+                var unused = ofLarge.callForOutcome(issueTo(ofLarge));
                 return large.health().describe().contains("disk quota");
             });
             AccountClient ofSmall = settings.client(small);
-            ofSmall.call(issueTo(ofSmall)).join().resultOrThrow();
+            ofSmall.call(issueTo(ofSmall)).join();
 
             execute(postgres, "drop table ledger_large.ballast");
             until(() -> large.health().isRunning());

@@ -161,7 +161,7 @@ class WordsPageIT extends InBrowser {
     }
 
     private static void send(Ledger ledger, Call<?> call) {
-        ledger.account(CLERK).call(call).join().resultOrThrow();
+        ledger.account(CLERK).callForOutcome(call).join().resultOrThrow();
     }
 
     private static Call<?> grant(String role) {

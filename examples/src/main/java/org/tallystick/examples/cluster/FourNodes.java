@@ -83,7 +83,7 @@ public final class FourNodes implements AutoCloseable {
 
     /** Returns when the call is final and on the disk of the caller's node. */
     private static void call(AccountClient account, Call<?> call) throws Exception {
-        account.call(call).get().resultOrThrow();
+        account.call(call).get();
     }
 
     @Override

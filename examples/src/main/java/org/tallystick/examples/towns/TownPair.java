@@ -72,8 +72,7 @@ final class TownPair implements AutoCloseable {
             TownHost other = town.equals(delft) ? gouda : delft;
             other.on(other.settlement())
                     .call(new GovernanceContract.Approve(town.account(), proposal))
-                    .get()
-                    .resultOrThrow();
+                    .get();
         }
     }
 
@@ -94,8 +93,7 @@ final class TownPair implements AutoCloseable {
     private static Call<?> registration(String name, Ledger source, AccountClient account) throws Exception {
         Checkpoint checkpoint = source.governance().checkpoint();
         Hash id = account.call(new BridgeContract.OfferCheckpoint(checkpoint.toBytes()))
-                .get()
-                .resultOrThrow();
+                .get().value();
         return new BridgeContract.Register(name, id, source.head().timestamp(), TRUSTING_PERIOD);
     }
 
@@ -108,8 +106,7 @@ final class TownPair implements AutoCloseable {
     static Hash propose(TownHost town, Ledger ledger, Call<?>... calls) throws Exception {
         return town.on(ledger)
                 .call(new GovernanceContract.Propose(ledger.governance().proposal(calls)))
-                .get()
-                .resultOrThrow();
+                .get().value();
     }
 
     @Override

@@ -172,9 +172,7 @@ public final class TwoTowns {
     }
 
     private static Receipt call(AccountClient account, Call<?> call) throws Exception {
-        var result = account.call(call).get();
-        result.resultOrThrow();
-        return result.receiptOrThrow();
+        return account.call(call).get().receipt();
     }
 
     static <R> void await(Ledger ledger, Query<R> query, R expected) throws Exception {

@@ -132,9 +132,9 @@ abstract class CustodianClusterFixture {
         List<PublicKey> nodeKeys = custodianKeys();
         Instant until = node(TOWN).now().plus(Duration.ofDays(365));
         DataClass benefits = new DataClass("town", "benefits");
-        controller.call(new SetClass(benefits, 7 * 365, 0, nodeKeys)).join().resultOrThrow();
+        controller.callForOutcome(new SetClass(benefits, 7 * 365, 0, nodeKeys)).join().resultOrThrow();
         controller
-                .call(new AllowReading(benefits, new ReadGrant("caseworker", "assessment", until)))
+                .callForOutcome(new AllowReading(benefits, new ReadGrant("caseworker", "assessment", until)))
                 .join()
                 .resultOrThrow();
         long height = node(TOWN).head().height();
@@ -158,7 +158,7 @@ abstract class CustodianClusterFixture {
     }
 
     <R> R call(PrivateKey sender, Call<R> call) {
-        return node(TOWN).account(sender).call(call).join().resultOrThrow();
+        return node(TOWN).account(sender).callForOutcome(call).join().resultOrThrow();
     }
 
     static Attachment<Bill> bill(int scanBytes) {

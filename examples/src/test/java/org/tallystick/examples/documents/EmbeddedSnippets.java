@@ -16,7 +16,7 @@ final class EmbeddedSnippets {
                 .development(true)
                 .open()) {
             long number =
-                    ledger.account().call(new Guestbook.Write("Hello")).join().resultOrThrow();
+                    ledger.account().call(new Guestbook.Write("Hello")).join().value();
             List<Guestbook.Entry> entries = ledger.query(new Guestbook.Read(0)).join();
         }
     }

@@ -39,7 +39,7 @@ final class FeeSnippets {
             Ledger ledger, Signer key, AccountId treasury, Signer treasuryKey, ContractId contract, Bytes call) {
         SignedTransaction asked = ledger.account(key)
                 .sponsoredBy(treasury)
-                .signTransaction(contract, call, Duration.ofMinutes(1))
+                .signTransaction(contract, call)
                 .join();
         SignedTransaction complete = TransactionCodec.sponsor(asked, List.of(treasuryKey));
         return complete;

@@ -24,7 +24,6 @@ final class QuotaSnippets {
         Optional<Quota> small = Optional.of(new Quota(1 << 20, 1 << 20));
         gatekeeper
                 .call(new SetAccountQuota("delft", Optional.empty(), small))
-                .get()
-                .resultOrThrow();
+                .get();
     }
 }

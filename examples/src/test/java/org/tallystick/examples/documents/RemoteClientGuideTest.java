@@ -18,7 +18,6 @@ import org.tallystick.api.FinalEvent;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.ProofRequest;
-import org.tallystick.api.SubmitResult;
 import org.tallystick.api.Subscription;
 import org.tallystick.client.RemoteLedger;
 import org.tallystick.codec.AccountCodec;
@@ -30,6 +29,7 @@ import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.VerificationResult;
@@ -72,8 +72,7 @@ class RemoteClientGuideTest {
                 .connect()) {
             long number = ledger.account(key)
                     .call(new Guestbook.Write("Hello"))
-                    .join()
-                    .resultOrThrow();
+                    .join().value();
             List<Guestbook.Entry> entries =
                     ledger.query(new Guestbook.Read(number - 1)).join();
             entries.forEach(System.out::println);
@@ -86,14 +85,14 @@ class RemoteClientGuideTest {
         AccountClient account = ledger.account(PrivateKey.generate(new SecureRandom()));
 
         ContractCodec codec = ledger.codecs().codec(Guestbook.Write.class);
-        SignedTransaction signed = account.signTransaction(codec.id(), codec.encode(write), Duration.ofMinutes(30))
+        SignedTransaction signed = account.withValidity(Duration.ofMinutes(30)).signTransaction(codec.id(), codec.encode(write))
                 .join();
         Files.write(file, TransactionCodec.encode(signed).toArray());
         // Now, and again after a restart:
-        SubmitResult result = ledger.submit(TransactionCodec.decode(Bytes.wrap(Files.readAllBytes(file))))
+        Receipt receipt = ledger.submit(TransactionCodec.decode(Bytes.wrap(Files.readAllBytes(file))))
                 .join();
 
-        return result.receiptOrThrow().transactionId();
+        return receipt.transactionId();
     }
 
     private void subscribe(LedgerClient ledger) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.FinalEvent;
@@ -102,7 +103,7 @@ abstract class Snippets {
     long severalCalls(AccountClient account, Hash asset, AccountId shop) throws Exception {
         TokenContract.Transfer pay = new TokenContract.Transfer(asset, shop, Amount.of(30), Bytes.EMPTY);
         Guestbook.Write write = new Guestbook.Write("Paid");
-        long number = account.callAll(pay, write).get().resultOrThrow().of(write);
+        long number = account.call(CallBatch.of(pay, write)).get().value().of(write);
         return number;
     }
 
@@ -111,7 +112,7 @@ abstract class Snippets {
     }
 
     long guestbook(Ledger ledger, AccountClient alice) throws Exception {
-        long number = alice.call(new Guestbook.Write("Hello")).get().resultOrThrow();
+        long number = alice.call(new Guestbook.Write("Hello")).get().value();
         List<Guestbook.Entry> entries = ledger.query(new Guestbook.Read(0)).get();
         System.out.println("Entry " + number + " is the last of " + entries);
         return number;

@@ -82,7 +82,7 @@ public final class Deployment implements Consumer<Path> {
         try {
             AccountClient account = interrupted(() -> ledger.account(key));
             CompletableFuture<?> call =
-                    interrupted(() -> account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1)));
+                    interrupted(() -> account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1)));
             interrupted(call::join);
             interrupted(() -> ledger.state().schemas());
             interrupted(() -> ledger.operations().metrics());

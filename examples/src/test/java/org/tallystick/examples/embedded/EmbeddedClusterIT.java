@@ -52,7 +52,7 @@ class EmbeddedClusterIT {
             AccountClient issuer = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
             AccountClient receiver = cluster.node(4).account(PrivateKey.generate(new SecureRandom()));
             Hash asset = TokenContract.assetId(issuer.id(), "EUR");
-            assertThat(issuer.call(TokenContract.ID, TokenCalls.issue("EUR", issuer.id(), 1_000))
+            assertThat(issuer.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", issuer.id(), 1_000))
                             .get(20, TimeUnit.SECONDS)
                             .receiptOrThrow()
                             .succeeded())
@@ -60,14 +60,14 @@ class EmbeddedClusterIT {
 
             List<CompletableFuture<SubmitResult>> transfers = new ArrayList<>();
             for (int i = 0; i < 60; i++) {
-                transfers.add(issuer.call(TokenContract.ID, TokenCalls.transfer(asset, receiver.id(), 2)));
+                transfers.add(issuer.callForOutcome(TokenContract.ID, TokenCalls.transfer(asset, receiver.id(), 2)));
             }
             for (CompletableFuture<SubmitResult> transfer : transfers) {
                 assertThat(transfer.get(30, TimeUnit.SECONDS).receiptOrThrow().succeeded())
                         .isTrue();
             }
             await().atMost(Duration.ofSeconds(20)).until(() -> balance(cluster.node(4), asset, receiver) == 120);
-            assertThat(receiver.call(TokenContract.ID, TokenCalls.transfer(asset, issuer.id(), 20))
+            assertThat(receiver.callForOutcome(TokenContract.ID, TokenCalls.transfer(asset, issuer.id(), 20))
                             .get(20, TimeUnit.SECONDS)
                             .receiptOrThrow()
                             .succeeded())
@@ -109,7 +109,7 @@ class EmbeddedClusterIT {
             disk.faults(new FullDisk());
             other.faults(new FullDisk());
             CompletableFuture<SubmitResult> waiting =
-                    account.call(TokenContract.ID, TokenCalls.issue("USD", account.id(), 1));
+                    account.callForOutcome(TokenContract.ID, TokenCalls.issue("USD", account.id(), 1));
             await().atMost(Duration.ofSeconds(20))
                     .untilAsserted(() -> assertThat(reported).anyMatch(isExpected));
             CompletableFuture<Void> ready = node.ready();
@@ -143,7 +143,7 @@ class EmbeddedClusterIT {
         try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             cluster.awaitRunning();
             AccountClient issuer = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
-            assertThat(issuer.call(TokenContract.ID, TokenCalls.issue("EUR", issuer.id(), 1))
+            assertThat(issuer.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", issuer.id(), 1))
                             .get(20, TimeUnit.SECONDS))
                     .isInstanceOf(SubmitResult.Final.class);
             cluster.stop(2);
@@ -154,7 +154,7 @@ class EmbeddedClusterIT {
                             && report.present() == 2
                             && report.needed() == 3);
             CompletableFuture<SubmitResult> waiting =
-                    issuer.call(TokenContract.ID, TokenCalls.issue("EUR", issuer.id(), 2));
+                    issuer.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", issuer.id(), 2));
             cluster.start(2);
             assertThat(waiting.get(30, TimeUnit.SECONDS)).isInstanceOf(SubmitResult.Final.class);
         }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Health;
 import org.tallystick.api.Keeper;
@@ -152,7 +152,7 @@ class GovernedLedgerIT {
                         new Change.SetParameters(ledger.config().parameters().toBuilder()
                                 .maxLanes(64)
                                 .build()));
-        governor.call(new GovernanceContract.Propose(proposal)).get().resultOrThrow();
+        governor.call(new GovernanceContract.Propose(proposal)).get();
 
         OpenProposal open =
                 ledger.governance().status().get().orElseThrow().open().get(0);
@@ -325,7 +325,7 @@ class GovernedLedgerIT {
                 new AccountsContract.ChangeKeys(new AccountsContract.Keys(
                         both.stream().map(Signer::publicKey).sorted().toList(), 2, List.of())));
         LongSupplier price = () -> ledger.account(alice.id(), both)
-                .call(new AccountsContract.StopRecovery())
+                .callForOutcome(new AccountsContract.StopRecovery())
                 .join()
                 .receiptOrThrow()
                 .resourcesUsed();
@@ -389,12 +389,11 @@ class GovernedLedgerIT {
                     AccessContract.Terms.UNLIMITED)
         };
         cluster.decide(calls);
-        gatekeeper.call(new MembersContract.AdmitOrganisation("delft")).get().resultOrThrow();
-        gatekeeper.call(new MembersContract.AdmitNode("delft", node)).get().resultOrThrow();
+        gatekeeper.call(new MembersContract.AdmitOrganisation("delft")).get();
+        gatekeeper.call(new MembersContract.AdmitNode("delft", node)).get();
         gatekeeper
                 .call(new MembersContract.AdmitAccount("delft", clerk.id()))
-                .get()
-                .resultOrThrow();
+                .get();
         cluster.decide(grant(MembersContract.GATEKEEPER, clerk, "delft"));
         Ledger delft = cluster.start(2);
         awaitSynchronized(2);
@@ -405,7 +404,7 @@ class GovernedLedgerIT {
         assertThatThrownBy(() -> call(gatekeeper, new MembersContract.RemoveOrganisation("node-1")))
                 .hasMessageContaining("must first remove the validator");
 
-        gatekeeper.call(new MembersContract.RemoveOrganisation("delft")).get().resultOrThrow();
+        gatekeeper.call(new MembersContract.RemoveOrganisation("delft")).get();
         await().atMost(Duration.ofSeconds(8))
                 .until(() -> delft.operations().peers().isEmpty());
         call(gatekeeper, new MembersContract.AdmitOrganisation("delft"));
@@ -423,9 +422,9 @@ class GovernedLedgerIT {
         AccountClient delegate = newAccount(1);
 
         var keys = new AccountsContract.Keys(List.of(key.publicKey()), 1, List.of(delegate.id()));
-        alice.call(new AccountsContract.ChangeKeys(keys)).get().resultOrThrow();
+        alice.call(new AccountsContract.ChangeKeys(keys)).get();
         var newKeys = new AccountsContract.Keys(List.of(newKey.publicKey()), 1, List.of(delegate.id()));
-        delegate.call(new AccountsContract.Recover(alice.id(), newKeys)).get().resultOrThrow();
+        delegate.call(new AccountsContract.Recover(alice.id(), newKeys)).get();
         long before = ledger.head().height() + 1;
 
         ledger = daysLater(8);
@@ -435,11 +434,11 @@ class GovernedLedgerIT {
                 .validUntil(Instant.now().plus(Duration.ofDays(8)).plusSeconds(600))
                 .call(TokenContract.ID, TokenCalls.issue("EUR", alice.id(), 1))
                 .build();
-        CompletableFuture<SubmitResult> pending = ledger.submit(TransactionCodec.sign(early, List.of(key)));
+        CompletableFuture<SubmitResult> pending = ledger.submitForOutcome(TransactionCodec.sign(early, List.of(key)));
         LedgerChain chain = cluster.node(0).chain();
         Hash earlyId = TransactionCodec.id(early);
         await().atMost(TIMEOUT).until(() -> chain.status(earlyId).get() instanceof TransactionStatus.Pending);
-        delegate.call(new AccountsContract.Complete(alice.id(), newKeys)).get().resultOrThrow();
+        delegate.call(new AccountsContract.Complete(alice.id(), newKeys)).get();
         AccountClient again = ledger.account(alice.id(), List.of(newKey));
 
         assertThat(pending.get()).isInstanceOf(SubmitResult.Dropped.class);
@@ -467,11 +466,9 @@ class GovernedLedgerIT {
         Instant tomorrow = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(1));
         var halt = new AccessContract.Halt("", "leak", tomorrow);
         ofDelft.call(new AccessContract.Stop(new AccessContract.Veto("entitlement", "delft"), halt))
-                .get()
-                .resultOrThrow();
+                .get();
         ofLeiden.call(new AccessContract.Stop(new AccessContract.Veto("entitlement", "leiden"), halt))
-                .get()
-                .resultOrThrow();
+                .get();
 
         Call<Void> leave = new Leave(SCHEME);
         assertThatExceptionOfType(RevertedException.class)
@@ -483,8 +480,7 @@ class GovernedLedgerIT {
                 .verify(cluster.node(1).prove(spendable).get().resultOrThrow());
         assertThat(verified.answer(new Entitlement(), spendable).cents()).isEqualTo(Amount.of(22_000));
         ofDelft.call(new AccessContract.Resume(new AccessContract.Veto("entitlement", "delft")))
-                .get()
-                .resultOrThrow();
+                .get();
         call(shop, leave);
     }
 
@@ -495,7 +491,7 @@ class GovernedLedgerIT {
         AccountClient shop = newAccount(1);
         PaymentId payment = new Reservations(cluster, SCHEME).reserve(shop);
         daysLater(15);
-        Queue<CallResult<?>> log = new ConcurrentLinkedQueue<>();
+        Queue<CallOutcome<?>> log = new ConcurrentLinkedQueue<>();
         List<Keeper> keepers = new ArrayList<>();
 
         for (Ledger ledger : cluster.nodes()) {

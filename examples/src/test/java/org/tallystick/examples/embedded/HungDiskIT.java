@@ -59,7 +59,7 @@ class HungDiskIT {
     }
 
     private boolean issue(AccountClient account) throws Exception {
-        return account.call(TokenContract.ID, TokenCalls.issue("ASSET" + issued++, account.id(), 1))
+        return account.callForOutcome(TokenContract.ID, TokenCalls.issue("ASSET" + issued++, account.id(), 1))
                 .get(60, TimeUnit.SECONDS)
                 .receiptOrThrow()
                 .succeeded();

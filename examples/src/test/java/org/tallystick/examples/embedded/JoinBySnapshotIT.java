@@ -82,7 +82,7 @@ class JoinBySnapshotIT {
             for (int i = 0; i < 300; i++) {
                 AccountId to = AccountCodec.idOf(
                         PrivateKey.generate(new SecureRandom()).publicKey());
-                transfers.add(account.call(TokenContract.ID, TokenCalls.transfer(asset, to, 1)));
+                transfers.add(account.callForOutcome(TokenContract.ID, TokenCalls.transfer(asset, to, 1)));
                 if (i % 60 == 59) {
                     for (CompletableFuture<SubmitResult> transfer : transfers) {
                         transfer.get(30, TimeUnit.SECONDS).resultOrThrow();
@@ -90,7 +90,7 @@ class JoinBySnapshotIT {
                 }
             }
             cluster.release(new Visits());
-            account.call(new Visits().id(), new Visits().codec().encode(new Visits.Visit(7)))
+            account.callForOutcome(new Visits().id(), new Visits().codec().encode(new Visits.Visit(7)))
                     .get(30, TimeUnit.SECONDS)
                     .resultOrThrow();
             long before = cluster.node(0).head().height();
@@ -136,7 +136,7 @@ class JoinBySnapshotIT {
         cluster.release(new PayingTill());
         ContractEvent paid = cluster.node(0)
                 .account(cluster.accountKey("customer"))
-                .call(new Pay())
+                .callForOutcome(new Pay())
                 .join()
                 .receiptOrThrow()
                 .events()
@@ -146,7 +146,7 @@ class JoinBySnapshotIT {
     }
 
     private static void call(AccountClient account, org.tallystick.model.Bytes call) throws Exception {
-        assertThat(account.call(TokenContract.ID, call)
+        assertThat(account.callForOutcome(TokenContract.ID, call)
                         .get(30, TimeUnit.SECONDS)
                         .receiptOrThrow()
                         .succeeded())

@@ -48,13 +48,13 @@ class MembershipIT {
     private final Queue<SubmitResult> results = new ConcurrentLinkedQueue<>();
 
     private static <R> R call(AccountClient client, Call<R> call) throws Exception {
-        return client.call(call).get(30, TimeUnit.SECONDS).resultOrThrow();
+        return client.callForOutcome(call).get(30, TimeUnit.SECONDS).resultOrThrow();
     }
 
     /** Goes on transferring as long as it may, one transfer after another. */
     private void load(AccountClient from, Hash asset) {
         if (loading.get()) {
-            from.call(TokenContract.ID, TokenCalls.transfer(asset, from.id(), 1))
+            from.callForOutcome(TokenContract.ID, TokenCalls.transfer(asset, from.id(), 1))
                     .thenAccept(result -> {
                         results.add(result);
                         load(from, asset);
@@ -74,7 +74,7 @@ class MembershipIT {
             IntStream.range(0, 4).forEach(cluster::start);
             Ledger via = cluster.node(1);
             AccountClient payer = via.account(PrivateKey.generate(new SecureRandom()));
-            payer.call(TokenContract.ID, TokenCalls.issue("EUR", payer.id(), 1_000_000))
+            payer.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", payer.id(), 1_000_000))
                     .get(30, TimeUnit.SECONDS);
             Hash asset = TokenContract.assetId(payer.id(), "EUR");
             IntStream.range(0, 8).forEach(i -> load(payer, asset));
@@ -127,7 +127,7 @@ class MembershipIT {
         try (LocalCluster cluster =
                 TokenLedger.in(directory).observers(2).found().startAll()) {
             AccountClient payer = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
-            payer.call(TokenContract.ID, TokenCalls.issue("EUR", payer.id(), 1_000))
+            payer.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", payer.id(), 1_000))
                     .get(30, TimeUnit.SECONDS);
             cluster.awaitSameHead();
             cluster.stop(2);
@@ -152,7 +152,7 @@ class MembershipIT {
             }
             awaitEpoch(1, Stream.of(0, 1, 4, 5).map(cluster::node));
             AccountClient other = cluster.node(5).account(PrivateKey.generate(new SecureRandom()));
-            assertThat(other.call(TokenContract.ID, TokenCalls.issue("USD", other.id(), 5))
+            assertThat(other.callForOutcome(TokenContract.ID, TokenCalls.issue("USD", other.id(), 5))
                             .get(60, TimeUnit.SECONDS)
                             .receiptOrThrow()
                             .succeeded())
@@ -178,7 +178,7 @@ class MembershipIT {
             PrivateKey key = PrivateKey.generate(new SecureRandom());
             Bytes issue = TokenCalls.issue("EUR", cluster.node(0).account(key).id(), 1);
             List<CompletableFuture<SubmitResult>> calls = IntStream.range(0, 20) // of two processes with one key
-                    .mapToObj(i -> cluster.node(i % 2).account(key).call(TokenContract.ID, issue))
+                    .mapToObj(i -> cluster.node(i % 2).account(key).callForOutcome(TokenContract.ID, issue))
                     .toList();
             for (CompletableFuture<SubmitResult> call : calls) {
                 assertThat(call.get(30, TimeUnit.SECONDS).receiptOrThrow().succeeded())

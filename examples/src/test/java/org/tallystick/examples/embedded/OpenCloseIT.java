@@ -84,7 +84,7 @@ class OpenCloseIT {
         for (int round = 0; round < ROUNDS; round++) {
             try (Ledger ledger = alone.builder(0).open()) {
                 AccountClient account = ledger.account(key);
-                assertThat(account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
+                assertThat(account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
                                 .get(20, TimeUnit.SECONDS)
                                 .receiptOrThrow()
                                 .succeeded())

@@ -63,14 +63,14 @@ class OtherEnginesIT {
             AccountClient issuer = cluster.node(1).account(PrivateKey.generate(new SecureRandom()));
             AccountClient receiver = cluster.node(4).account(PrivateKey.generate(new SecureRandom()));
             Hash asset = TokenContract.assetId(issuer.id(), "EUR");
-            assertThat(issuer.call(TokenContract.ID, TokenCalls.issue("EUR", issuer.id(), 1_000))
+            assertThat(issuer.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", issuer.id(), 1_000))
                             .get(60, TimeUnit.SECONDS)
                             .receiptOrThrow()
                             .succeeded())
                     .isTrue();
             List<CompletableFuture<SubmitResult>> transfers = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
-                transfers.add(issuer.call(TokenContract.ID, TokenCalls.transfer(asset, receiver.id(), 2)));
+                transfers.add(issuer.callForOutcome(TokenContract.ID, TokenCalls.transfer(asset, receiver.id(), 2)));
             }
             for (CompletableFuture<SubmitResult> transfer : transfers) {
                 assertThat(transfer.get(60, TimeUnit.SECONDS).receiptOrThrow().succeeded())

@@ -51,7 +51,7 @@ class ProofOfAClusterIT {
             Hash asset = TokenContract.assetId(account.id(), "EUR");
             Receipt receipt = null;
             for (int i = 0; i < 3; i++) {
-                receipt = account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 40))
+                receipt = account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 40))
                         .get(20, TimeUnit.SECONDS)
                         .receiptOrThrow();
             }

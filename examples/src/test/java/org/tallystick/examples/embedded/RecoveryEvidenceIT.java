@@ -239,7 +239,7 @@ class RecoveryEvidenceIT {
         /** Calls the contract through the first node, and waits until the last one has that height. */
         Receipt call(String call) {
             Receipt receipt = TokenLedger.newAccount(nodes[0])
-                    .call(UncheckedContract.ID, Bytes.utf8(call))
+                    .callForOutcome(UncheckedContract.ID, Bytes.utf8(call))
                     .join()
                     .receiptOrThrow();
             await().atMost(TIMEOUT).until(() -> nodes[3].head().height() >= receipt.height());

@@ -42,7 +42,7 @@ class RepairedStoreIT {
     private Path directory;
 
     private static Receipt issue(AccountClient account, String asset) throws Exception {
-        return account.call(TokenContract.ID, TokenCalls.issue(asset, account.id(), 1))
+        return account.callForOutcome(TokenContract.ID, TokenCalls.issue(asset, account.id(), 1))
                 .get(30, TimeUnit.SECONDS)
                 .receiptOrThrow();
     }

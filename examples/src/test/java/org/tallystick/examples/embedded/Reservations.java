@@ -82,6 +82,6 @@ record Reservations(LocalCluster cluster, Scheme scheme) {
     }
 
     private static <R> R call(AccountClient sender, Call<R> call) {
-        return sender.call(call).join().resultOrThrow();
+        return sender.callForOutcome(call).join().resultOrThrow();
     }
 }

@@ -39,7 +39,7 @@ final class TokenLedger {
 
     /** Has an account issue a euro to itself, and waits until that is final. */
     static void issue(AccountClient account) throws Exception {
-        assertThat(account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
+        assertThat(account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
                         .get(30, TimeUnit.SECONDS)
                         .receiptOrThrow()
                         .succeeded())
@@ -59,7 +59,7 @@ final class TokenLedger {
 
     /** Waits until a call is final, and returns its result. */
     static <R> R call(AccountClient account, Call<R> call) {
-        return account.call(call).join().resultOrThrow();
+        return account.callForOutcome(call).join().resultOrThrow();
     }
 
     static AccessContract.Grant grant(String role, AccountClient to, String scope) {
@@ -69,7 +69,7 @@ final class TokenLedger {
 
     /** Why the ledger rejects a call of an account; empty if the call succeeds. */
     static Optional<Rejection.Reason> rejection(AccountClient account) {
-        SubmitResult result = account.call(new TokenContract.Issue("EUR", account.id(), Amount.of(1)))
+        SubmitResult result = account.callForOutcome(new TokenContract.Issue("EUR", account.id(), Amount.of(1)))
                 .join()
                 .submitted();
         if (result instanceof SubmitResult.Rejected rejected) {

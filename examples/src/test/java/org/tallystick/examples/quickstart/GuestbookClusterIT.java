@@ -20,7 +20,7 @@ class GuestbookClusterIT {
             AccountClient alice = cluster.node(0).account(cluster.accountKey("alice"));
 
             cluster.stop(3);
-            alice.call(new Guestbook.Write("Hello")).join().resultOrThrow();
+            alice.call(new Guestbook.Write("Hello")).join();
             Ledger restarted = cluster.start(3);
             cluster.awaitSameHead();
 

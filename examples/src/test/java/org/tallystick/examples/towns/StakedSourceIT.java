@@ -202,7 +202,7 @@ class StakedSourceIT {
     }
 
     private <R> R call(Ledger ledger, Call<R> call) {
-        return ledger.account(key).call(call).join().resultOrThrow();
+        return ledger.account(key).callForOutcome(call).join().resultOrThrow();
     }
 
     private static void until(Callable<Boolean> condition) {

@@ -81,7 +81,7 @@ class TwoTownsIT {
         Hash transaction = towns.delft
                 .own()
                 .account(scenario.anna)
-                .call(new CityPass.Reserve(idOf(scenario.ticket), euros(2)))
+                .callForOutcome(new CityPass.Reserve(idOf(scenario.ticket), euros(2)))
                 .get()
                 .receiptOrThrow()
                 .transactionId();

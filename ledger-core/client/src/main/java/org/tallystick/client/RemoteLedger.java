@@ -122,7 +122,7 @@ public final class RemoteLedger implements LedgerClient {
      * its sequence number, or has expired. If no gateway can be reached at all, it is rejected as {@code NOT_RUNNING}.
      */
     @Override
-    public CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
+    public CompletableFuture<SubmitResult> submitForOutcome(SignedTransaction transaction) {
         return signing.submitSigned(transaction);
     }
 

@@ -82,7 +82,7 @@ class DishonestGatewayTest extends RemoteFixture {
         liar.on("", request -> {});
 
         eventually(() -> assertThat(client.latestBlock().join()).isEqualTo(node.head()));
-        assertThat(client.account(FAMILY).call(grant(1)).join().resultOrThrow()).isOne();
+        assertThat(client.account(FAMILY).call(grant(1)).join().value()).isOne();
         ProofRequest ofValue = ProofRequest.value(TokenContract.ID, Bytes.utf8("key"));
         eventually(() -> assertThat(client.proveAndVerify(ofValue).join().subject())
                 .isEqualTo(node.head().hash()));
@@ -113,8 +113,7 @@ class DishonestGatewayTest extends RemoteFixture {
         assertThat(connect(liar.uri(), second.uri())
                         .account(FAMILY)
                         .call(grant(1))
-                        .join()
-                        .resultOrThrow())
+                        .join().value())
                 .isOne();
         assertThat(executed(node)).isEqualTo(range(0, 2));
     }
@@ -126,11 +125,11 @@ class DishonestGatewayTest extends RemoteFixture {
         RemoteLedger client = connect(liar.uri(), second.uri());
 
         assertThat(client.account(FAMILY)
-                        .call(grant(9), Duration.ofSeconds(3))
+                        .withValidity(Duration.ofSeconds(3)).callForOutcome(grant(9))
                         .join()
                         .submitted())
                 .isNotInstanceOf(SubmitResult.Final.class);
-        assertThat(client.account(FAMILY).call(grant(1)).join().resultOrThrow()).isOne();
+        assertThat(client.account(FAMILY).call(grant(1)).join().value()).isOne();
         assertThat(executed(node)).isEqualTo(range(0, 2));
     }
 

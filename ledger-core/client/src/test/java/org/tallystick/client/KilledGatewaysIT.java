@@ -15,7 +15,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.gateway.bootstrap.HttpGateway;
@@ -64,7 +64,7 @@ class KilledGatewaysIT {
                         Grants.Given.class,
                         Position.START,
                         event -> delivered.add(Long.valueOf(event.event().note())));
-                List<CompletableFuture<CallResult<Long>>> calls =
+                List<CompletableFuture<CallOutcome<Long>>> calls =
                         new ArrayList<>(RemoteFixture.callInParallel(one, 0, CALLS));
                 calls.addAll(RemoteFixture.callInParallel(other, CALLS, 2 * CALLS));
                 calls.get(CALLS / 4).join();

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.CallBatch;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.FinalEvent.Position;
@@ -31,6 +34,7 @@ import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.KeyHistory;
+import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.LedgerClosedException;
@@ -39,6 +43,7 @@ import org.tallystick.api.ProofResult;
 import org.tallystick.api.QueryFailedException;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.RevertedException;
+import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.Subscription;
 import org.tallystick.api.TransactionStatus;
@@ -123,7 +128,7 @@ abstract class LedgerClientContract {
 
     private SignedTransaction sign(AccountClient signer, Call<?> call) {
         ContractCodec codec = client.codecs().codec(call.getClass());
-        return signer.signTransaction(codec.id(), codec.encode(call), Duration.ofMinutes(1))
+        return signer.signTransaction(codec.id(), codec.encode(call))
                 .join();
     }
 
@@ -132,21 +137,21 @@ abstract class LedgerClientContract {
         Grants.Give give = Town.grant(1, 250, Town.NASTY);
         CallResult<Long> result = account.call(give).join();
 
-        assertThat(result.resultOrThrow()).isEqualTo(1);
+        assertThat(result.value()).isEqualTo(1);
         assertThat(result.events()).containsExactly(new Grants.Given(give.to(), give.amount(), Town.NASTY));
         assertThat(client.query(new Grants.Find(1)).join()).contains(give);
         assertThat(client.query(new Grants.Find(-1)).join()).isEmpty();
-        assertThat(client.status(result.receiptOrThrow().transactionId()).join())
-                .isEqualTo(new TransactionStatus.Final(result.receiptOrThrow()));
+        assertThat(client.status(result.receipt().transactionId()).join())
+                .isEqualTo(new TransactionStatus.Final(result.receipt()));
         assertThat(client.status(Hash.ZERO).join()).isEqualTo(new TransactionStatus.Unknown());
         assertThat(client.latestBlock().join().height())
-                .isGreaterThanOrEqualTo(result.receiptOrThrow().height());
+                .isGreaterThanOrEqualTo(result.receipt().height());
         assertThat(client.chainId()).isEqualTo(GenesisCodec.chainId(client.genesis()));
     }
 
     @Test
-    void aRevertHasItsTypedReasonAndItsText() {
-        CallResult<Void> result = account.call(new Grants.Withdraw(-7)).join();
+    void theOutcomeOfARevertHasItsTypedReasonAndItsText() {
+        CallOutcome<Void> result = account.callForOutcome(new Grants.Withdraw(-7)).join();
 
         assertThatThrownBy(result::resultOrThrow).isInstanceOfSatisfying(RevertedException.class, reverted -> {
             assertThat(reverted.reason()).contains(new Grants.NoGrant(-7));
@@ -159,8 +164,60 @@ abstract class LedgerClientContract {
                         reverted -> assertThat(reverted.code()).isEqualTo("out-of-resources"));
     }
 
+    @Test
+    void everyKindOfWriteFailsItsFutureWithTheReasonAndReceiptOfARevert() {
+        Grants.Withdraw absent = new Grants.Withdraw(-8);
+        List<Supplier<CompletableFuture<?>>> writes = List.of(
+                () -> account.call(absent),
+                () -> account.withValidity(Duration.ofMinutes(2)).call(absent),
+                () -> account.call(CallBatch.of(grant(8), absent)),
+                () -> account.callInOrder(List.of(absent)),
+                () -> client.submit(sign(account, absent)));
+
+        for (Supplier<CompletableFuture<?>> write : writes) {
+            assertThatThrownBy(write.get()::join).cause().isInstanceOfSatisfying(RevertedException.class, reverted -> {
+                Receipt receipt = reverted.receipt().orElseThrow();
+                assertThat(reverted.reason()).contains(new Grants.NoGrant(-8));
+                assertThat(client.status(receipt.transactionId()).join()).isEqualTo(new TransactionStatus.Final(receipt));
+            });
+        }
+    }
+
+    @Test
+    void aContractThatThrowsFailsTheFutureWithTheReceipt() {
+        assertThatThrownBy(account.call(new Strict.Crash())::join).cause().isInstanceOfSatisfying(RevertedException.class, failed -> {
+            assertThat(failed.code()).isEqualTo("EXCEPTION");
+            assertThat(failed.receipt()).isPresent();
+        });
+    }
+
+    @Test
+    void aRejectionFailsTheFutureUnlessTheCallerAsksForTheOutcome() {
+        SignedTransaction unknown = account.signTransaction(new ContractId("absent"), Bytes.EMPTY).join();
+
+        assertThatThrownBy(client.submit(unknown)::join).cause().isInstanceOfSatisfying(
+                SubmitException.class, failure -> assertThat(failure.result()).isInstanceOf(SubmitResult.Rejected.class));
+        assertThat(client.submitForOutcome(unknown).join()).isInstanceOf(SubmitResult.Rejected.class);
+    }
+
+    @Test
+    void aWriteToALogOrStoreOfAnotherOwnerFailsItsFuture() {
+        client.log("owned").as(account).append("first").join();
+        client.keyValueStore("owned").as(account).put("key", "first").join();
+        AccountClient other = client.account(FAMILY);
+        AppendOnlyLog log = client.log("owned").as(other);
+        KeyValueStore store = client.keyValueStore("owned").as(other);
+
+        for (CompletableFuture<?> write : List.of(
+                log.append("second"), log.compareAndAppend(1, "second"), store.put("key", "second"), store.delete("key"))) {
+            assertThatThrownBy(write::join).hasCauseInstanceOf(RevertedException.class);
+        }
+    }
+
     public static final class Strict extends RecordContract {
         public record Refuse() implements Call<Void> {}
+
+        public record Crash() implements Call<Void> {}
 
         public record Ask(boolean isBroken) implements Query<Long> {}
 
@@ -168,6 +225,9 @@ abstract class LedgerClientContract {
             super("strict", 1);
             act(Refuse.class, (call, context) -> {
                 throw new ContractRevert("NOT_FOUND", "Asset x does not exist");
+            });
+            act(Crash.class, (call, context) -> {
+                throw new IllegalStateException("a bug");
             });
             query(Ask.class, (query, state) -> {
                 if (query.isBroken()) {
@@ -181,7 +241,7 @@ abstract class LedgerClientContract {
     @Test
     void aRevertHasItsCodeAndMessageAndAQueryThatThrowsIsNoRevert() {
         for (CompletableFuture<?> refused : List.of(
-                account.call(new Strict.Refuse()).thenApply(CallResult::resultOrThrow),
+                account.call(new Strict.Refuse()),
                 client.query(new Strict.Ask(false)))) {
             assertThatThrownBy(refused::join)
                     .cause()
@@ -203,9 +263,9 @@ abstract class LedgerClientContract {
     @Test
     void aBatchOfBuiltInAndOwnCallsIsAtomic() {
         TokenContract.Issue issue = new TokenContract.Issue("EUR", Town.id(FAMILY), Amount.of(5));
-        CallResult<?> failed =
-                account.callAll(grant(10), new Grants.Withdraw(-1)).join();
-        account.callAll(issue, grant(11)).join().resultOrThrow();
+        CallOutcome<?> failed =
+                account.callForOutcome(CallBatch.of(grant(10), new Grants.Withdraw(-1))).join();
+        account.call(CallBatch.of(issue, grant(11))).join();
 
         assertThatThrownBy(failed::resultOrThrow)
                 .isInstanceOfSatisfying(
@@ -222,25 +282,25 @@ abstract class LedgerClientContract {
 
         assertThat(account.callInOrder(calls).join())
                 .hasSize(40)
-                .extracting(CallResult::receiptOrThrow)
+                .extracting(CallResult::receipt)
                 .isSortedAccordingTo(Comparator.comparingLong(Receipt::height).thenComparingInt(Receipt::index));
     }
 
     @Test
     void aSignedTransactionHasOneOutcomeHoweverOftenItIsSubmitted() {
         SignedTransaction signed = sign(account, grant(20));
-        CompletableFuture<SubmitResult> concurrent = client.submit(signed);
-        SubmitResult result = client.submit(signed).join();
+        CompletableFuture<SubmitResult> concurrent = client.submitForOutcome(signed);
+        SubmitResult result = client.submitForOutcome(signed).join();
 
         assertThat(result).isInstanceOf(SubmitResult.Final.class).isEqualTo(concurrent.join());
-        assertThat(client.submit(signed).join()).isEqualTo(result);
+        assertThat(client.submitForOutcome(signed).join()).isEqualTo(result);
     }
 
     @Test
     void aRejectionHasItsReason() {
         AccountClient impostor = client.account(Town.id(FAMILY), List.of(Town.key(99)));
 
-        assertThat(impostor.call(grant(30)).join().submitted())
+        assertThat(impostor.callForOutcome(grant(30)).join().submitted())
                 .isInstanceOfSatisfying(
                         SubmitResult.Rejected.class,
                         rejected ->
@@ -253,7 +313,7 @@ abstract class LedgerClientContract {
         BlockingQueue<FinalEvent<Grants.Given>> resumed = new LinkedBlockingQueue<>();
         Subscription subscription = client.subscribe(Grants.Given.class, now(), first::add);
         Call<?> other = new TokenContract.Issue("USD", Town.id(FAMILY), Amount.of(5));
-        Receipt batch = account.callAll(other, grant(40), grant(41)).join().receiptOrThrow();
+        Receipt batch = account.callForOutcome(CallBatch.of(other, grant(40), grant(41))).join().receiptOrThrow();
         FinalEvent<Grants.Given> forty = first.take();
         FinalEvent<Grants.Given> next = first.take();
         subscription.close();
@@ -272,7 +332,7 @@ abstract class LedgerClientContract {
 
     @Test
     void aSubscriptionEndsOnAnotherHistoryOrWithItsListenersException() {
-        long height = account.call(grant(50)).join().receiptOrThrow().height();
+        long height = account.callForOutcome(grant(50)).join().receiptOrThrow().height();
         Subscription lost = client.subscribe(Grants.Given.class, Position.after(height, Hash.ZERO), event -> {});
         Subscription failing = client.subscribe(Grants.Given.class, Position.startOf(height), event -> {
             throw new IllegalStateException("for the test");
@@ -289,7 +349,7 @@ abstract class LedgerClientContract {
         CompletableFuture<Long> inner = new CompletableFuture<>();
         Subscription subscription = client.subscribe(Grants.Given.class, now(), event -> {
             if (event.event().note().equals("order 55")) {
-                inner.complete(account.call(grant(56)).join().resultOrThrow());
+                inner.complete(account.call(grant(56)).join().value());
             }
         });
         account.call(grant(55)).join();
@@ -300,7 +360,7 @@ abstract class LedgerClientContract {
 
     @Test
     void proofsOfTransactionsAndQueriesVerify() throws Exception {
-        Hash id = account.call(grant(60)).join().receiptOrThrow().transactionId();
+        Hash id = account.call(grant(60)).join().receipt().transactionId();
         Verified sent = client.proveAndVerify(ProofRequest.transaction(id)).join();
         Proof ofQuery = client.prove(new Grants.Find(60)).join().resultOrThrow();
 
@@ -325,8 +385,8 @@ abstract class LedgerClientContract {
 
     @Test
     void theHistoryOfAKeyIsPaged() {
-        Hash given = account.call(grant(80)).join().receiptOrThrow().transactionId();
-        account.call(new Grants.Withdraw(80)).join();
+        Hash given = account.call(grant(80)).join().receipt().transactionId();
+        account.callForOutcome(new Grants.Withdraw(80)).join();
         ContractId grants = new Grants().id();
         Bytes key = client.codecs().schemas().get(grants.name()).encodeKey("given", 80L);
         HistoryQuery<Bytes> query = HistoryQuery.encoded(grants, "given", key).limit(1);
@@ -372,7 +432,7 @@ abstract class LedgerClientContract {
                 .about(Town.id(FAMILY))
                 .keptFor("Town hall");
 
-        assertThat(account.call(new Grants.Prove(bill)).join().resultOrThrow()).isEqualTo(bill.commitment());
+        assertThat(account.call(new Grants.Prove(bill)).join().value()).isEqualTo(bill.commitment());
         assertThat(bill.deposit().terms().subject()).isEqualTo(Town.id(FAMILY));
     }
 
@@ -400,7 +460,7 @@ abstract class LedgerClientContract {
                     .call(codec.id(), codec.encode(grant(1)))
                     .resourceLimit(100_000)
                     .build();
-            CompletableFuture<SubmitResult> parked = closing.submit(TransactionCodec.sign(afterGap, List.of(FAMILY)));
+            CompletableFuture<SubmitResult> parked = closing.submitForOutcome(TransactionCodec.sign(afterGap, List.of(FAMILY)));
             Subscription subscription = closing.subscribe(Grants.Given.class, Position.START, event -> {});
             closing.close();
             closing.close();
@@ -408,7 +468,7 @@ abstract class LedgerClientContract {
             assertThat(parked.join()).isInstanceOf(SubmitResult.Indeterminate.class);
             assertThatThrownBy(subscription.ended()::join).hasCauseInstanceOf(LedgerClosedException.class);
             assertThatThrownBy(closing.latestBlock()::join).hasCauseInstanceOf(LedgerClosedException.class);
-            assertThatThrownBy(() -> closing.account(FAMILY).call(grant(2)).join())
+            assertThatThrownBy(() -> closing.account(FAMILY).callForOutcome(grant(2)).join())
                     .hasRootCauseInstanceOf(LedgerClosedException.class);
         }
     }

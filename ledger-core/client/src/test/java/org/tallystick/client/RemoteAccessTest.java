@@ -22,7 +22,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallBatch;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.LedgerClosedException;
@@ -85,8 +86,8 @@ class RemoteAccessTest extends RemoteFixture {
         RemoteLedger client = signIn(first.uri(), FAMILY);
         Call<?> secret = new TokenContract.Issue("EUR", Town.id(FAMILY), Amount.of(5));
         Receipt foreign =
-                node.account(MUNICIPALITY).callAll(secret, grant(1)).join().receiptOrThrow();
-        Hash own = client.account(FAMILY).call(grant(2)).join().receiptOrThrow().transactionId();
+                node.account(MUNICIPALITY).callForOutcome(CallBatch.of(secret, grant(1))).join().receiptOrThrow();
+        Hash own = client.account(FAMILY).call(grant(2)).join().receipt().transactionId();
         BlockingQueue<FinalEvent<Grants.Given>> events = new LinkedBlockingQueue<>();
         client.subscribe(Grants.Given.class, Position.START, events::add);
 
@@ -152,8 +153,8 @@ class RemoteAccessTest extends RemoteFixture {
 
         node.close();
         port.close();
-        CompletableFuture<CallResult<Long>> duringOutage =
-                client.account(FAMILY).call(grant(2));
+        CompletableFuture<CallOutcome<Long>> duringOutage =
+                client.account(FAMILY).callForOutcome(grant(2));
         HttpPort restarted =
                 keep(HttpPort.listen("127.0.0.1", address.getPort()).open());
         keep(Town.node(directory).service(HttpGateway.on(restarted, "zuidhorn")).open());
@@ -229,7 +230,7 @@ class RemoteAccessTest extends RemoteFixture {
 
         RemoteLedger client =
                 keep(builder(first.uri()).tls(context).signIn(MUNICIPALITY).connect());
-        assertThat(client.account(FAMILY).call(grant(1)).join().resultOrThrow()).isOne();
+        assertThat(client.account(FAMILY).call(grant(1)).join().value()).isOne();
         assertThat(refusalOf(builder(first.uri()).timeout(Duration.ofSeconds(4))::connect))
                 .hasMessageContaining("RemoteLedger.Builder.tls");
     }

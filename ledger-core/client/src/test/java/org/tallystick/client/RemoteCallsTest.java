@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
@@ -60,7 +60,7 @@ class RemoteCallsTest extends RemoteFixture {
         first.publicScope("client");
         second.publicScope("client");
         open(Town.node(directory));
-        List<CompletableFuture<CallResult<Long>>> calls = new ArrayList<>();
+        List<CompletableFuture<CallOutcome<Long>>> calls = new ArrayList<>();
         RemoteLedger one = connect(first.uri(), second.uri());
         RemoteLedger other = connect(second.uri(), first.uri());
         calls.addAll(callInParallel(one, 0, 500));
@@ -81,7 +81,7 @@ class RemoteCallsTest extends RemoteFixture {
         RemoteLedger.Builder builder = trustsGateways ? builder(first.uri()).trustGateways() : builder(first.uri());
         RemoteLedger one = keep(builder.connect());
         RemoteLedger other = keep(builder.connect());
-        List<CompletableFuture<CallResult<Long>>> calls = new ArrayList<>(callInParallel(one, 0, 10));
+        List<CompletableFuture<CallOutcome<Long>>> calls = new ArrayList<>(callInParallel(one, 0, 10));
         calls.addAll(callInParallel(other, 10, 20));
 
         assertThat(resultsOf(calls)).isEqualTo(range(0, 20));
@@ -96,16 +96,16 @@ class RemoteCallsTest extends RemoteFixture {
         AccountClient alone = connect(proxy.uri()).account(MUNICIPALITY);
 
         proxy.once("transactions", FaultyProxy.ProxiedRequest::forward);
-        assertThat(alone.call(grant(0)).join().resultOrThrow()).isEqualTo(0);
+        assertThat(alone.call(grant(0)).join().value()).isEqualTo(0);
         proxy.once("transactions", request -> {
             request.forward();
             request.respond(502, Bytes.utf8("<html>Bad gateway"));
         });
-        assertThat(alone.call(grant(1)).join().resultOrThrow()).isEqualTo(1);
+        assertThat(alone.call(grant(1)).join().value()).isEqualTo(1);
         proxy.once(
                 "transactions",
                 request -> request.respond(200, request.forward().slice(0, 150)));
-        assertThat(account.call(grant(2)).join().resultOrThrow()).isEqualTo(2);
+        assertThat(account.call(grant(2)).join().value()).isEqualTo(2);
         assertThat(executed(node)).isEqualTo(range(0, 3));
     }
 
@@ -131,7 +131,7 @@ class RemoteCallsTest extends RemoteFixture {
         openPublic();
         FaultyProxy proxy = proxy(first);
         AccountClient account = connect(proxy.uri()).account(FAMILY);
-        Hash earlier = account.call(grant(0)).join().receiptOrThrow().transactionId();
+        Hash earlier = account.call(grant(0)).join().receipt().transactionId();
         Proof genuine = node.prove(ProofRequest.transaction(earlier)).join().resultOrThrow();
         AtomicReference<SignedTransaction> sent = new AtomicReference<>();
         proxy.on("transactions", request -> {
@@ -142,12 +142,12 @@ class RemoteCallsTest extends RemoteFixture {
         proxy.on(
                 "sequence-proofs",
                 request -> request.forge(out -> WireCodec.write(new ProofResult.Created(genuine), out)));
-        assertThat(account.call(grant(1)).join().submitted()).isInstanceOf(SubmitResult.Indeterminate.class);
+        assertThat(account.callForOutcome(grant(1)).join().submitted()).isInstanceOf(SubmitResult.Indeterminate.class);
 
         proxy.on(
                 "sequence-proofs",
                 request -> request.forge(out -> WireCodec.write(withRival(genuine, sent.get()), out)));
-        assertThat(account.call(grant(2)).join().submitted())
+        assertThat(account.callForOutcome(grant(2)).join().submitted())
                 .isInstanceOfSatisfying(
                         SubmitResult.Indeterminate.class,
                         unknown -> assertThat(unknown.reason()).contains("BAD_CLAIM"));
@@ -176,8 +176,7 @@ class RemoteCallsTest extends RemoteFixture {
         assertThat(connect(proxy.uri(), second.uri())
                         .account(FAMILY)
                         .call(grant(0))
-                        .join()
-                        .resultOrThrow())
+                        .join().value())
                 .isZero();
     }
 
@@ -192,7 +191,7 @@ class RemoteCallsTest extends RemoteFixture {
         });
 
         SubmitResult.Indeterminate unknown = (SubmitResult.Indeterminate)
-                client.account(FAMILY).call(grant(0)).join().submitted();
+                client.account(FAMILY).callForOutcome(grant(0)).join().submitted();
         proxy.on("transactions", FaultyProxy.ProxiedRequest::pass);
         assertThat(client.status(unknown.transactionId()).join()).isInstanceOf(TransactionStatus.Final.class);
     }
@@ -203,7 +202,7 @@ class RemoteCallsTest extends RemoteFixture {
         Town.call(node, grant(0));
         FaultyProxy proxy = proxy(first);
         for (long order = 1; node.head().height() < WireCodec.BLOCKS_PER_SEARCH + 2; order++) {
-            node.account(FAMILY).call(new Grants.Withdraw(-order)).join();
+            node.account(FAMILY).callForOutcome(new Grants.Withdraw(-order)).join();
         }
         Town.call(node, grant(1));
         proxy.once("lanes", request -> request.forge(out -> WireCodec.write(new WireCodec.LanePosition(1, 1), out)));
@@ -211,8 +210,7 @@ class RemoteCallsTest extends RemoteFixture {
         assertThat(connect(proxy.uri())
                         .account(MUNICIPALITY)
                         .call(grant(2))
-                        .join()
-                        .resultOrThrow())
+                        .join().value())
                 .isEqualTo(2);
         assertThat(executed(node)).isEqualTo(range(0, 3));
         assertThat(proxy.paths).filteredOn("sequence-proofs"::equals).hasSize(2);
@@ -229,7 +227,7 @@ class RemoteCallsTest extends RemoteFixture {
         first.close();
 
         assertThat(client.account(FAMILY)
-                        .call(grant(0), Duration.ofSeconds(5))
+                        .withValidity(Duration.ofSeconds(5)).callForOutcome(grant(0))
                         .join()
                         .submitted())
                 .isInstanceOfSatisfying(SubmitResult.Rejected.class, rejected -> {
@@ -257,12 +255,11 @@ class RemoteCallsTest extends RemoteFixture {
 
         assertThat(poor.sponsoredBy(rich, MUNICIPALITY)
                         .call(grant(0))
-                        .join()
-                        .receiptOrThrow()
+                        .join().receipt()
                         .fee())
                 .hasValueSatisfying(paid -> assertThat(paid.payer()).isEqualTo(rich));
-        assertThatThrownBy(poor.call(grant(1)).join()::resultOrThrow).hasMessageContaining("INSUFFICIENT_FUNDS");
-        assertThatThrownBy(poor.withFeeLimit(Amount.of(1)).call(grant(2)).join()::resultOrThrow)
+        assertThatThrownBy(poor.callForOutcome(grant(1)).join()::resultOrThrow).hasMessageContaining("INSUFFICIENT_FUNDS");
+        assertThatThrownBy(poor.withFeeLimit(Amount.of(1)).callForOutcome(grant(2)).join()::resultOrThrow)
                 .hasMessageContaining("FEE_TOO_LOW");
     }
 }

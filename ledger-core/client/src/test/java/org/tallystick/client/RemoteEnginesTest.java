@@ -39,7 +39,7 @@ class RemoteEnginesTest extends RemoteFixture {
     private Hash callQueryAndSubscribe(RemoteLedger client) {
         CompletableFuture<FinalEvent<Grants.Given>> event = new CompletableFuture<>();
         keep(client.subscribe(Grants.Given.class, FinalEvent.Position.START, event::complete));
-        Hash id = client.account(FAMILY).call(grant(1)).join().receiptOrThrow().transactionId();
+        Hash id = client.account(FAMILY).call(grant(1)).join().receipt().transactionId();
 
         assertThat(client.query(new Grants.Find(1)).join()).isPresent();
         assertThat(event.join().receipt().transactionId()).isEqualTo(id);

@@ -51,7 +51,7 @@ class RemoteFailoverTest extends RemoteFixture {
         FaultyProxy proxy = warmProxy();
         RemoteLedger client =
                 keep(builder(proxy.uri()).timeout(Duration.ofSeconds(3)).connect());
-        client.account(FAMILY).call(grant(1)).join().resultOrThrow();
+        client.account(FAMILY).call(grant(1)).join();
 
         proxy.target = lagging.uri();
         assertThat(refusalOf(client.query(new Grants.Find(1))::join).isRetryable())
@@ -81,8 +81,7 @@ class RemoteFailoverTest extends RemoteFixture {
         assertThat(connect(foreign.uri(), first.uri())
                         .account(FAMILY)
                         .call(grant(1))
-                        .join()
-                        .resultOrThrow())
+                        .join().value())
                 .isOne();
     }
 
@@ -175,7 +174,7 @@ class RemoteFailoverTest extends RemoteFixture {
                         Position.startOf(2),
                         event -> notes.add(event.event().note()));
         assertThat(notes.take()).isEqualTo("2");
-        onOtherBranch.call(new Grants.Withdraw(1)).join();
+        onOtherBranch.callForOutcome(new Grants.Withdraw(1)).join();
         keep(builder.timeout(Duration.ofSeconds(90)).connect())
                 .subscribe(
                         Grants.Given.class,

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.bootstrap.LedgerBuilder;
@@ -102,13 +102,13 @@ abstract class RemoteFixture {
         }
     }
 
-    static List<CompletableFuture<CallResult<Long>>> callInParallel(LedgerClient client, long from, long to) {
+    static List<CompletableFuture<CallOutcome<Long>>> callInParallel(LedgerClient client, long from, long to) {
         return LongStream.range(from, to)
-                .mapToObj(order -> client.account(Town.FAMILY).call(grant(order), Duration.ofMinutes(5)))
+                .mapToObj(order -> client.account(Town.FAMILY).withValidity(Duration.ofMinutes(5)).callForOutcome(grant(order)))
                 .toList();
     }
 
-    static List<Long> resultsOf(List<CompletableFuture<CallResult<Long>>> calls) {
+    static List<Long> resultsOf(List<CompletableFuture<CallOutcome<Long>>> calls) {
         return calls.stream().map(call -> call.join().resultOrThrow()).toList();
     }
 

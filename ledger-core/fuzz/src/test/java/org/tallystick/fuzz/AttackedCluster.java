@@ -129,7 +129,7 @@ final class AttackedCluster {
         for (int sequence = 0; sequence < TRANSACTIONS_PER_BLOCK; sequence++) {
             Bytes call = TokenCalls.issue("EUR", SampleLedger.ACCOUNT, 1);
             SignedTransaction transaction = SampleLedger.transaction(genesis(), lane, sequence, TokenContract.ID, call);
-            cluster.machine(CLIENT).asApplication(ledger -> ledger.submit(transaction));
+            cluster.machine(CLIENT).asApplication(ledger -> ledger.submitForOutcome(transaction));
         }
         boolean isFinal = cluster.runUntil(() -> heightOf(observed) > height, TIMEOUT);
         cluster.checkHealth();

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Health;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.Keeper;
@@ -232,13 +232,13 @@ public final class Tallystick implements Ledger {
     }
 
     @Override
-    public CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
-        return node.submit(transaction);
+    public CompletableFuture<SubmitResult> submitForOutcome(SignedTransaction transaction) {
+        return node.submitForOutcome(transaction);
     }
 
     @Override
-    public CompletableFuture<SubmitResult> relay(SignedTransaction transaction, String client) {
-        return node.relay(transaction, client);
+    public CompletableFuture<SubmitResult> relayForOutcome(SignedTransaction transaction, String client) {
+        return node.relayForOutcome(transaction, client);
     }
 
     @Override
@@ -303,7 +303,7 @@ public final class Tallystick implements Ledger {
 
     @Override
     public Keeper keeper(
-            AccountClient sender, Duration every, Keeper.DueQueryFactory dueQuery, Consumer<CallResult<?>> report) {
+            AccountClient sender, Duration every, Keeper.DueQueryFactory dueQuery, Consumer<CallOutcome<?>> report) {
         return node.keeper(sender, every, dueQuery, report);
     }
 

@@ -76,7 +76,7 @@ final class CounterBuilds implements AutoCloseable {
     static long count(Tallystick ledger, Contract<?> build) throws ReflectiveOperationException {
         Class<?> type = build.getClass().getClassLoader().loadClass("Counter$Count");
         Call<?> call = (Call<?>) type.getConstructor().newInstance();
-        return (Long) ledger.account().call(call).join().resultOrThrow();
+        return (Long) ledger.account().callForOutcome(call).join().resultOrThrow();
     }
 
     static int activeVersion(Ledger ledger) {

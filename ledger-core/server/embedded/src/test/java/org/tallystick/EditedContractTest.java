@@ -122,8 +122,7 @@ class EditedContractTest {
                     MemberCard.read(other.resolve("card.json")).governor());
             ledger.account()
                     .call(new GovernanceContract.Propose(ledger.governance().proposal(change)))
-                    .join()
-                    .resultOrThrow();
+                    .join();
             await().atMost(Duration.ofMinutes(1)).until(() -> ledger.config().epoch() == 1);
             assertThat(ledger.config().governance().orElseThrow().threshold()).isEqualTo(1);
         }

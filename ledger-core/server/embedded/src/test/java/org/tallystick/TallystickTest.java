@@ -49,7 +49,7 @@ class TallystickTest {
 
     private static Hash issue(Tallystick ledger, String symbol) {
         return ledger.account()
-                .call(new TokenContract.Issue(symbol, ledger.account().id(), Amount.of(5)))
+                .callForOutcome(new TokenContract.Issue(symbol, ledger.account().id(), Amount.of(5)))
                 .join()
                 .resultOrThrow();
     }

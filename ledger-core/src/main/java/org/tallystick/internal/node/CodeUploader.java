@@ -67,6 +67,6 @@ final class CodeUploader {
     }
 
     private CompletableFuture<Void> send(Call<Void> call) {
-        return governor.call(call).thenApply(CallResult::resultOrThrow);
+        return governor.call(call).thenApply(CallResult::value);
     }
 }

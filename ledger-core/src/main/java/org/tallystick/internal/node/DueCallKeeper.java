@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Keeper;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
@@ -88,8 +88,8 @@ public final class DueCallKeeper implements LedgerService {
         return account;
     }
 
-    private CompletableFuture<? extends CallResult<?>> send(Call<?> call) {
-        return account().call(call, VALIDITY);
+    private CompletableFuture<? extends CallOutcome<?>> send(Call<?> call) {
+        return account().withValidity(VALIDITY).callForOutcome(call);
     }
 
     private CompletableFuture<List<Call<?>>> dueCalls() {
@@ -199,7 +199,7 @@ public final class DueCallKeeper implements LedgerService {
         return calls;
     }
 
-    private void count(CallResult<?> result) {
+    private void count(CallOutcome<?> result) {
         ContractId contract =
                 result.call() instanceof RunDue run ? new ContractId(run.contract()) : GovernanceContract.ID;
         try {

@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Health;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.Keeper;
@@ -76,13 +76,13 @@ final class LedgerNode implements Ledger {
     }
 
     @Override
-    public CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
+    public CompletableFuture<SubmitResult> submitForOutcome(SignedTransaction transaction) {
         return lanes.watch(transaction.body(), admit(transaction, Optional.empty()));
     }
 
     /** Not tracked by the lanes: rejecting a forged copy would release the lane of a pending call. */
     @Override
-    public CompletableFuture<SubmitResult> relay(SignedTransaction transaction, String client) {
+    public CompletableFuture<SubmitResult> relayForOutcome(SignedTransaction transaction, String client) {
         return admit(transaction, Optional.of(client));
     }
 
@@ -178,10 +178,10 @@ final class LedgerNode implements Ledger {
 
     @Override
     public Keeper keeper(
-            AccountClient account, Duration every, Keeper.DueQueryFactory dueQuery, Consumer<CallResult<?>> report) {
+            AccountClient account, Duration every, Keeper.DueQueryFactory dueQuery, Consumer<CallOutcome<?>> report) {
         state.codec(dueQuery.dueAt(now()).getClass()); // fail early on an unknown query, rather than in every round
         return PollingKeeper.start(
-                account::call,
+                account::callForOutcome,
                 MAX_CALLS_IN_FLIGHT_PER_KEEPER,
                 every,
                 () -> health().isRunning()

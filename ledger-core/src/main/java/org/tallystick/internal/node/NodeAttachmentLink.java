@@ -110,7 +110,7 @@ final class NodeAttachmentLink implements AttachmentLink, VolumeMarkerRecord {
 
     @Override
     public CompletableFuture<Void> call(Signer sender, Call<?> call, Duration validFor) {
-        return ledger.account(sender).call(call, validFor).thenAccept(CallResult::resultOrThrow);
+        return ledger.account(sender).withValidity(validFor).call(call).thenAccept(CallResult::value);
     }
 
     @Override

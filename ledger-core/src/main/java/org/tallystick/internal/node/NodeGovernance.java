@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.Preview;
@@ -140,7 +139,7 @@ final class NodeGovernance implements LedgerGovernance {
         }
         return uploaded.thenApply(all -> proposal(calls))
                 .thenCompose(proposal -> governor.call(new GovernanceContract.Propose(proposal))
-                        .thenApply(result -> new OpenedRelease(result.resultOrThrow(), proposal, releases)));
+                        .thenApply(result -> new OpenedRelease(result.value(), proposal, releases)));
     }
 
     private CompletableFuture<Void> requireNonePending(List<Release> releases, List<Call<?>> additionalCalls) {
@@ -193,7 +192,6 @@ final class NodeGovernance implements LedgerGovernance {
                                         .thenApply(released -> released.isEmpty() ? difference : List.<String>of()))
                 .thenCompose(difference -> difference.isEmpty()
                         ? governor.call(new GovernanceContract.Approve(open.proposer(), open.id()))
-                                .thenApply(CallResult::resultOrThrow)
                                 .thenApply(done -> difference)
                         : CompletableFuture.completedFuture(difference));
     }

@@ -5,18 +5,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.LedgerState;
+import org.tallystick.api.QueryClient;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.StateResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Payer;
+import org.tallystick.contract.Query;
 import org.tallystick.contract.registry.Versions.InForce;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.state.SchemaHistory;
@@ -80,8 +84,14 @@ final class NodeState implements LedgerState {
     }
 
     @Override
-    public CompletableFuture<QueryResult> queryAs(AccountId reader, ContractId contract, Bytes request) {
-        return supervisor.read(node -> node.queries().query(Optional.of(reader), contract, request));
+    public QueryClient asReader(AccountId reader) {
+        return new StateQueries(this, (contract, request) -> supervisor.read(node -> node.queries().query(Optional.of(reader), contract, request)));
+    }
+
+    @Override
+    public QueryClient atHeight(long height) {
+        Heights.require(height);
+        return new StateQueries(this, (contract, request) -> supervisor.read(node -> node.queries().query(contract, request, height)));
     }
 
     @Override
@@ -124,9 +134,8 @@ final class NodeState implements LedgerState {
     }
 
     @Override
-    public CompletableFuture<QueryResult> query(ContractId contract, Bytes request, long height) {
-        Heights.require(height);
-        return supervisor.read(node -> node.queries().query(contract, request, height));
+    public <R> CompletableFuture<R> query(Query<R> query) {
+        return new StateQueries(this, this::query).query(query);
     }
 
     @Override
@@ -162,6 +171,19 @@ final class NodeState implements LedgerState {
     @Override
     public Payer payerOf(Transaction body) {
         return supervisor.node().admission().payerOf(body);
+    }
+
+    private record StateQueries(ContractCodecs codecs, BiFunction<ContractId, Bytes, CompletableFuture<QueryResult>> reader) implements QueryClient {
+        @Override
+        public <R> CompletableFuture<R> query(Query<R> query) {
+            ContractCodec codec = codecs.codec(query.getClass());
+            return query(codec.id(), codec.encode(query)).thenApply(result -> result.answerTo(query, codecs));
+        }
+
+        @Override
+        public CompletableFuture<QueryResult> query(ContractId contract, Bytes request) {
+            return reader.apply(contract, request);
+        }
     }
 
     private record ViewScan(ChainView view) implements StateScan {

@@ -77,7 +77,7 @@ public record NodeSigningBackend(Ledger ledger, Supplier<LedgerClock> clock) imp
 
     @Override
     public CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
-        return ledger.submit(transaction);
+        return ledger.submitForOutcome(transaction);
     }
 
     /** The number is used, and the node has no receipt for the transaction. */

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Keeper;
 import org.tallystick.contract.Call;
 import org.tallystick.model.SafeText;
@@ -31,11 +31,11 @@ public final class PollingKeeper implements Keeper {
     /** A round fails while the node restarts, so this many consecutive failures are not reported. */
     private static final int TOLERATED_FAILURES = 2;
 
-    private final Function<Call<?>, CompletableFuture<? extends CallResult<?>>> send;
+    private final Function<Call<?>, CompletableFuture<? extends CallOutcome<?>>> send;
     private final int maxConcurrent;
     private final long intervalMillis;
     private final Supplier<CompletableFuture<List<Call<?>>>> due;
-    private final Consumer<CallResult<?>> report;
+    private final Consumer<CallOutcome<?>> report;
     private final RandomGenerator random;
     private final BackgroundTask task;
     private final Map<Call<?>, Long> roundsDue = new ConcurrentHashMap<>();
@@ -45,11 +45,11 @@ public final class PollingKeeper implements Keeper {
     public record Environment(NodeRuntime runtime, Executor callbacks, TaskWarnings warnings) {}
 
     private PollingKeeper(
-            Function<Call<?>, CompletableFuture<? extends CallResult<?>>> send,
+            Function<Call<?>, CompletableFuture<? extends CallOutcome<?>>> send,
             int maxConcurrent,
             Duration every,
             Supplier<CompletableFuture<List<Call<?>>>> due,
-            Consumer<CallResult<?>> report,
+            Consumer<CallOutcome<?>> report,
             Environment environment) {
         if (every.toMillis() < 10) {
             throw new IllegalArgumentException("the keeper interval must be at least 10 ms, not " + every);
@@ -70,11 +70,11 @@ public final class PollingKeeper implements Keeper {
 
     /** Starts a keeper, which runs until it or the ledger is closed. */
     public static Keeper start(
-            Function<Call<?>, CompletableFuture<? extends CallResult<?>>> send,
+            Function<Call<?>, CompletableFuture<? extends CallOutcome<?>>> send,
             int maxConcurrent,
             Duration every,
             Supplier<CompletableFuture<List<Call<?>>>> due,
-            Consumer<CallResult<?>> report,
+            Consumer<CallOutcome<?>> report,
             Environment environment) {
         PollingKeeper keeper = new PollingKeeper(send, maxConcurrent, every, due, report, environment);
         keeper.task.start(keeper.nextDelay());
@@ -108,7 +108,7 @@ public final class PollingKeeper implements Keeper {
         return Long.bitCount(round) == 1 || round % Math.max(1, 3_600_000 / intervalMillis) == 0;
     }
 
-    private void notifyListener(CallResult<?> result) {
+    private void notifyListener(CallOutcome<?> result) {
         try {
             report.accept(result);
         } catch (RuntimeException | Error e) { // an application's listener must not fail the node

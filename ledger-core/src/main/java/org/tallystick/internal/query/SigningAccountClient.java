@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallBatch;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
@@ -19,7 +22,6 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
@@ -35,6 +37,7 @@ import org.tallystick.model.Transaction;
  * create any number of them.
  *
  * @param fees empty on a ledger without an economy
+ * @param validity of each transaction
  */
 public record SigningAccountClient(
         SigningBackend backend,
@@ -42,17 +45,25 @@ public record SigningAccountClient(
         RetryDelays retryDelays,
         AccountId id,
         List<Signer> signers,
-        Optional<FeePolicy> fees)
+        Optional<FeePolicy> fees,
+        Duration validity)
         implements AccountClient {
-    private static final Duration VALID_FOR = Duration.ofSeconds(60);
+    private static final Duration DEFAULT_VALIDITY = Duration.ofSeconds(60);
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
     private static final int MAX_IN_FLIGHT = 128; // per lane; well below the mempool's per-sender limit
 
     public SigningAccountClient {
+        Objects.requireNonNull(validity, "validity");
         signers = List.copyOf(signers);
         if (signers.isEmpty()) {
             throw new IllegalArgumentException("an account needs at least one signer");
         }
+    }
+
+    /** Creates a client with the default validity. */
+    public SigningAccountClient(
+            SigningBackend backend, AccountLanes lanes, RetryDelays retryDelays, AccountId id, List<Signer> signers, Optional<FeePolicy> fees) {
+        this(backend, lanes, retryDelays, id, signers, fees, DEFAULT_VALIDITY);
     }
 
     /** Creates a client for a ledger without an economy. */
@@ -77,35 +88,28 @@ public record SigningAccountClient(
     }
 
     private AccountClient paying(UnaryOperator<FeePolicy> change) {
-        return new SigningAccountClient(backend, lanes, retryDelays, id, signers, fees.map(change));
+        return new SigningAccountClient(backend, lanes, retryDelays, id, signers, fees.map(change), validity);
     }
 
     @Override
-    public <R> CompletableFuture<CallResult<R>> call(Call<R> call) {
-        return call(call, VALID_FOR);
+    public AccountClient withValidity(Duration other) {
+        return new SigningAccountClient(backend, lanes, retryDelays, id, signers, fees, other);
     }
 
     @Override
-    public <R> CompletableFuture<CallResult<R>> call(Call<R> call, Duration validFor) {
-        ContractCodec codec = backend.codecs().codec(call.getClass());
-        return afterDeposits(List.of(call), () -> call(codec.id(), codec.encode(call), validFor))
-                .thenApply(result -> new CallResult<>(result, call, backend.codecs()));
+    public <R> CompletableFuture<CallOutcome<R>> callForOutcome(Call<R> call) {
+        return afterDeposits(List.of(call), () -> callForOutcome(contractOf(call), encode(call)))
+                .thenApply(result -> new CallOutcome<>(result, call, backend.codecs()));
     }
 
-    @Override
-    public CompletableFuture<CallResult<BatchContract.Results>> callAll(Call<?>... calls) {
-        return callAll(List.of(calls), VALID_FOR);
+    private ContractId contractOf(Call<?> call) {
+        return call instanceof CallBatch ? BatchContract.ID : backend.codecs().codec(call.getClass()).id();
     }
 
-    @Override
-    public CompletableFuture<CallResult<BatchContract.Results>> callAll(
-            List<? extends Call<?>> calls, Duration validFor) {
-        List<Call<?>> all = List.copyOf(calls);
-        Supplier<CompletableFuture<SubmitResult>> send = () -> call(
-                BatchContract.ID,
-                BatchContract.Batch.of(all, backend.codecs()::codec).encode(),
-                validFor);
-        return afterDeposits(all, send).thenApply(result -> CallResult.ofAll(result, all, backend.codecs()));
+    private Bytes encode(Call<?> call) {
+        return call instanceof CallBatch batch
+                ? BatchContract.Batch.of(batch.calls(), backend.codecs()::codec).encode()
+                : backend.codecs().codec(call.getClass()).encode(call);
     }
 
     @Override
@@ -124,29 +128,24 @@ public record SigningAccountClient(
         List<Call<?>> untyped = List.copyOf(next);
         return afterDeposits(untyped, () -> signInOneLane(untyped))
                 .thenCompose(signed -> submitInOrder(next, signed, results))
-                .thenCompose(allSucceeded -> allSucceeded
-                        ? callInOrder(calls, results)
-                        : CompletableFuture.completedFuture(List.copyOf(results)));
+                .thenCompose(succeeded -> callInOrder(calls, results));
     }
 
     private CompletableFuture<List<SignedTransaction>> signInOneLane(List<Call<?>> calls) {
         if (calls.size() == 1) {
-            ContractCodec codec = backend.codecs().codec(calls.get(0).getClass());
-            return signTransaction(codec.id(), codec.encode(calls.get(0)), VALID_FOR)
+            return signTransaction(contractOf(calls.get(0)), encode(calls.get(0)))
                     .thenApply(List::of);
         }
-        long validUntil = lanes.validUntil(VALID_FOR);
+        long validUntil = lanes.validUntil(validity);
         return lanes.acquire(id, validUntil).thenApply(slot -> {
             try {
                 long first = slot.sequence;
                 List<SignedTransaction> signed = new ArrayList<>();
                 for (Call<?> call : calls) {
-                    ContractCodec codec = backend.codecs().codec(call.getClass());
                     signed.add(signAt(
                             slot.lane,
                             first + signed.size(),
-                            codec.id(),
-                            codec.encode(call),
+                            contractOf(call), encode(call),
                             validUntil,
                             Optional.empty()));
                 }
@@ -159,20 +158,14 @@ public record SigningAccountClient(
         });
     }
 
-    /** Submits all concurrently, and collects their results up to the first failure. Completes with whether all succeeded. */
-    private <R> CompletableFuture<Boolean> submitInOrder(
+    /** Submits all concurrently, and collects their results. Fails with the first that is unsuccessful. */
+    private <R> CompletableFuture<Void> submitInOrder(
             List<Call<R>> calls, List<SignedTransaction> signed, List<CallResult<R>> results) {
-        CompletableFuture<Boolean> soFar = CompletableFuture.completedFuture(true);
+        CompletableFuture<Void> soFar = CompletableFuture.completedFuture(null);
         for (int i = 0; i < calls.size(); i++) {
             Call<R> call = calls.get(i);
             CompletableFuture<SubmitResult> submitted = submitUntilKnown(signed.get(i));
-            soFar = soFar.thenCompose(allSucceeded -> !allSucceeded
-                    ? CompletableFuture.completedFuture(false)
-                    : submitted.thenApply(result -> {
-                        results.add(new CallResult<>(result, call, backend.codecs()));
-                        return result instanceof SubmitResult.Final done
-                                && done.receipt().succeeded();
-                    }));
+            soFar = soFar.thenCompose(succeeded -> submitted).thenAccept(result -> results.add(new CallOutcome<>(result, call, backend.codecs()).orThrow()));
         }
         return soFar;
     }
@@ -181,7 +174,9 @@ public record SigningAccountClient(
     private <T> CompletableFuture<T> afterDeposits(List<Call<?>> calls, Supplier<CompletableFuture<T>> send) {
         Set<Attachment<?>> attached = new LinkedHashSet<>(); // several calls may share an attachment
         for (Call<?> call : calls) {
-            backend.codecs().codec(call.getClass()).attachments(call).forEach(entry -> attached.add(entry.getKey()));
+            for (Call<?> part : call instanceof CallBatch batch ? batch.calls() : List.of(call)) {
+                backend.codecs().codec(part.getClass()).attachments(part).forEach(entry -> attached.add(entry.getKey()));
+            }
         }
         if (attached.isEmpty()) {
             return send.get();
@@ -193,13 +188,8 @@ public record SigningAccountClient(
     }
 
     @Override
-    public CompletableFuture<SubmitResult> call(ContractId contract, Bytes call) {
-        return call(contract, call, VALID_FOR);
-    }
-
-    @Override
-    public CompletableFuture<SubmitResult> call(ContractId contract, Bytes call, Duration validFor) {
-        return call(contract, call, lanes.validUntil(validFor)).exceptionally(fault -> {
+    public CompletableFuture<SubmitResult> callForOutcome(ContractId contract, Bytes call) {
+        return call(contract, call, lanes.validUntil(validity)).exceptionally(fault -> {
             if (fault.getCause() instanceof SubmitException rejected) {
                 return rejected.result();
             }
@@ -208,8 +198,8 @@ public record SigningAccountClient(
     }
 
     @Override
-    public CompletableFuture<SignedTransaction> signTransaction(ContractId contract, Bytes call, Duration validFor) {
-        return sign(contract, call, lanes.validUntil(validFor));
+    public CompletableFuture<SignedTransaction> signTransaction(ContractId contract, Bytes call) {
+        return sign(contract, call, lanes.validUntil(validity));
     }
 
     private CompletableFuture<SignedTransaction> sign(ContractId contract, Bytes call, long validUntil) {

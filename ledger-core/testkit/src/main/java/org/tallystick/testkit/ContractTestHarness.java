@@ -390,11 +390,11 @@ public final class ContractTestHarness {
     }
 
     /**
-     * Executes a signed transaction in the next block.
+     * Executes a signed transaction in the next block, and returns its receipt even if it reverts.
      *
      * @throws IllegalStateException when the ledger rejects it
      */
-    public Receipt execute(SignedTransaction transaction) {
+    public Receipt executeForOutcome(SignedTransaction transaction) {
         return run(transaction).receipt();
     }
 

@@ -101,9 +101,9 @@ class StoresTest {
 
     @Test
     void aConditionalWriteReportsAConflictButFailsOnAnyOtherRevert() {
-        assertThat(log.appendAt(0, "first").join()).isTrue();
-        assertThat(log.appendAt(0, "again").join()).isFalse();
-        assertReverts(log.as(bob).appendAt(1, "denied"), "NotAWriter");
+        assertThat(log.compareAndAppend(0, "first").join()).isTrue();
+        assertThat(log.compareAndAppend(0, "again").join()).isFalse();
+        assertReverts(log.as(bob).compareAndAppend(1, "denied"), "NotAWriter");
 
         assertThat(store.compareAndSet("k", KeyValueStore.ABSENT, "a").join()).isTrue();
         assertThat(store.compareAndSet("k", KeyValueStore.ABSENT, Bytes.EMPTY).join())

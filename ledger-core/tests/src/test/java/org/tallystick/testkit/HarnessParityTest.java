@@ -45,13 +45,13 @@ class HarnessParityTest {
             for (int i = 0; i < CALLS; i++) {
                 int account = random.nextInt(sequences.length);
                 SignedTransaction transaction = transaction(account);
-                SubmitResult result = ledger.submit(transaction).get(20, TimeUnit.SECONDS);
+                SubmitResult result = ledger.submitForOutcome(transaction).get(20, TimeUnit.SECONDS);
                 if (result instanceof SubmitResult.Final ended) {
-                    assertThat(harness.execute(transaction)).isEqualTo(ended.receipt());
+                    assertThat(harness.executeForOutcome(transaction)).isEqualTo(ended.receipt());
                     assertThat(harness.stateRoot()).isEqualTo(ledger.head().stateRoot());
                     sequences[account]++;
                 } else {
-                    assertThatIllegalStateException().as("%s", result).isThrownBy(() -> harness.execute(transaction));
+                    assertThatIllegalStateException().as("%s", result).isThrownBy(() -> harness.executeForOutcome(transaction));
                     rejected++;
                 }
             }

@@ -139,7 +139,7 @@ class H2ProjectionTest extends ProjectionContract {
             try (Ledger fork = Town.node(directory.resolve("fork"))
                     .service(SqlProjection.into(source()))
                     .open()) {
-                fork.account(Town.FAMILY).call(new Grants.Withdraw(1)).join(); // a block without events
+                fork.account(Town.FAMILY).callForOutcome(new Grants.Withdraw(1)).join(); // a block without events
                 awaitHealth(fork, "ledger_names is missing");
                 sql("alter table mislaid rename to ledger_names");
 

@@ -207,7 +207,7 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
                             "",
                             Optional.ofNullable(ends.get(i % 4)),
                             List.of()))
-                    .map(ledger.account(Town.FAMILY)::call)
+                    .map(ledger.account(Town.FAMILY)::callForOutcome)
                     .toList()
                     .forEach(CompletableFuture::join);
             Projection lists = inStep(ledger);
@@ -482,7 +482,7 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
         Town.decide(
                 ledger, new SetClass(benefits, 30, 0, List.of(ledger.nodeId().key())));
         return ledger.account(Town.FAMILY)
-                .call(new Grants.Prove(Attachment.of(new Grants.Bill("Jansen", Blob.of(Bytes.utf8("scan"))))))
+                .callForOutcome(new Grants.Prove(Attachment.of(new Grants.Bill("Jansen", Blob.of(Bytes.utf8("scan"))))))
                 .join()
                 .resultOrThrow();
     }

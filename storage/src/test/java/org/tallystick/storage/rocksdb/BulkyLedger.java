@@ -70,7 +70,7 @@ final class BulkyLedger {
         for (int i = 0; i < calls; i++) {
             byte[] value = new byte[bytes];
             random.nextBytes(value);
-            results.add(account.call(ID, Bytes.wrap(value)));
+            results.add(account.callForOutcome(ID, Bytes.wrap(value)));
         }
         boolean areFinal = true;
         for (CompletableFuture<SubmitResult> result : results) {

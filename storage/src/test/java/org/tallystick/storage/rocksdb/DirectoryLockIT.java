@@ -188,7 +188,7 @@ class DirectoryLockIT {
     }
 
     private static SubmitResult issue(AccountClient account, String asset) throws Exception {
-        return account.call(TokenContract.ID, TokenCalls.issue(asset, account.id(), 1))
+        return account.callForOutcome(TokenContract.ID, TokenCalls.issue(asset, account.id(), 1))
                 .get(30, TimeUnit.SECONDS);
     }
 

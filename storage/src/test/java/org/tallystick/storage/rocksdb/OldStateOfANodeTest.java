@@ -64,13 +64,13 @@ class OldStateOfANodeTest {
     }
 
     private void call(Ledger ledger, AccountClient account, Bytes call) throws Exception {
-        account.call(TokenContract.ID, call).get(20, TimeUnit.SECONDS).resultOrThrow();
+        account.callForOutcome(TokenContract.ID, call).get(20, TimeUnit.SECONDS).resultOrThrow();
         heads.add(ledger.head());
     }
 
     private static QueryResult ask(Ledger ledger, long height) throws Exception {
         return ledger.state()
-                .query(TokenContract.ID, TOKEN.encode(BALANCE), height)
+                .atHeight(height).query(TokenContract.ID, TOKEN.encode(BALANCE))
                 .get(20, TimeUnit.SECONDS);
     }
 
@@ -92,9 +92,9 @@ class OldStateOfANodeTest {
                 assertBalance(ledger, i);
             }
             assertThat(ask(ledger, ledger.head().height() + 1)).isInstanceOf(QueryResult.NotFinalYet.class);
-            assertThatThrownBy(() -> ledger.state().query(TokenContract.ID, Bytes.EMPTY, -1))
+            assertThatThrownBy(() -> ledger.state().atHeight(-1).query(TokenContract.ID, Bytes.EMPTY))
                     .isInstanceOf(IllegalArgumentException.class);
-            assertThat(ledger.state().query(TokenContract.ID, Bytes.EMPTY, 5).get())
+            assertThat(ledger.state().atHeight(5).query(TokenContract.ID, Bytes.EMPTY).get())
                     .isInstanceOfSatisfying(
                             QueryResult.Reverted.class,
                             declined -> assertThat(declined.code()).isEqualTo("malformed-query"));

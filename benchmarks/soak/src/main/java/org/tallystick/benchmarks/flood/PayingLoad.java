@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.token.TokenContract;
@@ -28,7 +27,7 @@ final class PayingLoad implements AutoCloseable {
     }
 
     private void send(AccountClient client, TokenContract.Transfer transfer) {
-        client.call(transfer).thenAccept(CallResult::resultOrThrow).whenComplete((done, fault) -> {
+        client.call(transfer).whenComplete((done, fault) -> {
             if (isRunning && fault == null) {
                 finals.incrementAndGet();
                 send(client, transfer);

@@ -103,7 +103,7 @@ final class TransferNodes implements AutoCloseable {
         List<CompletableFuture<?>> issues = new ArrayList<>();
         for (AccountId client : payees.subList(0, CLIENTS)) {
             TokenContract.Issue issue = new TokenContract.Issue("LOAD", client, FUNDS_PER_CLIENT);
-            issues.add(first.account(keys.get(0)).call(issue).thenAccept(CallResult::resultOrThrow));
+            issues.add(first.account(keys.get(0)).call(issue).thenAccept(CallResult::value));
         }
         issues.forEach(CompletableFuture::join);
     }
@@ -144,7 +144,6 @@ final class TransferNodes implements AutoCloseable {
         return client.call(transfer())
                 .thenComposeAsync(
                         result -> {
-                            result.resultOrThrow();
                             finals.incrementAndGet();
                             return running.get()
                                     ? loop(client, running, throttled)
@@ -162,15 +161,13 @@ final class TransferNodes implements AutoCloseable {
                 cluster.nodes().stream().map(node -> node.nodeId().key()).toList());
         first.account(keys.get(0))
                 .call(new GovernanceContract.Propose(first.governance().proposal(setCustodians)))
-                .join()
-                .resultOrThrow();
+                .join();
         Grants.Bill bill = new Grants.Bill("name", Blob.of(Bytes.wrap(new byte[bytes])));
         return RawHttp.clients(ATTACHMENT_CLIENTS, (index, running) -> {
             while (running.getAsBoolean()) {
                 first.account(keys.get(index))
                         .call(new Grants.Prove(Attachment.of(bill)))
-                        .join()
-                        .resultOrThrow();
+                        .join();
             }
         });
     }

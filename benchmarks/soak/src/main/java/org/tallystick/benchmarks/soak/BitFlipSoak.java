@@ -124,12 +124,12 @@ final class BitFlipSoak implements Callable<Integer> {
 
     private void load() {
         AccountClient account = first.account(cluster.accountKey("issuer"));
-        account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), Long.MAX_VALUE / 2))
+        account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), Long.MAX_VALUE / 2))
                 .join();
         for (int from = 0; from < transfers; from += 500) {
             List<CompletableFuture<?>> open = new ArrayList<>();
             for (int i = from; i < from + 500; i++) {
-                open.add(account.call(TokenContract.ID, TokenCalls.issue("T" + i, account.id(), 1)));
+                open.add(account.callForOutcome(TokenContract.ID, TokenCalls.issue("T" + i, account.id(), 1)));
             }
             open.forEach(CompletableFuture::join);
         }

@@ -130,7 +130,7 @@ final class CustodianProgram {
     private Object announceReadiness() {
         Call<?> ready = new GovernanceContract.Ready(
                 ledger.governance().readiness(READINESS_LIFETIME).orElseThrow());
-        return council.call(ready).join().resultOrThrow();
+        return council.call(ready).join().value();
     }
 
     /** Deposits one large bill and many small ones concurrently, and returns their commitments. */
@@ -139,7 +139,7 @@ final class CustodianProgram {
                 .mapToObj(number -> bill(number == 0 ? MARKS_IN_A_LARGE_BILL : MARKS_IN_A_SMALL_BILL))
                 .map(bill -> council.call(new Grants.Prove(Attachment.of(bill))))
                 .toList();
-        return calls.stream().map(call -> call.join().resultOrThrow().toHex()).collect(Collectors.joining(" "));
+        return calls.stream().map(call -> call.join().value().toHex()).collect(Collectors.joining(" "));
     }
 
     private static Grants.Bill bill(int marks) {
@@ -153,7 +153,7 @@ final class CustodianProgram {
                 .orElseThrow()
                 .erasure();
         return earlierOrder.orElseGet(
-                () -> council.call(new Erase(commitments)).join().resultOrThrow());
+                () -> council.call(new Erase(commitments)).join().value());
     }
 
     private String lossCode(String index) {

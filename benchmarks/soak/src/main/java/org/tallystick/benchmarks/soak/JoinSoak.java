@@ -172,7 +172,7 @@ final class JoinSoak implements Callable<Integer> {
         AccountClient filler = node.account(cluster.accountKey("filler"));
         long startTime = System.nanoTime();
         for (int from = 0; from < accounts; from += FillContract.MAX_SIZE) {
-            filler.call(FillContract.ID, FillContract.accounts(from, Math.min(FillContract.MAX_SIZE, accounts - from)))
+            filler.callForOutcome(FillContract.ID, FillContract.accounts(from, Math.min(FillContract.MAX_SIZE, accounts - from)))
                     .join()
                     .resultOrThrow();
         }
@@ -186,7 +186,7 @@ final class JoinSoak implements Callable<Integer> {
     }
 
     private CompletableFuture<SubmitResult> call(AccountClient client) {
-        return client.call(TokenContract.ID, TokenCalls.issue("T" + issued++, client.id(), 1));
+        return client.callForOutcome(TokenContract.ID, TokenCalls.issue("T" + issued++, client.id(), 1));
     }
 
     /** Measures peak throughput with a closed loop. */

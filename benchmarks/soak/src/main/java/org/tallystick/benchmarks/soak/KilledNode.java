@@ -33,7 +33,7 @@ final class KilledNode {
     }
 
     private void call() {
-        account.call(TokenContract.ID, TokenCalls.issue("T" + number.getAndIncrement(), account.id(), 1))
+        account.callForOutcome(TokenContract.ID, TokenCalls.issue("T" + number.getAndIncrement(), account.id(), 1))
                 .whenComplete((result, fault) -> {
                     if (result instanceof SubmitResult.Final ended) {
                         println(ended.receipt().transactionId().toString());

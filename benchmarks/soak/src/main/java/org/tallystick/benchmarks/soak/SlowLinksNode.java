@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.benchmarks.cluster.host.Host;
@@ -66,7 +67,7 @@ final class SlowLinksNode {
     }
 
     private static CompletableFuture<SubmitResult> issue(AccountClient account, Duration validFor) {
-        return account.call(TokenContract.ID, TokenCalls.issue("SLOW", account.id(), 1_000_000), validFor);
+        return account.withValidity(validFor).callForOutcome(TokenContract.ID, TokenCalls.issue("SLOW", account.id(), 1_000_000));
     }
 
     /** Returns the calls that are not final, the burst's duration in ms, the small calls, and their maximum latency in ms. */
@@ -80,7 +81,7 @@ final class SlowLinksNode {
         long start = System.nanoTime();
         List<CompletableFuture<OptionalLong>> large = Stream.generate(() -> timed(
                         start,
-                        bulkAccount.callAll(batch, VALIDITY).thenApply(result -> result.resultOrThrow() != null)))
+                        bulkAccount.withValidity(VALIDITY).call(new CallBatch(batch)).thenApply(result -> true)))
                 .limit(calls)
                 .toList();
         CompletableFuture<Void> all = CompletableFuture.allOf(large.toArray(CompletableFuture<?>[]::new));

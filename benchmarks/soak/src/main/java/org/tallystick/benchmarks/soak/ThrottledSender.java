@@ -64,7 +64,7 @@ final class ThrottledSender implements AutoCloseable {
     }
 
     private void submit(SignedTransaction signed) {
-        ledger.submit(signed).whenComplete((result, error) -> {
+        ledger.submitForOutcome(signed).whenComplete((result, error) -> {
             if (result instanceof SubmitResult.Rejected rejectedResult && isRetryable(rejectedResult.rejection())) {
                 retries.incrementAndGet();
                 scheduler.schedule(() -> submit(signed), RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS);

@@ -163,11 +163,11 @@ final class HostProgram {
     }
 
     private CompletableFuture<?> issue(int ledger) {
-        return client(ledger).call(TenantWorkload.issue(number)).thenApply(result -> result.resultOrThrow());
+        return client(ledger).call(TenantWorkload.issue(number)).thenApply(CallResult::value);
     }
 
     private CompletableFuture<?> pay(int ledger, AccountClient client) {
-        return client.call(TenantWorkload.payment(number, TenantWorkload.marker(ledger)))
+        return client.callForOutcome(TenantWorkload.payment(number, TenantWorkload.marker(ledger)))
                 .thenAccept(result -> {
                     if (result.submitted() instanceof SubmitResult.Final done
                             && done.receipt().outcome() instanceof Outcome.Succeeded) {

@@ -47,8 +47,8 @@ final class TenantFlood implements AutoCloseable {
                 victim.publicKey(), victim.sign(Bytes.utf8("another message").toArray()));
 
         AccountClient client = ledger.account(TenantWorkload.client(host));
-        repeat(CONCURRENT_TRANSFERS, () -> client.call(TenantWorkload.payment(host, randomMemo())));
-        repeat(CONCURRENT_FORGERIES, () -> ledger.submit(forgery()));
+        repeat(CONCURRENT_TRANSFERS, () -> client.callForOutcome(TenantWorkload.payment(host, randomMemo())));
+        repeat(CONCURRENT_FORGERIES, () -> ledger.submitForOutcome(forgery()));
         repeat(CONCURRENT_QUERIES, () -> ledger.query(TenantWorkload.paidBy(host)));
     }
 

@@ -61,7 +61,7 @@ class ContractFaultClusterTest {
                         .build(),
                 List.of(signer));
         CompletableFuture<SubmitResult> future = new CompletableFuture<>();
-        cluster.machine(machine).run(() -> ledger.submit(transaction).thenAccept(future::complete));
+        cluster.machine(machine).run(() -> ledger.submitForOutcome(transaction).thenAccept(future::complete));
         return future;
     }
 

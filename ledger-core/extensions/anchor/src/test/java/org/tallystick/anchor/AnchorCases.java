@@ -76,8 +76,7 @@ final class AnchorCases {
             while (ledger.head().height() < SIZE) {
                 ledger.account(key(3))
                         .call(new TokenContract.Issue("EUR", AccountCodec.idOf(key(3).publicKey()), Amount.of(1)))
-                        .join()
-                        .receiptOrThrow();
+                        .join();
             }
             return new AnchorCases(ledger).all();
         }

@@ -62,7 +62,7 @@ public final class AnchoredNode {
         EncodedCall encoded = EncodedCall.of(ledger.state().codec(call.getClass()), call);
         Proposal proposal = Proposal.of(ledger.config().epoch(), ledger.now().plusSeconds(3600), List.of(encoded));
         var result = ledger.account(GOVERNOR)
-                .call(new GovernanceContract.Propose(proposal))
+                .callForOutcome(new GovernanceContract.Propose(proposal))
                 .join();
         result.resultOrThrow();
         return result.receiptOrThrow().height();

@@ -73,7 +73,7 @@ class EvidenceFinderTest {
                 new AccessContract.Holder(Anchors.ANCHORER, anchorer, AccessContract.EVERYWHERE),
                 new AccessContract.Terms(Optional.empty(), Amount.of(callsPerDay)));
         opened.account(CHAIR)
-                .call(new GovernanceContract.Propose(opened.governance().proposal(mandate)))
+                .callForOutcome(new GovernanceContract.Propose(opened.governance().proposal(mandate)))
                 .join()
                 .resultOrThrow();
     }
@@ -84,7 +84,7 @@ class EvidenceFinderTest {
     }
 
     private <R> R send(Call<R> call) {
-        return ledger.account(CHAIR).call(call).join().resultOrThrow();
+        return ledger.account(CHAIR).callForOutcome(call).join().resultOrThrow();
     }
 
     private long publish() {
@@ -289,7 +289,7 @@ class EvidenceFinderTest {
         for (int i = 0; i < AnchorEvidence.MAX_RENEWALS; i++) {
             Anchors.Stamp invented = new Anchors.Stamp(
                     WitnessTrust.RFC_3161, "invented " + i, day(11), Optional.empty(), Bytes.utf8("false"));
-            ledger.account(attacker).call(new Anchors.Renew(1, invented)).join().resultOrThrow();
+            ledger.account(attacker).call(new Anchors.Renew(1, invented)).join();
         }
         renew(190);
         renew(290);

@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Ledger;
 import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Batch;
@@ -143,7 +143,7 @@ public final class Registrar {
         int listed = listedOn(ledger);
         while (listed < list.size()) {
             Batch next = batches.get(listed / PollRecords.BATCH_SIZE);
-            CallResult<Void> result = ServiceFutures.await(sender.call(new ListCredentials(poll, next)));
+            CallOutcome<Void> result = ServiceFutures.await(sender.callForOutcome(new ListCredentials(poll, next)));
             int before = listed;
             listed = listedOn(ledger);
             if (listed == before) { // otherwise this call or another sender's succeeded

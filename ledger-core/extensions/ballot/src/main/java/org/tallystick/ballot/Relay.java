@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.LedgerState;
@@ -127,7 +127,7 @@ public final class Relay implements LedgerService {
                 () -> quotasOf(sender.id(), ledger.state()),
                 threads.serial("proofs"),
                 MAX_IN_FLIGHT,
-                cast -> sender.call(cast).thenApply(Relay::revertIn));
+                cast -> sender.callForOutcome(cast).thenApply(Relay::revertIn));
         started = Optional.of(new Started(ledger, threads, intake));
     }
 
@@ -136,7 +136,7 @@ public final class Relay implements LedgerService {
         return hasMembers ? state.queryBlocking(new QuotaOf(account)) : List.of();
     }
 
-    private static Optional<Reason> revertIn(CallResult<?> result) {
+    private static Optional<Reason> revertIn(CallOutcome<?> result) {
         try {
             result.resultOrThrow();
             return Optional.empty();

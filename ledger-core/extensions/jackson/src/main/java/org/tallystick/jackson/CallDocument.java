@@ -2,7 +2,7 @@ package org.tallystick.jackson;
 
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.batch.BatchContract;
@@ -12,7 +12,7 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
 /**
- * The JSON form of a {@link CallResult}: those members of the gateway's response to a transaction that the result knows.
+ * The JSON form of a {@link CallOutcome}: those members of the gateway's response to a transaction that the result knows.
  *
  * @param id empty if the transaction was rejected
  * @param detail why it has not succeeded
@@ -28,7 +28,7 @@ record CallDocument(Optional<Hash> id, String status, Optional<String> detail, O
     /** An event whose record the application has. */
     record CallEvent(String name, Event value) {}
 
-    static CallDocument of(CallResult<?> call) {
+    static CallDocument of(CallOutcome<?> call) {
         SubmitResult submitted = call.submitted();
         if (submitted instanceof SubmitResult.Rejected rejected) {
             return notFinal(Optional.empty(), "REJECTED", rejected.rejection().message());
@@ -44,7 +44,7 @@ record CallDocument(Optional<Hash> id, String status, Optional<String> detail, O
         return new CallDocument(id, status, Optional.of(detail), Optional.empty());
     }
 
-    private static CallDocument ofFinal(CallResult<?> call, Receipt receipt) {
+    private static CallDocument ofFinal(CallOutcome<?> call, Receipt receipt) {
         Optional<Object> result = Optional.empty();
         Optional<String> detail = Optional.empty();
         try {

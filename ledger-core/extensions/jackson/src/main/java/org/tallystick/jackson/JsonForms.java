@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.CallResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Attachment;
@@ -107,7 +108,9 @@ final class JsonForms {
 
     /** Returns a plain value. A record of the API can contain other objects, such as a {@code double}, which are left in place. */
     Object toPlain(Object value) {
-        if (value instanceof CallResult<?> call) {
+        if (value instanceof CallResult<?> result) {
+            return toPlain(result.outcome());
+        } else if (value instanceof CallOutcome<?> call) {
             return ofContracts.toPlain(CallDocument.of(call));
         }
         return (LedgerTypes.isOfApi(value.getClass()) ? ofApi : ofContracts).toPlain(value);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.CallResult;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
@@ -25,7 +26,7 @@ import org.tallystick.schema.ValueJson;
  */
 record LedgerTypes(Set<Class<?>> declared) {
     /** Types that cannot be constructed from their JSON form alone. */
-    static final Set<Class<?>> WRITE_ONLY = Set.of(CallResult.class);
+    static final Set<Class<?>> WRITE_ONLY = Set.of(CallResult.class, CallOutcome.class);
 
     private static final Set<Class<?>> CLASSES = Set.of(Attachment.class, KeyValueProof.class, LogEntryProof.class);
 

@@ -297,7 +297,7 @@ abstract class JacksonModuleContract {
         try (Ledger ledger = Town.node(directory).open()) {
             CallResult<Long> result =
                     ledger.account(Town.FAMILY).call(Town.grant(1, 100, "")).join();
-            Receipt receipt = result.receiptOrThrow();
+            Receipt receipt = result.receipt();
             Proof proof = ledger.prove(ProofRequest.receipt(receipt.transactionId()))
                     .join()
                     .resultOrThrow();
@@ -306,10 +306,10 @@ abstract class JacksonModuleContract {
                     .startsWith("{\"id\":\"" + receipt.transactionId() + "\",\"status\":\"SUCCEEDED\"")
                     .contains("\"events\":[{\"name\":\"Given\"");
             assertThat(mapper.write(ledger.account(Town.FAMILY)
-                            .call(new Grants.Withdraw(99))
+                            .callForOutcome(new Grants.Withdraw(99))
                             .join()))
                     .contains("\"status\":");
-            for (Object value : List.of(receipt, proof, result.submitted(), ledger.head(), ledger.config())) {
+            for (Object value : List.of(receipt, proof, result.outcome().submitted(), ledger.head(), ledger.config())) {
                 assertThat(mapper.read(mapper.write(value), value.getClass())).isEqualTo(value);
             }
             assertThat(mapper.write(ledger.health())).startsWith("{\"_type\":");

@@ -75,12 +75,12 @@ final class RelayTarget {
     /** Makes a call that must succeed. */
     void call(Call<?> call) {
         sent++;
-        RelaySource.await(account.call(call)).resultOrThrow();
+        RelaySource.await(account.callForOutcome(call)).resultOrThrow();
     }
 
     /** Submits a call asynchronously. */
     CompletableFuture<SubmitResult> send(ContractId contract, Bytes call) {
         sent++;
-        return account.call(contract, call);
+        return account.callForOutcome(contract, call);
     }
 }

@@ -170,7 +170,7 @@ class EventForwarderTest {
     void parkedEventsThatDoNotExistHoldUpNoOther() {
         Hash real = source.ledger
                 .account(MockSigner.numbered(2))
-                .call(new Outbox.Send(target.ledger.chainId(), List.of(1L)))
+                .callForOutcome(new Outbox.Send(target.ledger.chainId(), List.of(1L)))
                 .join()
                 .receiptOrThrow()
                 .transactionId();

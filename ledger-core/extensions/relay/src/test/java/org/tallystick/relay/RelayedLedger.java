@@ -52,7 +52,7 @@ final class RelayedLedger implements AutoCloseable {
     }
 
     <R> R call(Call<R> call) {
-        return ledger.account(GOVERNOR).call(call).join().resultOrThrow();
+        return ledger.account(GOVERNOR).callForOutcome(call).join().resultOrThrow();
     }
 
     void decide(Call<?>... calls) {

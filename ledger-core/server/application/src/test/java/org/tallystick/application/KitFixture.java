@@ -23,6 +23,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.application.DossierContract.Shelf;
@@ -287,11 +288,11 @@ public final class KitFixture implements AutoCloseable {
         String scope = cluster.name(node);
         ledger(node)
                 .account(key(node, "sign-in"))
-                .callAll(
+                .callForOutcome(CallBatch.of(
                         new ApprovalsContract.Enrol(scope, client.account(), person(name)),
                         new GrantToGuest(
                                 new Holder(role, client.account(), scope),
-                                new Terms(Optional.of(clock().instant().plus(Duration.ofDays(365))), Amount.ZERO)))
+                                new Terms(Optional.of(clock().instant().plus(Duration.ofDays(365))), Amount.ZERO))))
                 .join()
                 .resultOrThrow();
         appoint(node, client.account());

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Club.AcceptVendors;
@@ -405,17 +406,16 @@ class OneOrganisationTest {
 
         // The approval and the first step do not come from the runner, as after a restart of the service.
         registrar
-                .callAll(
+                .call(CallBatch.of(
                         new ApprovalsContract.Enrol("club", approver, KitFixture.person("bram")),
                         new AccessContract.GrantToGuest(
                                 new AccessContract.Holder("officer", approver, "club"),
-                                new AccessContract.Terms(Optional.of(until), Amount.ZERO)))
-                .join()
-                .resultOrThrow();
+                                new AccessContract.Terms(Optional.of(until), Amount.ZERO))))
+                .join();
         ApprovalsContract.Approve approve = new ApprovalsContract.Approve(approval);
-        assertThatThrownBy(() -> registrar.call(approve).join().resultOrThrow()).hasMessageContaining("clerk");
+        assertThatThrownBy(() -> registrar.callForOutcome(approve).join().resultOrThrow()).hasMessageContaining("clerk");
         club.asTask((kit, clerk) -> clerk.call(approve));
-        registrar.call(ApprovalsContract.runsOf(order, steps).get(0)).join();
+        registrar.callForOutcome(ApprovalsContract.runsOf(order, steps).get(0)).join();
 
         assertThat(anna.awaitEnd(order).done()).isEqualTo(2);
         club.asTask((kit, clerk) -> assertThat(

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.CallBatch;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.KitOperations.EntryView;
@@ -138,7 +139,7 @@ class OversightTest {
     private void asSignInKey(Call<?>... calls) {
         fixture.ledger(0)
                 .account(fixture.key(0, "sign-in"))
-                .callAll(calls)
+                .callForOutcome(CallBatch.of(calls))
                 .join()
                 .resultOrThrow();
     }

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Preview;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -24,9 +24,9 @@ record JointProposal(RunningNode node, AccountClient governor, Preview preview) 
     /** Blocks until the vote is final. */
     Reply vote() {
         List<OpenProposal> matching = node.openProposalsLike(preview.proposal());
-        Map<Hash, CallResult<?>> results = new LinkedHashMap<>();
+        Map<Hash, CallOutcome<?>> results = new LinkedHashMap<>();
         if (matching.isEmpty()) {
-            CallResult<Hash> proposed = governor.call(new GovernanceContract.Propose(preview.proposal()))
+            CallOutcome<Hash> proposed = governor.callForOutcome(new GovernanceContract.Propose(preview.proposal()))
                     .join();
             results.put(proposed.resultOrThrow(), proposed);
             matching = node.openProposalsLike(preview.proposal()).stream()
@@ -36,7 +36,7 @@ record JointProposal(RunningNode node, AccountClient governor, Preview preview) 
         for (OpenProposal open : matching) {
             results.put(
                     open.id(),
-                    governor.call(new GovernanceContract.Approve(open.proposer(), open.id()))
+                    governor.callForOutcome(new GovernanceContract.Approve(open.proposer(), open.id()))
                             .join());
             if (isDecided()) { // by this vote, or by another one that made it revert
                 return Reply.ok(preview + "\nIt has been executed.")
@@ -52,7 +52,7 @@ record JointProposal(RunningNode node, AccountClient governor, Preview preview) 
         return VoteCommand.replyAfterVotes(node, results, preview, List.of(governor.id()));
     }
 
-    private static boolean hasReverted(CallResult<?> result) {
+    private static boolean hasReverted(CallOutcome<?> result) {
         return result.receiptOrThrow().outcome() instanceof Outcome.Reverted;
     }
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.cli.TallystickCli.Remote;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.Call;
@@ -102,7 +102,7 @@ abstract class NamedStoreCommand implements Remote {
         private RunningNode.SigningOptions signing;
 
         final <R> Reply send(RunningNode node, Call<R> call, Function<R, String> describe) {
-            CallResult<R> result = signing.at(node).call(call).join();
+            CallOutcome<R> result = signing.at(node).callForOutcome(call).join();
             Receipt receipt = node.requireSuccess(result.submitted());
             R value = result.resultOrThrow();
             return value == null

@@ -22,7 +22,6 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
-import org.tallystick.model.Outcome;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 import picocli.CommandLine;
@@ -137,13 +136,7 @@ final class NotaryStepCommand implements Remote {
             call = new Notary.NotarizeSigned(
                     codec.sign(ledger.chainId(), ownership, sender.id(), signing.signer(node)));
         }
-        Outcome outcome = sender.call(codec.id(), codec.encode(call))
-                .join()
-                .receiptOrThrow()
-                .outcome();
-        if (outcome instanceof Outcome.Reverted why) {
-            throw node.reverted(why);
-        }
+        node.requireSuccess(sender.callForOutcome(codec.id(), codec.encode(call)).join());
         return prove(ledger);
     }
 

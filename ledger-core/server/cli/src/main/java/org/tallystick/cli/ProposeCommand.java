@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Preview;
 import org.tallystick.ballot.contract.Poll;
@@ -238,7 +238,7 @@ final class ProposeCommand implements Remote {
                 && ContractCommands.splitAtPlus(changes).stream().anyMatch(ProposeCommand::addsValidator)) {
             return new JointProposal(node, governor, preview).vote();
         }
-        CallResult<Hash> result = governor.call(new GovernanceContract.Propose(preview.proposal()))
+        CallOutcome<Hash> result = governor.callForOutcome(new GovernanceContract.Propose(preview.proposal()))
                 .join();
         return VoteCommand.replyAfterVote(node, result.resultOrThrow(), preview, result, List.of(governor.id()));
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.cli.TallystickCli.Remote;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.GenesisCodec;
@@ -75,9 +75,9 @@ final class StakeCommand implements Remote {
                     .reply(FeesContract.asset(node.ledger().genesis().economy().orElseThrow()));
         }
         AccountClient client = signing.at(node);
-        CallResult<?> result;
+        CallOutcome<?> result;
         try {
-            result = client.call(call(node, client.id(), summary)).join();
+            result = client.callForOutcome(call(node, client.id(), summary)).join();
         } catch (IllegalArgumentException e) {
             throw Exit.USAGE.because(e.getMessage());
         }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -40,7 +39,7 @@ final class TrainingLoad {
             accounts.stream()
                     .map(account -> account.call(new TokenContract.Issue(SYMBOL, account.id(), Amount.of(1_000_000))))
                     .toList()
-                    .forEach(issued -> issued.join().resultOrThrow());
+                    .forEach(CompletableFuture::join);
             AccountClient recipient = cluster.node(0).account(cluster.accountKey("recipient"));
             long end = System.nanoTime() + duration.toNanos();
             int round = 0;
@@ -55,8 +54,7 @@ final class TrainingLoad {
                         .map(sender -> {
                             Hash asset = TokenContract.assetId(sender.id(), SYMBOL);
                             return sender.call(new TokenContract.Transfer(
-                                            asset, recipient.id(), Amount.of(1), Bytes.EMPTY))
-                                    .thenAccept(CallResult::resultOrThrow);
+                                            asset, recipient.id(), Amount.of(1), Bytes.EMPTY));
                         })
                         .toArray(CompletableFuture[]::new))
                 .join();

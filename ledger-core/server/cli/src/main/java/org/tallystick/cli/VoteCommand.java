@@ -11,7 +11,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Preview;
 import org.tallystick.cli.TallystickCli.Remote;
 import org.tallystick.cli.TallystickCli.Reply;
@@ -191,7 +191,7 @@ final class VoteCommand implements Remote {
                 Preview preview = preview(node, open); // before the vote, which may execute the proposal
                 requireApprovable(node, preview);
                 AccountClient governor = signing.at(node);
-                CallResult<Void> result = governor.call(vote(open)).join();
+                CallOutcome<Void> result = governor.callForOutcome(vote(open)).join();
                 List<AccountId> approvals = new ArrayList<>(open.approvals());
                 approvals.add(governor.id());
                 return replyAfterVote(node, open.id(), preview, result, approvals);
@@ -218,11 +218,11 @@ final class VoteCommand implements Remote {
         OpenProposal shown = named.filter(equal::contains).orElse(equal.get(0));
         Preview preview = preview(node, shown); // before the vote, which may withdraw the proposal
         AccountClient governor = signing.at(node);
-        Map<Hash, CallResult<?>> results = new LinkedHashMap<>();
+        Map<Hash, CallOutcome<?>> results = new LinkedHashMap<>();
         Stream.concat(Stream.of(shown), equal.stream())
                 .distinct()
                 .forEach(
-                        open -> results.put(open.id(), governor.call(vote(open)).join()));
+                        open -> results.put(open.id(), governor.callForOutcome(vote(open)).join()));
         List<AccountId> approvals = new ArrayList<>(shown.approvals());
         approvals.remove(governor.id());
         Reply reply = replyAfterVotes(node, results, preview, approvals);
@@ -254,7 +254,7 @@ final class VoteCommand implements Remote {
         boolean givesConsent = node.ledger().governance().ownGovernor().equals(Optional.of(signing.account(node)))
                 && released.stream().flatMap(release -> release.code().stream()).anyMatch(withheld::contains);
         AccountClient governor = givesConsent ? signing.client(node) : signing.at(node);
-        governor.call(new GovernanceContract.Approve(governor.id(), Hash.fromHex(id)))
+        governor.callForOutcome(new GovernanceContract.Approve(governor.id(), Hash.fromHex(id)))
                 .join()
                 .resultOrThrow();
         return Reply.ok("It has already been executed. Your approval counts as consent to " + versions(released) + ".")
@@ -286,7 +286,7 @@ final class VoteCommand implements Remote {
      * @param approvals those known when the call was sent, and its own
      */
     static Reply replyAfterVote(
-            RunningNode node, Hash id, Preview preview, CallResult<?> result, List<AccountId> approvals) {
+            RunningNode node, Hash id, Preview preview, CallOutcome<?> result, List<AccountId> approvals) {
         result.resultOrThrow();
         boolean executed = result.events().contains(new GovernanceContract.Executed(id));
         GovernanceStatus status = node.governance();
@@ -303,8 +303,8 @@ final class VoteCommand implements Remote {
 
     /** Like {@link #replyAfterVote}, for the same vote on equal proposals, by id. Reports each; throws if any call failed. */
     static Reply replyAfterVotes(
-            RunningNode node, Map<Hash, CallResult<?>> results, Preview preview, List<AccountId> approvals) {
-        results.values().forEach(CallResult::resultOrThrow);
+            RunningNode node, Map<Hash, CallOutcome<?>> results, Preview preview, List<AccountId> approvals) {
+        results.values().forEach(CallOutcome::resultOrThrow);
         List<Hash> ids = List.copyOf(results.keySet());
         Reply first = replyAfterVote(node, ids.get(0), preview, results.get(ids.get(0)), approvals);
         GovernanceStatus status = node.governance();

@@ -115,7 +115,7 @@ class AddValidatorIT extends Terminal {
         await().atMost(PATIENCE.multipliedBy(2))
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> {
-                    account.call(new GovernanceContract.Withdraw()).join();
+                    account.callForOutcome(new GovernanceContract.Withdraw()).join();
                     return founder.chain().block(2).join().isEmpty();
                 });
         Ledger newcomer = run("b");

@@ -83,7 +83,7 @@ class AdmitCommandTest {
                         new MembersContract.AdmitNode("gouda", SPARE_NODE),
                         new MembersContract.AdmitAccount("gouda", CLERK));
         ledger.account(governor)
-                .call(new GovernanceContract.Propose(admission))
+                .callForOutcome(new GovernanceContract.Propose(admission))
                 .join()
                 .resultOrThrow();
     }

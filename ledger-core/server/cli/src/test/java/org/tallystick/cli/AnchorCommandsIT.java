@@ -114,8 +114,7 @@ class AnchorCommandsIT {
         return cluster.node(0)
                 .account(cluster.accountKey("author"))
                 .call(new Notebook.WritePage(page, text))
-                .join()
-                .receiptOrThrow();
+                .join().receipt();
     }
 
     private static void anchorUpTo(long height) {

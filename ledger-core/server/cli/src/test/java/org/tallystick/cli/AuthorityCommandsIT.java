@@ -125,7 +125,7 @@ class AuthorityCommandsIT {
     }
 
     private static Hash propose(AccountClient governor, Call<?> call, String reason) {
-        return governor.call(new GovernanceContract.Propose(
+        return governor.callForOutcome(new GovernanceContract.Propose(
                         ledger.governance().proposal(call).because(reason).from(Long.MAX_VALUE)))
                 .join()
                 .resultOrThrow();
@@ -165,8 +165,7 @@ class AuthorityCommandsIT {
                 .findFirst()
                 .orElseThrow();
         second.call(new GovernanceContract.Approve(removal.proposer(), removal.id()))
-                .join()
-                .resultOrThrow();
+                .join();
         awaitEpoch(epoch + 1);
         assertThat(ledger.config().governance()).isEqualTo(ledger.genesis().governance());
     }
@@ -194,7 +193,7 @@ class AuthorityCommandsIT {
         assertThat(outputs.subList(3, 5))
                 .allSatisfy(output -> assertThat(output).hasLineCount(1));
         assertThat(outputs.stream().flatMap(String::lines)).noneMatch(line -> line.startsWith("It has"));
-        chair.call(new GovernanceContract.Withdraw()).join().resultOrThrow();
+        chair.call(new GovernanceContract.Withdraw()).join();
     }
 
     @Test
@@ -210,7 +209,7 @@ class AuthorityCommandsIT {
                         statement, List.of(RecoveryCertificate.sign(statement, ledger.chainId(), RECOVERY_KEY))))
                 .join()
                 .resultOrThrow();
-        chair.call(new GovernanceContract.Withdraw()).join().resultOrThrow();
+        chair.call(new GovernanceContract.Withdraw()).join();
         String written = type(Exit.OK, "checkpoint", "trusted");
         Checkpoint checkpoint = ledger.governance().checkpoint();
         assertThat(written).contains(checkpoint.id().toHex());
@@ -246,7 +245,7 @@ class AuthorityCommandsIT {
         String transaction = called.split("as transaction |\\.")[1];
         Hash asset = TokenContract.assetId(chair.id(), "EUR");
         decide("propose", "epoch");
-        chair.call(new GovernanceContract.Withdraw()).join().resultOrThrow();
+        chair.call(new GovernanceContract.Withdraw()).join();
         String epoch = JsonText.parse(type(Exit.OK, "checkpoint", "later", "--json"))
                 .members()
                 .get("epoch")

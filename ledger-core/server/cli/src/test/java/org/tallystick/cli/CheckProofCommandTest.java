@@ -85,7 +85,7 @@ class CheckProofCommandTest {
     }
 
     private static Proof writeAndProve(AccountClient guest) {
-        Hash id = guest.call(new Notebook.WritePage(1, FORGERY))
+        Hash id = guest.callForOutcome(new Notebook.WritePage(1, FORGERY))
                 .join()
                 .receiptOrThrow()
                 .transactionId();
@@ -261,15 +261,15 @@ class CheckProofCommandTest {
         Hash hash = ApprovalsContract.hashOf(steps);
         Instant end = ledger.head().timestamp().plus(Duration.ofHours(1));
         PrepareOrder order = new PrepareOrder(office, "write", hash, steps.size(), end, 0, end, Optional.empty());
-        Hash id = relay.call(new Prepare(codec.sign(ledger.chainId(), order, relay.id(), anna)))
+        Hash id = relay.callForOutcome(new Prepare(codec.sign(ledger.chainId(), order, relay.id(), anna)))
                 .join()
                 .resultOrThrow();
         ApproveOrder approval = new ApproveOrder(office, id, hash, 0, end, Optional.empty());
-        relay.call(new Approve(codec.sign(ledger.chainId(), approval, AccountCodec.idOf(bram.publicKey()), bram)))
+        relay.callForOutcome(new Approve(codec.sign(ledger.chainId(), approval, AccountCodec.idOf(bram.publicKey()), bram)))
                 .join()
                 .resultOrThrow();
         return relay.callInOrder(ApprovalsContract.runsOf(id, steps)).join().stream()
-                .map(result -> ProofRequest.transaction(result.receiptOrThrow().transactionId()))
+                .map(result -> ProofRequest.transaction(result.receipt().transactionId()))
                 .map(request -> ledger.prove(request).join().resultOrThrow())
                 .toList();
     }

@@ -54,8 +54,7 @@ class ForkCommandIT {
             cluster.node(0)
                     .account(cluster.accountKey("author"))
                     .call(new Notebook.WritePage(page, text))
-                    .join()
-                    .receiptOrThrow();
+                    .join();
         }
     }
 

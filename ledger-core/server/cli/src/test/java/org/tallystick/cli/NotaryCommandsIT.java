@@ -193,7 +193,7 @@ class NotaryCommandsIT {
             second.governance()
                     .readiness(Duration.ofMinutes(10))
                     .ifPresent(ready -> second.account(cluster.governorKey(0))
-                            .call(new GovernanceContract.Ready(ready))
+                            .callForOutcome(new GovernanceContract.Ready(ready))
                             .join());
             return second.config().validators().validators().equals(List.of(cluster.validator(1)));
         });
@@ -203,7 +203,7 @@ class NotaryCommandsIT {
     private void pruneAllBlocksSoFar(Ledger node) {
         AccountClient sender = node.account(cluster.accountKey("filler"));
         ContractCodec notary = new Notary().codec();
-        Supplier<Hash> makeBlock = () -> sender.call(notary.id(), notary.encode(new Notary.Notarize(Hash.ZERO)))
+        Supplier<Hash> makeBlock = () -> sender.callForOutcome(notary.id(), notary.encode(new Notary.Notarize(Hash.ZERO)))
                 .join()
                 .receiptOrThrow()
                 .transactionId();

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallBatch;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.QueryFailedException;
 import org.tallystick.api.RevertedException;
@@ -258,11 +259,11 @@ class ParityTest {
             if (request.via().isQuery()) {
                 return Seen.result(node.ledger().query(request.query()).join(), List.of());
             } else if (request.via() == Via.BATCH) {
-                CallResult<BatchContract.Results> results =
-                        account.callAll(FIRST_OF_BATCH, call).join();
+                CallOutcome<BatchContract.Results> results =
+                        account.callForOutcome(CallBatch.of(FIRST_OF_BATCH, call)).join();
                 return Seen.result(results.resultOrThrow().of(call), textsOf(results.events()));
             }
-            CallResult<Optional<String>> result = account.call(call).join();
+            CallOutcome<Optional<String>> result = account.callForOutcome(call).join();
             return Seen.result(result.resultOrThrow(), textsOf(result.events()));
         } catch (RevertedException | CompletionException e) {
             Throwable failure = e instanceof CompletionException ? e.getCause() : e;

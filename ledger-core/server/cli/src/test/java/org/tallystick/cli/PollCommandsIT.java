@@ -132,7 +132,7 @@ class PollCommandsIT {
         Hash id = await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(this::recover, Objects::nonNull);
         node.ledger()
                 .account(governors.get("delft"))
-                .call(new GovernanceContract.Withdraw())
+                .callForOutcome(new GovernanceContract.Withdraw())
                 .join();
 
         assertThat(here(lookUp, Exit.NOT_READY)).contains("no ballot was sent", "recovery");
@@ -237,8 +237,7 @@ class PollCommandsIT {
         governors.forEach((name, key) -> {
             AccountClient governor = node.ledger().account(key);
             governor.call(new Consent(poll, head(poll).terms(), name, governor.id()))
-                    .join()
-                    .resultOrThrow();
+                    .join();
         });
         awaitPhase(poll, Phase.OPEN);
     }

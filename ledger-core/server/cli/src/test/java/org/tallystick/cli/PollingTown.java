@@ -104,7 +104,7 @@ final class PollingTown implements AutoCloseable {
 
     void othersConsent(String poll) {
         OTHERS.forEach((name, key) -> ledger.account(key)
-                .call(new Consent(poll, termsOf(poll), name, AccountCodec.idOf(key.publicKey())))
+                .callForOutcome(new Consent(poll, termsOf(poll), name, AccountCodec.idOf(key.publicKey())))
                 .join()
                 .resultOrThrow());
     }

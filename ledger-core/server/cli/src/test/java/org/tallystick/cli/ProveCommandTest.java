@@ -47,8 +47,7 @@ class ProveCommandTest {
         node = new RunningNode(ledger, settings);
         transaction = ledger.account(cluster.accountKey("author"))
                 .call(new Notebook.WritePage(7, "seventh"))
-                .join()
-                .receiptOrThrow()
+                .join().receipt()
                 .transactionId();
     }
 
@@ -104,8 +103,7 @@ class ProveCommandTest {
         Hash rung = node.ledger()
                 .account(cluster.accountKey("author"))
                 .call(new Bell.Ring(3))
-                .join()
-                .receiptOrThrow()
+                .join().receipt()
                 .transactionId();
 
         assertThat(prove("bell.proof " + rung.toHex(), Exit.OK)).contains("bell.proof.schemas");

@@ -54,7 +54,7 @@ class PruneCommandTest extends Terminal {
             serve(control, ledger, settings);
             AccountClient account = settings.client(ledger);
             for (int i = 0; ledger.head().height() < 300; i++) {
-                account.call(TokenContract.ID, TokenCalls.issue("T" + i, account.id(), 1))
+                account.callForOutcome(TokenContract.ID, TokenCalls.issue("T" + i, account.id(), 1))
                         .join()
                         .resultOrThrow();
             }

@@ -54,8 +54,7 @@ class RestoreCommandIT {
             cluster.node(0)
                     .account(cluster.accountKey("author"))
                     .call(new Notebook.WritePage(1, "100 euros"))
-                    .join()
-                    .receiptOrThrow();
+                    .join();
             cluster.node(0).operations().backup(backup).join();
         }
         byte[] edited = Files.readString(backup, StandardCharsets.ISO_8859_1)

@@ -48,7 +48,7 @@ class RollingUpgradeIT extends Terminal {
                 AccountClient own = ledger.account(KeyFile.open(home.resolve("account.p12"), "account", passphrase));
                 while (System.in.read() >= 0) {
                     ledger.ready().join();
-                    Hash asset = own.call(new TokenContract.Issue("A", own.id(), Amount.of(1)))
+                    Hash asset = own.callForOutcome(new TokenContract.Issue("A", own.id(), Amount.of(1)))
                             .join()
                             .resultOrThrow();
                     System.out.println(ledger.query(new TokenContract.BalanceOf(asset, own.id()))

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
@@ -158,7 +159,7 @@ class SeveralCallsTest {
         for (CallResult<StepResult> result :
                 node.settings().client(node.ledger()).callInOrder(runs).join()) {
             String file = "step" + reports.size() + ".proof";
-            run("prove " + file + " " + result.receiptOrThrow().transactionId(), Exit.OK);
+            run("prove " + file + " " + result.receipt().transactionId(), Exit.OK);
             ProofVerdict verdict = reports.isEmpty() ? ProofVerdict.SUCCEEDED : ProofVerdict.NO_EFFECT;
             reports.add(run("check-proof " + file + " --genesis genesis.json", verdict.exitCode));
         }
@@ -190,9 +191,9 @@ class SeveralCallsTest {
         ContractCodec codec = ledger.state().codec(Prepare.class);
         node.settings()
                 .client(ledger)
-                .callAll(
+                .callForOutcome(CallBatch.of(
                         new Prepare(codec.sign(ledger.chainId(), order, staff.get(0), keys.get(0))),
-                        new Approve(codec.sign(ledger.chainId(), approval, staff.get(1), keys.get(1))))
+                        new Approve(codec.sign(ledger.chainId(), approval, staff.get(1), keys.get(1)))))
                 .join()
                 .resultOrThrow();
         return ApprovalsContract.runsOf(id, steps);

@@ -80,7 +80,7 @@ class SoftHsmKeysIT extends Terminal {
     }
 
     private static CompletableFuture<SubmitResult> issue(AccountClient account) {
-        return account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1));
+        return account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1));
     }
 
     @Test

@@ -70,7 +70,7 @@ class VaultKeysIT {
     }
 
     private static SubmitResult issue(AccountClient account) {
-        return account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
+        return account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
                 .join();
     }
 

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
@@ -84,8 +85,7 @@ class GatewayAccessTest extends GatewayFixture {
                 .toList();
         ledger.account(FAMILY)
                 .call(new AccountsContract.ChangeKeys(new AccountsContract.Keys(keys, 2, List.of())))
-                .join()
-                .resultOrThrow();
+                .join();
         Map.of(
                         statement(gateway.audience(), id, 60, MUNICIPALITY, FOUNDATION),
                         "200",
@@ -268,9 +268,8 @@ class GatewayAccessTest extends GatewayFixture {
         Grants.Prove prove = new Grants.Prove(Attachment.of(new Grants.Bill("Jansen", Blob.of(Bytes.utf8("scanned")))));
         String path = "/v1/attachments/"
                 + ledger.account(FAMILY) // a batch deposits and registers as a single call does
-                        .callAll(Town.grant(1, 1, ""), prove)
-                        .join()
-                        .resultOrThrow()
+                        .call(CallBatch.of(Town.grant(1, 1, ""), prove))
+                        .join().value()
                         .of(prove);
         assertThat(Stream.of(path, path + "/scan").map(target -> outcome(get(target))))
                 .containsOnly("422 MayNotRead");

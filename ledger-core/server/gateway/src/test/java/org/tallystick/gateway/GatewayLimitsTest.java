@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.LedgerState;
+import org.tallystick.api.QueryClient;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fixtures.Grants;
@@ -107,7 +108,7 @@ class GatewayLimitsTest extends GatewayFixture {
         open();
         String ask = "GET /v1/streams/events?from=0 HTTP/1.1\nHost: HOST\n\n";
         IntStream.range(0, 400)
-                .mapToObj(i -> ledger.account(FAMILY).call(Town.grant(1, i, "\t".repeat(3_000))))
+                .mapToObj(i -> ledger.account(FAMILY).callForOutcome(Town.grant(1, i, "\t".repeat(3_000))))
                 .toList()
                 .forEach(CompletableFuture::join);
         try (Socket deaf = raw(ask)) {
@@ -135,6 +136,11 @@ class GatewayLimitsTest extends GatewayFixture {
         assertThat(outcome(get("/v1/status"))).isEqualTo("200");
     }
 
+    private static QueryClient withSlowTokens(QueryClient real, CompletableFuture<Void> end) {
+        return intercept(QueryClient.class, real, (method, arguments, answer) -> arguments[0].equals(TokenContract.ID)
+                ? end.thenCompose(ended -> (CompletableFuture<?>) answer) : answer);
+    }
+
     /** The gateway on a ledger whose queries of the token wait, as no contract can make them. */
     private LedgerService behindSlowTokens(CompletableFuture<Void> end) {
         return new LedgerService() {
@@ -143,9 +149,7 @@ class GatewayLimitsTest extends GatewayFixture {
                 LedgerState slow = intercept(
                         LedgerState.class,
                         real.state(),
-                        (method, arguments, answer) -> method.equals("queryAs") && arguments[1].equals(TokenContract.ID)
-                                ? end.thenCompose(ended -> (CompletableFuture<?>) answer)
-                                : answer);
+                        (method, arguments, answer) -> method.equals("asReader") ? withSlowTokens((QueryClient) answer, end) : answer);
                 gateway.start(intercept(
                         Ledger.class, real, (method, arguments, answer) -> method.equals("state") ? slow : answer));
             }
@@ -208,7 +212,7 @@ class GatewayLimitsTest extends GatewayFixture {
                 .validUntil(ledger.now().plusSeconds(100))
                 .call(early.contract(), early.call())
                 .build();
-        ledger.submit(TransactionCodec.sign(before, List.of(FAMILY)));
+        ledger.submitForOutcome(TransactionCodec.sign(before, List.of(FAMILY)));
         assertThat(status(first)).isEqualTo("200");
     }
 

@@ -65,14 +65,14 @@ class GatewayOrderTest extends GatewayFixture {
 
         CompletableFuture<List<CallResult<StepResult>>> sent =
                 ledger.account(Town.FAMILY).callInOrder(runs);
-        ledger.account(Town.FAMILY).call(ISSUE).join().resultOrThrow();
+        ledger.account(Town.FAMILY).call(ISSUE).join();
 
         assertThat(sent.join())
                 .hasSameSizeAs(runs)
                 .allSatisfy(
-                        result -> assertThat(result.resultOrThrow().failure()).isEmpty());
+                        result -> assertThat(result.value().failure()).isEmpty());
         assertThat(sent.join().stream()
-                        .map(result -> result.receiptOrThrow().height())
+                        .map(result -> result.receipt().height())
                         .distinct()
                         .count())
                 .as("blocks")
@@ -82,14 +82,12 @@ class GatewayOrderTest extends GatewayFixture {
     }
 
     @Test
-    void theResultsEndWithTheFirstCallThatRevertsAndTheOrderCanBeResumed() {
+    void theFirstCallThatRevertsFailsTheFutureAndTheOrderCanBeResumed() {
         List<Run> runs = office.approved(Collections.nCopies(4, office.step(ISSUE)));
 
-        List<CallResult<StepResult>> results = send(List.of(runs.get(0), runs.get(2), runs.get(3)));
+        assertThatThrownBy(() -> send(List.of(runs.get(0), runs.get(2), runs.get(3)))).hasCauseInstanceOf(RevertedException.class);
 
-        assertThat(results).hasSize(2);
-        assertThatThrownBy(results.get(1)::resultOrThrow).isInstanceOf(RevertedException.class);
-        assertThat(send(runs.subList(1, 4))).hasSize(3).allSatisfy(CallResult::resultOrThrow);
+        assertThat(send(runs.subList(1, 4))).hasSize(3);
         assertThat(send(List.<Run>of())).isEmpty();
     }
 
@@ -97,8 +95,8 @@ class GatewayOrderTest extends GatewayFixture {
     void documentsAndProofsHaveTheCallsOfAStepOnlyIfItTookEffect() throws MalformedException {
         List<CallResult<StepResult>> results =
                 send(office.approved(List.of(office.step(ISSUE), office.step(ISSUE, IMPOSSIBLE))));
-        Hash done = results.get(0).receiptOrThrow().transactionId();
-        Hash failed = results.get(1).receiptOrThrow().transactionId();
+        Hash done = results.get(0).receipt().transactionId();
+        Hash failed = results.get(1).receipt().transactionId();
 
         JsonNode ofDone = json(get("/v1/transactions/" + done)).get("receipt");
         JsonNode ofFailed = json(get("/v1/transactions/" + failed)).get("receipt");

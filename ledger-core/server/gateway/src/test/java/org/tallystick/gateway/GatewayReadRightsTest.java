@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.CallBatch;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
@@ -42,7 +43,7 @@ class GatewayReadRightsTest extends GatewayFixture {
     }
 
     private Receipt callAll(Call<?>... calls) {
-        return ledger.account(MUNICIPALITY).callAll(calls).join().receiptOrThrow();
+        return ledger.account(MUNICIPALITY).callForOutcome(CallBatch.of(calls)).join().receiptOrThrow();
     }
 
     private List<String> outcomesOf(Receipt receipt) {

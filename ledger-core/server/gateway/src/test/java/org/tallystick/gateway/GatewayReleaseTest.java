@@ -72,7 +72,7 @@ class GatewayReleaseTest extends GatewayFixture {
     }
 
     private Hash send(Call<?> call) {
-        return ledger.account(MUNICIPALITY).call(call).join().receiptOrThrow().transactionId();
+        return ledger.account(MUNICIPALITY).callForOutcome(call).join().receiptOrThrow().transactionId();
     }
 
     @Test
@@ -152,11 +152,11 @@ class GatewayReleaseTest extends GatewayFixture {
                 ledger.subscribe(Pets.Paid.class, FinalEvent.Position.START, event -> old.complete(event.event()))) {
             assertThat(old.join()).isEqualTo(new Pets.Paid(30_000, 5));
         }
-        assertThat(ledger.account(MUNICIPALITY).call(new Pets.Dog(4)).join().events())
+        assertThat(ledger.account(MUNICIPALITY).callForOutcome(new Pets.Dog(4)).join().events())
                 .isEmpty();
         RevertedException tooOld = catchThrowableOfType(
                 RevertedException.class,
-                ledger.account(MUNICIPALITY).call(new Pets.Dog(40)).join()::resultOrThrow);
+                ledger.account(MUNICIPALITY).callForOutcome(new Pets.Dog(40)).join()::resultOrThrow);
         assertThat(tooOld).hasMessage("A dog of 40 is too old.");
         assertThat(tooOld.reason()).isEmpty();
     }

@@ -185,7 +185,7 @@ class GatewaySharesTest extends GatewayFixture {
         List<PublicKey> anyOf =
                 keys.stream().map(PrivateKey::publicKey).sorted().toList();
         Call<?> change = new AccountsContract.ChangeKeys(new AccountsContract.Keys(anyOf, 1, List.of()));
-        ledger.account(FAMILY).call(change).join().resultOrThrow();
+        ledger.account(FAMILY).call(change).join();
         int lane = 9;
         Transaction parked = bodyOf(Town.id(FAMILY), lane, 1, new Grants.Withdraw(1));
         List<Socket> copies = new ArrayList<>();
@@ -288,7 +288,7 @@ class GatewaySharesTest extends GatewayFixture {
                 invitation(sponsor),
                 invitation(auditor));
         for (int guest = 21; guest <= 25; guest++) {
-            ledger.account(sponsor).call(invitation(Town.key(guest))).join().resultOrThrow();
+            ledger.account(sponsor).call(invitation(Town.key(guest))).join();
             assertThat(statusLeftOpen(from(HOSTILE, streamOf(Town.key(guest))))).isEqualTo("200");
         }
 

@@ -310,7 +310,7 @@ class HistoryRouteTest extends GatewayFixture {
         open(GatewayFeesTest.nodeWithFees(directory));
         Hash asset = FeesContract.asset(ledger.genesis().economy().orElseThrow());
         Receipt reverted = ledger.account(MUNICIPALITY)
-                .call(new TokenContract.Transfer(asset, Town.id(FAMILY), Amount.of(2_000_000)))
+                .callForOutcome(new TokenContract.Transfer(asset, Town.id(FAMILY), Amount.of(2_000_000)))
                 .join()
                 .receiptOrThrow();
         StateMap<TokenContract.Holding, Amount> balances = new TokenContract().balances();

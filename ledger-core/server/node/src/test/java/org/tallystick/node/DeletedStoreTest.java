@@ -69,7 +69,7 @@ class DeletedStoreTest {
     private static void openAndCall(LedgerBuilder node) {
         try (Ledger ledger = node.open()) {
             AccountClient alice = ledger.account(PrivateKey.generate(new SecureRandom()));
-            alice.call(new TokenContract.Issue("EUR", alice.id(), Amount.of(100)))
+            alice.callForOutcome(new TokenContract.Issue("EUR", alice.id(), Amount.of(100)))
                     .join()
                     .resultOrThrow();
         }

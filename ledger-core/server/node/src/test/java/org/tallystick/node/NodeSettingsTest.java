@@ -61,8 +61,7 @@ class NodeSettingsTest {
             SetClass naming = new SetClass(new DataClass("developer", "bills"), 1, 0, List.of(node));
             settings.client(ledger)
                     .call(new GovernanceContract.Propose(ledger.governance().proposal(naming)))
-                    .join()
-                    .resultOrThrow();
+                    .join();
 
             List<String> consents = await().atMost(Duration.ofSeconds(60))
                     .until(

@@ -149,14 +149,14 @@ class QuarantineIT {
                 .validUntil(Instant.now().plusSeconds(600))
                 .call(UncheckedContract.ID, Bytes.utf8(call))
                 .build();
-        return ledgers.get(0).submit(TransactionCodec.sign(body, List.of(sender)));
+        return ledgers.get(0).submitForOutcome(TransactionCodec.sign(body, List.of(sender)));
     }
 
     private void decide(Call<?> call) throws Exception {
         Proposal proposal = ledgers.get(0).governance().proposal(call);
         ledgers.get(0)
                 .account(governor)
-                .call(new GovernanceContract.Propose(proposal))
+                .callForOutcome(new GovernanceContract.Propose(proposal))
                 .get()
                 .resultOrThrow();
     }
@@ -244,12 +244,11 @@ class QuarantineIT {
         Hash id = order.id(ledgers.get(0).chainId(), idOf(key(103)));
         var approval = new ApprovalsContract.ApproveOrder(office, id, hash, 0, end, Optional.empty());
         var relay = ledgers.get(0).account(sender);
-        relay.call(new ApprovalsContract.Prepare(sign(order, key(103)))).get().resultOrThrow();
+        relay.call(new ApprovalsContract.Prepare(sign(order, key(103)))).get();
         relay.call(new ApprovalsContract.Approve(sign(approval, key(104))))
-                .get()
-                .resultOrThrow();
+                .get();
 
-        assertThat(relay.call(ApprovalsContract.runsOf(id, steps).get(0)).get().toString())
+        assertThat(relay.callForOutcome(ApprovalsContract.runsOf(id, steps).get(0)).get().toString())
                 .contains("contract unchecked", "quarantined");
         pause();
     }

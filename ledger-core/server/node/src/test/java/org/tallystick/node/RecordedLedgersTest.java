@@ -112,7 +112,7 @@ class RecordedLedgersTest {
             Call<?> decision = new GovernanceContract.Propose(
                     ledger.governance().proposal(role, new Change.SetParameters(genesis.parameters())));
             Stream.of(ISSUE, decision, ISSUE, new Notebook.WritePage(1, "kept"), ISSUE)
-                    .forEach(call -> ledger.account(OWNER).call(call).join().resultOrThrow());
+                    .forEach(call -> ledger.account(OWNER).callForOutcome(call).join().resultOrThrow());
             ledger.operations().backup(directory.resolve("backup")).join();
             Files.write(
                     directory.resolve("proof"),
@@ -203,7 +203,7 @@ class RecordedLedgersTest {
                                                 ledger.operations().listenAddress()))
                                 .transport())
                         .open()) {
-            ledger.account(OWNER).call(ISSUE).join().resultOrThrow();
+            ledger.account(OWNER).call(ISSUE).join();
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> fresh.query(BALANCE).join().equals(Amount.of(20)));
         }

@@ -161,7 +161,7 @@ class RecoverySafetyIT {
             long height = uncheckedNodes
                     .get((i + 1) % 4)
                     .account(PrivateKey.generate(new SecureRandom()))
-                    .call(UncheckedContract.ID, Bytes.utf8(call))
+                    .callForOutcome(UncheckedContract.ID, Bytes.utf8(call))
                     .join()
                     .receiptOrThrow()
                     .height();
@@ -239,7 +239,7 @@ class RecoverySafetyIT {
     private List<Receipt> issue(Ledger node, int calls) {
         AccountClient account = node.account(key);
         return IntStream.range(0, calls)
-                .mapToObj(call -> account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
+                .mapToObj(call -> account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
                         .join()
                         .receiptOrThrow())
                 .toList();

@@ -165,12 +165,11 @@ class TenantMigrationSenderIT {
         ReadGrant reading = new ReadGrant("controller", "test", ledger.now().plus(Duration.ofDays(1)));
         controller
                 .call(new SetClass(post, 1, 0, List.of(ledger.nodeId().key())))
-                .join()
-                .resultOrThrow();
-        controller.call(new AllowReading(post, reading)).join().resultOrThrow();
+                .join();
+        controller.call(new AllowReading(post, reading)).join();
         Letters.Letter letter = new Letters.Letter("Dear reader");
         Hash id =
-                controller.call(new Letters.Send(Attachment.of(letter))).join().resultOrThrow();
+                controller.call(new Letters.Send(Attachment.of(letter))).join().value();
 
         one.host.move("post", addressOf(two));
 
@@ -305,10 +304,9 @@ class TenantMigrationSenderIT {
         AccountClient before = one.settings.client(one.running("copied"));
         List<PublicKey> custodians = List.of(one.running("copied").nodeId().key());
         before.call(new SetClass(new DataClass("us", "post"), 1, 0, custodians))
-                .join()
-                .resultOrThrow();
+                .join();
         Letters.Send send = new Letters.Send(Attachment.of(new Letters.Letter("private")));
-        Hash letter = before.call(send).join().resultOrThrow();
+        Hash letter = before.call(send).join().value();
         one.killedWith("copied", record -> record.in(Stage.LEAVING, 1, new HostRef("gone", addressOf(two))));
         one.start();
         one.host.configure("copied", Map.of("declare-loss", lossCodeOf("copied")));
@@ -318,8 +316,7 @@ class TenantMigrationSenderIT {
         long order = one.settings
                 .client(ledger)
                 .call(new Erase(List.of(letter)))
-                .join()
-                .resultOrThrow();
+                .join().value();
 
         ErasureReceipt receipt = awaitWithTimeout()
                 .until(
@@ -365,7 +362,7 @@ class TenantMigrationSenderIT {
         Path backup = directory.resolve("grown.backup");
         ledger.operations().backup(backup).join();
         Proposal growth = ledger.governance().proposal(new Change.AddValidator(them.settings.validator("them")));
-        one.settings.client(ledger).call(new Propose(growth)).join().resultOrThrow();
+        one.settings.client(ledger).call(new Propose(growth)).join();
         awaitWithTimeout().until(() -> ledger.config().validators().size() == 2);
         long before = one.write("grown");
         one.host.suspend("grown");

@@ -75,7 +75,7 @@ class TenantQuotaIT {
     /** A scan of which two fit into three quarters of the quota, and three do not. */
     private static Hash sendScan(AccountClient sender) {
         Scans.Scan scan = new Scans.Scan(Blob.of(Bytes.wrap(new byte[4 * MIB])));
-        return sender.call(new Scans.Send(Attachment.of(scan))).join().resultOrThrow();
+        return sender.callForOutcome(new Scans.Send(Attachment.of(scan))).join().resultOrThrow();
     }
 
     @Test
@@ -93,13 +93,12 @@ class TenantQuotaIT {
                         1,
                         0,
                         List.of(ledger.nodeId().key())))
-                .join()
-                .resultOrThrow();
+                .join();
         List<Hash> scans = List.of(sendScan(controller), sendScan(controller));
 
         assertThatThrownBy(() -> sendScan(controller)).hasMessageContaining("space");
 
-        controller.call(new Erase(scans)).join().resultOrThrow();
+        controller.call(new Erase(scans)).join();
         awaitWithTimeout().until(() -> ledger.attachments().usage().bytes() == 0);
         awaitWithTimeout().ignoreExceptions().until(() -> sendScan(controller) != null);
     }
@@ -116,7 +115,7 @@ class TenantQuotaIT {
         }
 
         awaitWithTimeout().until(() -> {
-            var unused = us.settings.client(large).call(new TokenContract.Issue("EUR", us.account(), Amount.of(1)));
+            var unused = us.settings.client(large).callForOutcome(new TokenContract.Issue("EUR", us.account(), Amount.of(1)));
             return large.health().describe().matches("(?s).*disk quota.*no erasure orders.*");
         });
         us.write("small");

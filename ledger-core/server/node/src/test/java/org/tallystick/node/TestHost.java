@@ -125,7 +125,7 @@ final class TestHost implements AutoCloseable {
         host.settings(name)
                 .orElseThrow()
                 .client(ledger)
-                .call(new TokenContract.Issue("EUR", account(), Amount.of(1)))
+                .callForOutcome(new TokenContract.Issue("EUR", account(), Amount.of(1)))
                 .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join()
                 .resultOrThrow();

@@ -7,7 +7,7 @@ import org.tallystick.api.AccountClient;
 public record BellVisitor(AccountClient account, BellEar ear) implements Callable<Object> {
     @Override
     public Object call() throws InterruptedException {
-        account.call(new Bell.Ring(7)).join().resultOrThrow();
+        account.callForOutcome(new Bell.Ring(7)).join().resultOrThrow();
         return ear.heard.take().event().number();
     }
 }

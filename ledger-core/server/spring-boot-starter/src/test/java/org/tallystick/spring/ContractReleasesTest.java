@@ -161,7 +161,7 @@ class ContractReleasesTest {
     }
 
     private void call(Ledger ledger, int governor, Call<?> call) {
-        ledger.account(governors.get(governor)).call(call).join().resultOrThrow();
+        ledger.account(governors.get(governor)).callForOutcome(call).join().resultOrThrow();
     }
 
     @Test

@@ -51,7 +51,7 @@ final class Hosts {
     static void ring(ApplicationContext context, long... numbers) {
         for (long number : numbers) {
             context.getBean(AccountClient.class)
-                    .call(new Bell.Ring(number))
+                    .callForOutcome(new Bell.Ring(number))
                     .join()
                     .resultOrThrow();
         }

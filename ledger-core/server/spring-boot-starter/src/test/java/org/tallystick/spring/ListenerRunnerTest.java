@@ -98,9 +98,9 @@ class ListenerRunnerTest {
         ledger = beans.inMemoryLedgerBuilder(List.of(new Bell())).open();
         AccountClient account = beans.inMemoryLedgerAccount(ledger);
         heightOfFirstRing =
-                account.call(new Bell.Ring(1)).join().receiptOrThrow().height();
-        account.call(new Bell.Ring(2)).join().resultOrThrow();
-        account.call(new Bell.Ring(3)).join().resultOrThrow();
+                account.call(new Bell.Ring(1)).join().receipt().height();
+        account.callForOutcome(new Bell.Ring(2)).join().resultOrThrow();
+        account.callForOutcome(new Bell.Ring(3)).join().resultOrThrow();
     }
 
     @AfterAll

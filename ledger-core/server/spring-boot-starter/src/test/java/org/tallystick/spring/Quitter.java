@@ -30,7 +30,7 @@ final class Quitter {
                 .bannerMode(Banner.Mode.OFF)
                 .run()
                 .getBean(AccountClient.class)
-                .call(new Bell.Ring(1));
+                .callForOutcome(new Bell.Ring(1));
         Thread.currentThread().join();
     }
 }

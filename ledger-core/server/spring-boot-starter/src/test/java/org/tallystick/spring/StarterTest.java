@@ -95,8 +95,7 @@ class StarterTest {
                     .proposal(new Bell.Ring(1), new Bell.Ring(2), new Bell.Ring(3));
             context.getBean(AccountClient.class)
                     .call(new GovernanceContract.Propose(three))
-                    .join()
-                    .resultOrThrow();
+                    .join();
             await().until(() -> context.getBean("ledgerHealthIndicator", HealthIndicator.class)
                     .health()
                     .toString()
@@ -242,8 +241,7 @@ class StarterTest {
                     List.of(ledger.nodeId().key()));
             context.getBean(AccountClient.class)
                     .call(new GovernanceContract.Propose(ledger.governance().proposal(held)))
-                    .join()
-                    .resultOrThrow();
+                    .join();
             await().until(() -> Files.exists(directory.resolve("vault")));
         });
         Files.move(directory.resolve("attachments"), directory.resolve("unmounted"));

@@ -59,7 +59,7 @@ class TenantsStarterTest {
                     host.add("delft", genesis, Map.of());
                     Ledger delft = host.ledger("delft").orElseThrow();
                     delft.ready().join();
-                    keys.client(delft).call(new Bell.Ring(7)).join().resultOrThrow();
+                    keys.client(delft).call(new Bell.Ring(7)).join();
 
                     assertThat(customized).hasSize(1);
                     await().atMost(Hosts.TIMEOUT).until(() -> !schemas(database).isEmpty());

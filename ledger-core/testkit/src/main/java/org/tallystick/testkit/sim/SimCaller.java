@@ -45,7 +45,7 @@ public final class SimCaller {
     }
 
     /** Submits calls from one account so that they all become ready for ordering together, and returns their receipts. */
-    public List<Receipt> call(Signer key, Call<?>... calls) {
+    public List<Receipt> callForOutcomes(Signer key, Call<?>... calls) {
         AccountId account = SimClient.accountId(key);
         List<SignedTransaction> lastFirst = new ArrayList<>();
         for (Call<?> call : calls) {
@@ -64,23 +64,23 @@ public final class SimCaller {
                     .enter(
                             SimTrace.Kind.SUBMIT,
                             machine.number(),
-                            () -> machine.ledger().submit(transaction)));
+                            () -> machine.ledger().submitForOutcome(transaction)));
         }
         List<Receipt> receipts = new ArrayList<>();
         lastFirst.forEach(transaction -> receipts.add(
-                0, awaitResponse(ledger -> ledger.submit(transaction).thenApply(SubmitResult::receiptOrThrow))));
+                0, awaitResponse(ledger -> ledger.submitForOutcome(transaction).thenApply(SubmitResult::receiptOrThrow))));
         return receipts;
     }
 
     /** Submits a call that is expected not to enter a block, and returns the node's response. */
-    public SubmitResult offer(Signer key, Call<?> call) {
-        return awaitResponse(ledger -> ledger.submit(firstTransaction(key, call)));
+    public SubmitResult offerForOutcome(Signer key, Call<?> call) {
+        return awaitResponse(ledger -> ledger.submitForOutcome(firstTransaction(key, call)));
     }
 
     /** Submits an account's only call to every running node, and returns without advancing time. */
     public void submit(Signer key, Call<?> call) {
         SignedTransaction transaction = firstTransaction(key, call);
-        cluster.running().forEach(machine -> machine.asApplication(ledger -> ledger.submit(transaction)));
+        cluster.running().forEach(machine -> machine.asApplication(ledger -> ledger.submitForOutcome(transaction)));
     }
 
     private SignedTransaction firstTransaction(Signer key, Call<?> call) {

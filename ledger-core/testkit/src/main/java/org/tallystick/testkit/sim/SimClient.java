@@ -217,7 +217,7 @@ public final class SimClient {
         life.enter(
                 SimTrace.Kind.SUBMIT,
                 id.hashCode(),
-                () -> machine.ledger().submit(transaction).whenComplete((result, fault) -> {
+                () -> machine.ledger().submitForOutcome(transaction).whenComplete((result, fault) -> {
                     if (life.isAlive()) { // a crashed machine does not respond
                         onResponse(machine.number(), id, number, result);
                     }

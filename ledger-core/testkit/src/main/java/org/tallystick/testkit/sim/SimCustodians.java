@@ -171,7 +171,7 @@ public final class SimCustodians {
     }
 
     private <R> CompletableFuture<R> send(Ledger ledger, Call<R> call) {
-        return ledger.account(clerk).call(call).thenApply(CallResult::resultOrThrow);
+        return ledger.account(clerk).call(call).thenApply(CallResult::value);
     }
 
     /** Deposits a document through a node and references it in a call. Completes with its commitment. */

@@ -136,7 +136,7 @@ public final class SimFlood {
         life.enter(
                 SimTrace.Kind.SUBMIT,
                 id.hashCode(),
-                () -> machine.ledger().submit(transaction).thenAccept(result -> {
+                () -> machine.ledger().submitForOutcome(transaction).thenAccept(result -> {
                     if (life.isAlive()) { // a crashed machine does not respond
                         ended(slot, machine.number(), startedAt, result);
                     }

@@ -322,7 +322,7 @@ public final class SimGovernors {
                         .validUntil(Instant.ofEpochMilli(now() + LIFETIME_MS))
                         .call(new ContractId(encoded.contract()), encoded.call())
                         .build();
-                ledger.submit(TransactionCodec.sign(body, List.of(signer)));
+                ledger.submitForOutcome(TransactionCodec.sign(body, List.of(signer)));
             }
         });
     }

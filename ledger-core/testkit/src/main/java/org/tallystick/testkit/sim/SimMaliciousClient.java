@@ -93,7 +93,7 @@ final class SimMaliciousClient {
         life.enter(
                 SimTrace.Kind.SUBMIT,
                 transaction.body().sequence(),
-                () -> machine.ledger().submit(transaction).whenComplete((result, fault) -> {
+                () -> machine.ledger().submitForOutcome(transaction).whenComplete((result, fault) -> {
                     if (life.isAlive()) {
                         onResponse(machine.number(), transaction, lane, attack, result);
                     }

@@ -51,7 +51,7 @@ class LedgerBuilderTest {
         try (Ledger ledger =
                 loneValidator(unlisted).additionalValidatorKey(validatorKey).open()) {
             AccountClient account = ledger.account(nodeKey);
-            account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
+            account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
                     .get(20, TimeUnit.SECONDS)
                     .resultOrThrow();
             assertThat(ledger.head().height()).isPositive();
@@ -76,7 +76,7 @@ class LedgerBuilderTest {
     void blocksHaveTheTimeOfTheClockGiven() throws Exception {
         try (Ledger ledger = loneValidator(validatorKey).open()) {
             AccountClient account = ledger.account(nodeKey);
-            account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
+            account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
                     .get(20, TimeUnit.SECONDS)
                     .resultOrThrow();
             assertThat(ledger.head().timestamp()).isEqualTo(NOW);

@@ -65,7 +65,7 @@ class LedgerHostTest {
     private static void assertWorks(Ledger ledger) {
         AccountClient account = ledger.account(key(3));
         assertThat(account.call(new TokenContract.Issue("EUR", account.id(), Amount.of(1)))
-                        .thenAccept(CallResult::resultOrThrow))
+                        .thenAccept(CallResult::value))
                 .succeedsWithin(TIMEOUT);
     }
 

@@ -66,7 +66,7 @@ class StepRulesTest {
                 .resourceLimit(resourceLimit)
                 .attachments(attachments)
                 .build();
-        return harness.execute(TransactionCodec.sign(body, List.of(harness.signer(town.relay))))
+        return harness.executeForOutcome(TransactionCodec.sign(body, List.of(harness.signer(town.relay))))
                 .outcome();
     }
 

@@ -106,7 +106,7 @@ class FeesContractTest {
         SignedTransaction transaction =
                 signed(transfer(alice, poor, 5).fee(new Fee(Amount.of(50_000), 2, Optional.empty())));
 
-        Receipt receipt = harness.execute(transaction);
+        Receipt receipt = harness.executeForOutcome(transaction);
 
         long fee = (3 + 2)
                 * (receipt.resourcesUsed()
@@ -130,11 +130,11 @@ class FeesContractTest {
     void anUnfundedTransactionIsNotIncluded() {
         Fee greatest = new Fee(Amount.UNLIMITED, FeeTerms.MAX_PRICE, Optional.empty());
 
-        assertThatThrownBy(() -> harness.execute(signed(transfer(alice, bob, 1))))
+        assertThatThrownBy(() -> harness.executeForOutcome(signed(transfer(alice, bob, 1))))
                 .hasMessageContaining("offers none");
-        assertThatThrownBy(() -> harness.execute(signed(transfer(alice, bob, 1).fee(Fee.upTo(Amount.of(5_000))))))
+        assertThatThrownBy(() -> harness.executeForOutcome(signed(transfer(alice, bob, 1).fee(Fee.upTo(Amount.of(5_000))))))
                 .hasMessageContaining("offers at most 5000");
-        assertThatThrownBy(() -> harness.execute(signed(transfer(alice, bob, 1).fee(greatest))))
+        assertThatThrownBy(() -> harness.executeForOutcome(signed(transfer(alice, bob, 1).fee(greatest))))
                 .hasMessageContaining("its payer has");
         assertThatThrownBy(() -> harness.call(poor, new Transfer(asset, bob, Amount.of(1))))
                 .hasMessageContaining("its payer has 0");
@@ -161,17 +161,17 @@ class FeesContractTest {
         SignedTransaction sponsored = TransactionCodec.sponsor(sponsoredByBob(poor), List.of(harness.signer(bob)));
         SignedTransaction other = sponsoredByBob(poor);
 
-        Fee.Paid paid = harness.execute(TransactionCodec.decode(TransactionCodec.encode(sponsored)))
+        Fee.Paid paid = harness.executeForOutcome(TransactionCodec.decode(TransactionCodec.encode(sponsored)))
                 .fee()
                 .orElseThrow();
 
         assertThat(paid).isEqualTo(new Fee.Paid(bob, Amount.of(FUNDS - balance(bob))));
-        assertThatThrownBy(() -> harness.execute(sponsored)).hasMessageContaining("SequenceUsed");
-        assertThatThrownBy(() -> harness.execute(other)).hasMessageContaining("has not signed");
-        assertThatThrownBy(() -> harness.execute(
+        assertThatThrownBy(() -> harness.executeForOutcome(sponsored)).hasMessageContaining("SequenceUsed");
+        assertThatThrownBy(() -> harness.executeForOutcome(other)).hasMessageContaining("has not signed");
+        assertThatThrownBy(() -> harness.executeForOutcome(
                         new SignedTransaction(other.body(), other.signatures(), sponsored.sponsorSignatures())))
                 .hasMessageContaining("a signature is wrong");
-        assertThatThrownBy(() -> harness.execute(TransactionCodec.sponsor(other, List.of(harness.signer(poor)))))
+        assertThatThrownBy(() -> harness.executeForOutcome(TransactionCodec.sponsor(other, List.of(harness.signer(poor)))))
                 .hasMessageContaining("WrongSigners");
     }
 
@@ -184,7 +184,7 @@ class FeesContractTest {
         SignedTransaction forged = TransactionCodec.sponsor(
                 new SignedTransaction(fromBob.body(), bobAsSponsor), List.of(harness.signer(alice)));
 
-        assertThatThrownBy(() -> harness.execute(forged)).hasMessageContaining("a signature is wrong");
+        assertThatThrownBy(() -> harness.executeForOutcome(forged)).hasMessageContaining("a signature is wrong");
     }
 
     @Test
@@ -286,7 +286,7 @@ class FeesContractTest {
                     .resourceLimit(100 + random.nextInt(400))
                     .fee(fee));
             try {
-                Receipt receipt = harness.execute(
+                Receipt receipt = harness.executeForOutcome(
                         fee.sponsor().isEmpty() ? own : TransactionCodec.sponsor(own, List.of(harness.signer(payer))));
                 sequences[from]++;
                 outcomes.add(receipt.outcome().getClass());

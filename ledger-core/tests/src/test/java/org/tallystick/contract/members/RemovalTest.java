@@ -132,7 +132,7 @@ class RemovalTest {
                 .laneAndSequence(1, 0)
                 .validUntil(harness.now().plusSeconds(60))
                 .call(contractOf(call).id(), encode(call).call());
-        harness.execute(TransactionCodec.sign(shape.apply(body).build(), List.of(harness.signer(sender))));
+        harness.executeForOutcome(TransactionCodec.sign(shape.apply(body).build(), List.of(harness.signer(sender))));
     }
 
     private static Grant grant(String role, AccountId account, String scope) {

@@ -98,7 +98,7 @@ class DatesAndRatesTest {
         Invoices.InvoiceId id = new Invoices.InvoiceId(Region.SOUTH, 7);
         try (Ledger ledger = solo.open()) {
             Invoices.Put put = new Invoices.Put(id, new Invoices.Open("a", Optional.of(LocalDate.EPOCH)));
-            ledger.account(MockSigner.numbered(1)).call(put).get().resultOrThrow();
+            ledger.account(MockSigner.numbered(1)).call(put).get();
 
             assertThat(proven(solo, ledger, new Invoices.DateOf(LATE_ON_NEW_YEARS_EVE)))
                     .isEqualTo("2026-01-01");

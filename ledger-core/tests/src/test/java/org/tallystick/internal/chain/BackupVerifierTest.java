@@ -193,12 +193,12 @@ public class BackupVerifierTest {
             AccountClient account = ledger.account(GOVERNOR);
             Change.SetParameters change = new Change.SetParameters(
                     ledger.config().parameters().toBuilder().maxLanes(100).build());
-            account.call(new GovernanceContract.Propose(ledger.governance().proposal(change)))
+            account.callForOutcome(new GovernanceContract.Propose(ledger.governance().proposal(change)))
                     .join()
                     .resultOrThrow();
             await().until(() -> ledger.config().epoch() == 1);
             for (int i = 0; i < 3; i++) {
-                account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 5))
+                account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 5))
                         .join()
                         .receiptOrThrow();
             }
@@ -412,7 +412,7 @@ public class BackupVerifierTest {
         try (Ledger ledger = solo.open()) {
             AccountClient account = ledger.account(GOVERNOR);
             for (int i = 0; i < count; i++) {
-                account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 5))
+                account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 5))
                         .join()
                         .receiptOrThrow();
             }

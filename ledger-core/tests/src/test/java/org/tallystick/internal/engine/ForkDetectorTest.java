@@ -128,14 +128,14 @@ class ForkDetectorTest {
                 Change.SetParameters change = new Change.SetParameters(ledger.config().parameters().toBuilder()
                         .maxLanes(100 * variant + i)
                         .build());
-                account.call(new GovernanceContract.Propose(ledger.governance().proposal(change)))
+                account.callForOutcome(new GovernanceContract.Propose(ledger.governance().proposal(change)))
                         .join()
                         .resultOrThrow();
                 await().pollInterval(Duration.ofMillis(2))
                         .until(() -> ledger.config().epoch() > epoch);
             }
             for (int i = 0; i < blocks; i++) {
-                account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), variant))
+                account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), variant))
                         .join()
                         .receiptOrThrow();
             }

@@ -37,26 +37,24 @@ class AccountKeysTest {
                     .validUntil(Instant.now().plus(Duration.ofMinutes(5)))
                     .call(TokenContract.ID, TokenCalls.issue("EUR", alice.id(), 1))
                     .build();
-            CompletableFuture<SubmitResult> pending = ledger.submit(TransactionCodec.sign(waits, List.of(OLD)));
+            CompletableFuture<SubmitResult> pending = ledger.submitForOutcome(TransactionCodec.sign(waits, List.of(OLD)));
 
             alice.call(new ChangeKeys(new Keys(List.of(NEW.publicKey()), 1, List.of())))
-                    .get(20, TimeUnit.SECONDS)
-                    .resultOrThrow();
+                    .get(20, TimeUnit.SECONDS);
             assertThat(pending.get(20, TimeUnit.SECONDS))
                     .isEqualTo(new SubmitResult.Dropped(
                             TransactionCodec.id(waits),
                             "its account's keys have changed, or the account is no longer admitted"));
 
             var issue = new TokenContract.Issue("EUR", alice.id(), Amount.of(5));
-            assertThat(alice.call(issue).get(20, TimeUnit.SECONDS).submitted())
+            assertThat(alice.callForOutcome(issue).get(20, TimeUnit.SECONDS).submitted())
                     .isInstanceOfSatisfying(
                             SubmitResult.Rejected.class,
                             rejected -> assertThat(rejected.rejection().reason())
                                     .isEqualTo(Rejection.Reason.WRONG_SIGNERS));
             ledger.account(alice.id(), List.of(NEW))
                     .call(issue)
-                    .get(20, TimeUnit.SECONDS)
-                    .resultOrThrow();
+                    .get(20, TimeUnit.SECONDS);
         }
     }
 }

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallBatch;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
@@ -120,7 +121,7 @@ class BatchTest {
 
     private RevertedException revertOf(int account, Call<?>... calls) {
         return catchThrowableOfType(
-                RevertedException.class, network.as(account).callAll(calls).join()::resultOrThrow);
+                RevertedException.class, network.as(account).callForOutcome(CallBatch.of(calls)).join()::resultOrThrow);
     }
 
     private Batch batch(Call<?>... calls) {
@@ -128,7 +129,7 @@ class BatchTest {
     }
 
     private Rejection rejectionOf(int account, Bytes batch) {
-        SubmitResult result = network.as(account).call(BatchContract.ID, batch).join();
+        SubmitResult result = network.as(account).callForOutcome(BatchContract.ID, batch).join();
         return ((SubmitResult.Rejected) result).rejection();
     }
 
@@ -137,8 +138,8 @@ class BatchTest {
         long before = sum();
         Abacus.Add second = new Abacus.Add(10);
 
-        CallResult<Results> result = network.as(ASSEN)
-                .callAll(new Abacus.Add(1), new Shelf.Put(1, bytes(20_000)), second, new Abacus.Who())
+        CallOutcome<Results> result = network.as(ASSEN)
+                .callForOutcome(CallBatch.of(new Abacus.Add(1), new Shelf.Put(1, bytes(20_000)), second, new Abacus.Who()))
                 .join();
 
         Results answers = result.resultOrThrow();
@@ -154,8 +155,8 @@ class BatchTest {
     void aRevertUndoesAllCallsAndNamesItsContractAndPlace() {
         long before = sum();
 
-        CallResult<Results> result = network.as(ASSEN)
-                .callAll(new Abacus.Add(1), new Shelf.Fail(Bytes.EMPTY), new Abacus.Add(1))
+        CallOutcome<Results> result = network.as(ASSEN)
+                .callForOutcome(CallBatch.of(new Abacus.Add(1), new Shelf.Fail(Bytes.EMPTY), new Abacus.Add(1)))
                 .join();
 
         RevertedException revert = catchThrowableOfType(RevertedException.class, result::resultOrThrow);
@@ -174,7 +175,7 @@ class BatchTest {
     void aContractCannotNameAnotherPlaceThanItsOwn() {
         assertThat(revertOf(ASSEN, new Abacus.BlameAnother()).call()).hasValue(0);
         Outcome alone = network.as(ASSEN)
-                .call(new Abacus.BlameAnother())
+                .callForOutcome(new Abacus.BlameAnother())
                 .join()
                 .receiptOrThrow()
                 .outcome();
@@ -189,8 +190,8 @@ class BatchTest {
         assertThat(revertOf(ASSEN, fills, new Abacus.Noise(33, 0)).reason()).contains(new BatchContract.ReceiptFull());
         assertThat(revertOf(ASSEN, fills, new Abacus.Noise(0, 2_044)).code()).isEqualTo("ReceiptFull");
 
-        assertThatThrownBy(() -> network.as(ASSEN).callAll()).hasMessageContaining("1 to 32 calls, not 0");
-        assertThatThrownBy(() -> network.as(ASSEN).callAll(Collections.nCopies(33, fills), MINUTE))
+        assertThatThrownBy(() -> network.as(ASSEN).callForOutcome(CallBatch.of())).hasMessageContaining("1 to 32 calls, not 0");
+        assertThatThrownBy(() -> network.as(ASSEN).withValidity(MINUTE).callForOutcome(new CallBatch(Collections.nCopies(33, fills))))
                 .hasMessageContaining("1 to 32 calls, not 33");
     }
 
@@ -210,7 +211,7 @@ class BatchTest {
                 .resourceLimit(limit)
                 .build();
         return network.ledger
-                .submit(TransactionCodec.sign(body, List.of(MockSigner.numbered(BREDA))))
+                .submitForOutcome(TransactionCodec.sign(body, List.of(MockSigner.numbered(BREDA))))
                 .join()
                 .receiptOrThrow()
                 .outcome();
@@ -222,12 +223,10 @@ class BatchTest {
                 "Halted", "leak", Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MILLIS));
         network.as(ASSEN_OFFICER)
                 .call(new AccessContract.Stop(new AccessContract.Veto("abacus", "assen"), halt))
-                .join()
-                .resultOrThrow();
+                .join();
         network.as(BREDA_OFFICER)
                 .call(new AccessContract.Stop(new AccessContract.Veto("abacus", "breda"), halt))
-                .join()
-                .resultOrThrow();
+                .join();
 
         RevertedException revert = revertOf(ASSEN, new Abacus.Add(1), new Abacus.Halted());
 
@@ -296,7 +295,7 @@ class BatchTest {
 
     private List<Event> eventsOfDecision(Call<?> call) {
         return network.as(GOVERNOR)
-                .call(new GovernanceContract.Propose(network.ledger.governance().proposal(call)))
+                .callForOutcome(new GovernanceContract.Propose(network.ledger.governance().proposal(call)))
                 .join()
                 .events();
     }
@@ -319,9 +318,8 @@ class BatchTest {
     void anOpenNetworkHasBatchesWithoutListingThemAndNoOrganisations() {
         try (var ledger = new SoloLedger().contract(new Abacus()).open()) {
             Results answers = ledger.account(MockSigner.numbered(ASSEN))
-                    .callAll(new Abacus.Add(1), new Abacus.Who())
-                    .join()
-                    .resultOrThrow();
+                    .call(CallBatch.of(new Abacus.Add(1), new Abacus.Who()))
+                    .join().value();
 
             assertThat(answers.of(new Abacus.Who()).organisation()).isEmpty();
             assertThat(ledger.state().schemas()).containsKey("batch");

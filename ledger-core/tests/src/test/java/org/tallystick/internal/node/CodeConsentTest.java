@@ -180,7 +180,7 @@ class CodeConsentTest {
         Ledger running = fees.open();
         sell();
         Release release = fees.outvote(second);
-        running.account(VALIDATOR).call(new RegistryContract.Announce(release, true)); // in place of a quorum of others
+        running.account(VALIDATOR).callForOutcome(new RegistryContract.Announce(release, true)); // in place of a quorum of others
         until(() -> running.health().code().equals("VersionNeeded"));
         assertThat(running.query(new Fee.Total()).join()).isEqualTo(1);
 
@@ -222,7 +222,7 @@ class CodeConsentTest {
     void aStalledNodeResumesOnlyByAnAuthenticApprovalOfItsOwnGovernor() {
         Ledger ledger = fees.open();
         Release release = fees.outvote(second);
-        var unused = ledger.account(VALIDATOR).call(new RegistryContract.Announce(release, true));
+        var unused = ledger.account(VALIDATOR).callForOutcome(new RegistryContract.Announce(release, true));
         until(() -> ledger.health().code().equals("VersionNeeded"));
         GovernanceContract.Approve approval = lateApproval(ledger);
         SignedTransaction ofAnotherProposal = sign(ledger, OWN, new GovernanceContract.Approve(id(SECOND), Hash.ZERO));
@@ -233,7 +233,7 @@ class CodeConsentTest {
                 sign(ledger, THIRD, approval),
                 TransactionCodec.sign(body, List.of(THIRD)),
                 new SignedTransaction(body, ofAnotherProposal.signatures()))) {
-            assertThat(ledger.relay(noConsent, "client").join()).isInstanceOf(SubmitResult.Rejected.class);
+            assertThat(ledger.relayForOutcome(noConsent, "client").join()).isInstanceOf(SubmitResult.Rejected.class);
             assertThat(ledger.health().code()).isEqualTo("VersionNeeded");
         }
 
@@ -243,10 +243,9 @@ class CodeConsentTest {
 
     private static SignedTransaction sign(Ledger ledger, Signer key, GovernanceContract.Approve approval) {
         return ledger.account(key)
-                .signTransaction(
+                .withValidity(Duration.ofMinutes(2)).signTransaction(
                         GovernanceContract.ID,
-                        ledger.state().codec(approval.getClass()).encode(approval),
-                        Duration.ofMinutes(2))
+                        ledger.state().codec(approval.getClass()).encode(approval))
                 .join();
     }
 
@@ -308,7 +307,7 @@ class CodeConsentTest {
         Ledger ledger = fees.open();
         fees.release(LedgerGovernance.codeOf(new LimitedFee()));
 
-        assertThat(ledger.account(USER).call(new Fee.Sell(100)).join().events()).containsExactly(new Fee.Paid(100, 0));
+        assertThat(ledger.account(USER).callForOutcome(new Fee.Sell(100)).join().events()).containsExactly(new Fee.Paid(100, 0));
         assertThatThrownBy(() -> fees.call(USER, new Fee.Sell(501)))
                 .isInstanceOf(RevertedException.class)
                 .hasMessageContaining("At most 500 cents.");

@@ -80,26 +80,26 @@ class ContractFaultTest {
     void aCallThatEndsWithAnErrorIsLeftOutAndItsSenderIsTold(Fault fault) throws Exception {
         Ledger ledger = open();
         SignedTransaction bad = sign(ledger, 0, fault.whenExecuted());
-        assertThat(result(ledger.submit(bad)))
+        assertThat(result(ledger.submitForOutcome(bad)))
                 .isInstanceOfSatisfying(
                         SubmitResult.Indeterminate.class,
                         told -> assertThat(told.reason()).contains("contract odd failed with"));
-        assertThat(result(ledger.submit(bad)))
+        assertThat(result(ledger.submitForOutcome(bad)))
                 .isInstanceOfSatisfying(
                         SubmitResult.Rejected.class,
                         again -> assertThat(again.rejection().reason()).isEqualTo(Rejection.Reason.BAD_CALL));
         assertThat(ledger.head().height()).isZero();
 
         // another call takes its place, also after a restart
-        assertThat(result(ledger.submit(sign(ledger, 0, Bytes.utf8("good"))))
+        assertThat(result(ledger.submitForOutcome(sign(ledger, 0, Bytes.utf8("good"))))
                         .receiptOrThrow()
                         .succeeded())
                 .isTrue();
         ledger.close();
         Ledger again = open();
-        assertThat(result(again.submit(sign(again, 1, fault.whenExecuted()))))
+        assertThat(result(again.submitForOutcome(sign(again, 1, fault.whenExecuted()))))
                 .isInstanceOf(SubmitResult.Indeterminate.class);
-        assertThat(result(again.submit(sign(again, 1, Bytes.utf8("good"))))
+        assertThat(result(again.submitForOutcome(sign(again, 1, Bytes.utf8("good"))))
                         .receiptOrThrow()
                         .succeeded())
                 .isTrue();
@@ -110,7 +110,7 @@ class ContractFaultTest {
     @EnumSource
     void aCallThatCannotBeDecodedIsRejectedAndAQueryFailsAlone(Fault fault) throws Exception {
         Ledger ledger = open();
-        assertThat(result(ledger.submit(sign(ledger, 0, fault.whenDecoded()))))
+        assertThat(result(ledger.submitForOutcome(sign(ledger, 0, fault.whenDecoded()))))
                 .isInstanceOfSatisfying(
                         SubmitResult.Rejected.class,
                         rejected -> assertThat(rejected.rejection().reason()).isEqualTo(Rejection.Reason.BAD_CALL));
@@ -118,7 +118,7 @@ class ContractFaultTest {
                 .failsWithin(Duration.ofSeconds(10))
                 .withThrowableThat()
                 .withMessageContaining("contract odd failed on the query");
-        assertThat(result(ledger.submit(sign(ledger, 0, Bytes.utf8("good"))))
+        assertThat(result(ledger.submitForOutcome(sign(ledger, 0, Bytes.utf8("good"))))
                         .receiptOrThrow()
                         .succeeded())
                 .isTrue();
@@ -126,7 +126,7 @@ class ContractFaultTest {
                 .failsWithin(Duration.ofSeconds(10))
                 .withThrowableThat()
                 .withMessageContaining("contract odd failed on the query");
-        assertThat(result(ledger.submit(sign(ledger, 1, Bytes.utf8("good"))))
+        assertThat(result(ledger.submitForOutcome(sign(ledger, 1, Bytes.utf8("good"))))
                         .receiptOrThrow()
                         .succeeded())
                 .isTrue();
@@ -140,7 +140,7 @@ class ContractFaultTest {
                 .contract(new RawContract(ODD, (call, context) -> call))
                 .open();
         opened.add(ledger);
-        result(ledger.submit(sign(ledger, 0, Bytes.utf8("a proof needs a block"))));
+        result(ledger.submitForOutcome(sign(ledger, 0, Bytes.utf8("a proof needs a block"))));
         Careless.Ask ask = new Careless.Ask();
         Bytes request = new Careless().codec().encode(ask);
 
@@ -168,7 +168,7 @@ class ContractFaultTest {
     @EnumSource(names = "CHECKED")
     void aCheckedExceptionIsAnOutcomeAsAnyOther(Fault fault) throws Exception {
         Ledger ledger = open();
-        assertThat(result(ledger.submit(sign(ledger, 0, fault.whenExecuted())))
+        assertThat(result(ledger.submitForOutcome(sign(ledger, 0, fault.whenExecuted())))
                         .receiptOrThrow()
                         .outcome())
                 .isEqualTo(new Outcome.Failed(Outcome.Cause.EXCEPTION));

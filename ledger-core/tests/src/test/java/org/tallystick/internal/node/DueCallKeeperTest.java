@@ -122,7 +122,7 @@ class DueCallKeeperTest {
     }
 
     private void arm(long number, Instant at, boolean needsRole) {
-        network.as(BREDA).call(new Alarms.Arm(number, at, needsRole)).join().resultOrThrow();
+        network.as(BREDA).callForOutcome(new Alarms.Arm(number, at, needsRole)).join().resultOrThrow();
     }
 
     private List<AccountId> ringers() {
@@ -164,7 +164,7 @@ class DueCallKeeperTest {
     @Test
     void aDueCallHasNoRoleOfTheSignerAndHoldsUpNoOther() {
         arm(0, Instant.EPOCH, true);
-        network.as(ASSEN_OFFICER).call(new Alarms.RingAsGatekeeper(0)).join().resultOrThrow();
+        network.as(ASSEN_OFFICER).call(new Alarms.RingAsGatekeeper(0)).join();
 
         DueCallKeeper keeper = start(ledger -> network.as(ASSEN_OFFICER));
 
@@ -189,7 +189,7 @@ class DueCallKeeperTest {
 
     private String outcomeOfRunning(String contract, Bytes call) {
         return network.as(ASSEN)
-                .call(new BatchContract.RunDue(contract, call))
+                .callForOutcome(new BatchContract.RunDue(contract, call))
                 .join()
                 .toString();
     }
@@ -198,7 +198,7 @@ class DueCallKeeperTest {
     void aKeeperLeavesAQuarterOfTheQuota() {
         network.decide(new QuotaRecords.SetQuota("assen", Optional.of(new QuotaRecords.Quota(25_000, 1 << 20))));
         network.as(ASSEN)
-                .call(new SharedLedger.Shelf.Fail(SharedLedger.bytes(18_000)))
+                .callForOutcome(new SharedLedger.Shelf.Fail(SharedLedger.bytes(18_000)))
                 .join();
         arm(0, Instant.EPOCH, false);
 

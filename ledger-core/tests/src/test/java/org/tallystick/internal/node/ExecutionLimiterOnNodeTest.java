@@ -56,7 +56,7 @@ class ExecutionLimiterOnNodeTest {
                 .validUntil(Instant.now().plusSeconds(600))
                 .call(HAZARDS.id(), HAZARDS.codec().encode(call))
                 .build();
-        return ledger.submit(TransactionCodec.sign(body, List.of(signer))).join();
+        return ledger.submitForOutcome(TransactionCodec.sign(body, List.of(signer))).join();
     }
 
     @Test

@@ -105,7 +105,7 @@ final class FeeLedger implements AutoCloseable {
     }
 
     <R> R call(Signer sender, Call<R> call) {
-        return ledger.account(sender).call(call).join().resultOrThrow();
+        return ledger.account(sender).callForOutcome(call).join().resultOrThrow();
     }
 
     Release upload(Signer governor, ContractCode code) {
@@ -120,7 +120,7 @@ final class FeeLedger implements AutoCloseable {
     void decide(Signer proposer, Signer approver, Call<?>... calls) {
         Hash proposal = propose(proposer, calls);
         List<Event> events = ledger.account(approver)
-                .call(new GovernanceContract.Approve(id(proposer), proposal))
+                .callForOutcome(new GovernanceContract.Approve(id(proposer), proposal))
                 .join()
                 .events();
         if (events.stream().anyMatch(GovernanceContract.Postponed.class::isInstance)) {

@@ -54,7 +54,7 @@ class GivenUpNodeTest {
     }
 
     private CompletableFuture<SubmitResult> issue(AccountClient account) {
-        return account.call(TokenContract.ID, TokenCalls.issue("T" + issued++, account.id(), 1));
+        return account.callForOutcome(TokenContract.ID, TokenCalls.issue("T" + issued++, account.id(), 1));
     }
 
     private static StorageFaults commitsThrow(StorageException.Kind kind) {

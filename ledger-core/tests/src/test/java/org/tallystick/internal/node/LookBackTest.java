@@ -65,7 +65,7 @@ class LookBackTest {
 
     private static SubmitResult call(Ledger ledger, long of) throws Exception {
         return ledger.account(MockSigner.numbered(1))
-                .call(READER, Bytes.wrap(height(of)))
+                .callForOutcome(READER, Bytes.wrap(height(of)))
                 .get(10, TimeUnit.SECONDS);
     }
 }

@@ -59,7 +59,7 @@ class NodeSupervisorTest {
     }
 
     private SubmitResult issue() throws Exception {
-        SubmitResult result = account.call(TokenContract.ID, TokenCalls.issue("T" + issued++, account.id(), 1))
+        SubmitResult result = account.callForOutcome(TokenContract.ID, TokenCalls.issue("T" + issued++, account.id(), 1))
                 .get(20, TimeUnit.SECONDS);
         if (result instanceof SubmitResult.Final ended) {
             acknowledged.add(ended.receipt());
@@ -209,7 +209,7 @@ class NodeSupervisorTest {
         disk.faults(commits(StorageFaults.Commit.FAILS_LOST));
         issue();
         assertStalled();
-        var waiting = account.call(TokenContract.ID, TokenCalls.issue("LATER", account.id(), 1));
+        var waiting = account.callForOutcome(TokenContract.ID, TokenCalls.issue("LATER", account.id(), 1));
         disk.faults(StorageFaults.NONE);
         assertThat(waiting.get(20, TimeUnit.SECONDS)).isInstanceOf(SubmitResult.Final.class);
         assertWhole();

@@ -73,7 +73,7 @@ class NodeTrustTest {
 
     private static void propose(Ledger ledger, Change change) {
         ledger.account(CHAIR)
-                .call(new GovernanceContract.Propose(ledger.governance().proposal(change)))
+                .callForOutcome(new GovernanceContract.Propose(ledger.governance().proposal(change)))
                 .join()
                 .resultOrThrow();
     }
@@ -87,7 +87,7 @@ class NodeTrustTest {
     }
 
     private static void addBlock(Ledger ledger) {
-        ledger.account(CHAIR).call(new GovernanceContract.Withdraw()).join().resultOrThrow();
+        ledger.account(CHAIR).callForOutcome(new GovernanceContract.Withdraw()).join().resultOrThrow();
     }
 
     /** The last block of epoch 0 on another chain of this genesis. */
@@ -128,7 +128,7 @@ class NodeTrustTest {
     void aNodeBelowItsCheckpointFinalizesNoBlockWithFormerKeys() {
         Checkpoint trusted = realCheckpoint();
         try (Ledger node = open(governed(0), trusted)) {
-            node.account(CHAIR).call(new GovernanceContract.Withdraw());
+            node.account(CHAIR).callForOutcome(new GovernanceContract.Withdraw());
             await().pollInterval(Duration.ofMillis(5))
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> !(node.health() instanceof Health.Starting)
@@ -288,8 +288,7 @@ class NodeTrustTest {
                             adds ? new Change.AddValidator(newcomer()) : new Change.SetDelay(0));
             ledger.account(CHAIR)
                     .call(new GovernanceContract.Propose(proposal.from(atHeight)))
-                    .join()
-                    .resultOrThrow();
+                    .join();
             open = ledger.governance().status().join().orElseThrow().open().get(0);
         }
         long from = open.runsFrom().orElseThrow().toEpochMilli();

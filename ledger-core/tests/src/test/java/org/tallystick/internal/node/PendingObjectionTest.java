@@ -51,7 +51,7 @@ class PendingObjectionTest {
                 .join()
                 .receiptOrThrow();
         SignedTransaction objection = objectionWithoutResources(2);
-        CompletableFuture<SubmitResult> result = network.ledger.submit(objection);
+        CompletableFuture<SubmitResult> result = network.ledger.submitForOutcome(objection);
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> network.ledger.operations().metrics().pending() == 1);
 

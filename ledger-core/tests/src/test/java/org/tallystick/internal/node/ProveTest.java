@@ -57,7 +57,7 @@ class ProveTest {
 
     private Receipt issue(long amount) throws Exception {
         AccountClient account = ledger.account(alice);
-        SubmitResult result = account.call(TokenContract.ID, TokenCalls.issue("EUR", aliceId, amount))
+        SubmitResult result = account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", aliceId, amount))
                 .get(10, TimeUnit.SECONDS);
         return ((SubmitResult.Final) result).receipt();
     }
@@ -136,7 +136,7 @@ class ProveTest {
             for (int i = 1; i <= 4; i++) {
                 issue(i);
                 fork.account(alice)
-                        .call(TokenContract.ID, TokenCalls.issue("USD", aliceId, i))
+                        .callForOutcome(TokenContract.ID, TokenCalls.issue("USD", aliceId, i))
                         .join()
                         .receiptOrThrow();
             }
@@ -168,7 +168,7 @@ class ProveTest {
             for (int i = 1; i <= 4; i++) {
                 issue(i);
                 fork.account(alice)
-                        .call(TokenContract.ID, TokenCalls.issue("USD", aliceId, i))
+                        .callForOutcome(TokenContract.ID, TokenCalls.issue("USD", aliceId, i))
                         .join()
                         .receiptOrThrow();
             }
@@ -205,7 +205,7 @@ class ProveTest {
             for (int i = 1; i <= 5; i++) {
                 issue(i);
                 fork.account(alice)
-                        .call(TokenContract.ID, TokenCalls.issue("USD", aliceId, i))
+                        .callForOutcome(TokenContract.ID, TokenCalls.issue("USD", aliceId, i))
                         .join()
                         .receiptOrThrow();
             }

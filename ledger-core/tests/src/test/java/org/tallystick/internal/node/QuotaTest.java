@@ -118,7 +118,7 @@ class QuotaTest {
         assertThat(network.ledger.health().describe()).doesNotContain("rejects");
 
         assertThatThrownBy(() -> network.as(ASSEN)
-                        .call(new Shelf.Put(1, bytes(2_000)))
+                        .callForOutcome(new Shelf.Put(1, bytes(2_000)))
                         .join()
                         .resultOrThrow())
                 .hasMessageContainingAll("\"assen\"", "1000 bytes per day", "ask the governors");
@@ -195,11 +195,11 @@ class QuotaTest {
         network.decide(new SetQuota("breda", quota(100_000, PLENTY)));
         AccountClient owner = network.ledger.account(id(BREDA), List.copyOf(signers));
         long before = network.quotas(BREDA).get(0).bytesUsed();
-        owner.call(new AccountsContract.StopRecovery()).join().resultOrThrow(); // without a request it is charged
+        owner.call(new AccountsContract.StopRecovery()).join(); // without a request it is charged
         long withObjection = network.quotas(BREDA).get(0).bytesUsed();
 
         call(ASSEN, new AccountsContract.Recover(id(BREDA), new Keys(keys.subList(0, 1), 1, List.of())));
-        owner.call(new AccountsContract.StopRecovery()).join().resultOrThrow();
+        owner.call(new AccountsContract.StopRecovery()).join();
 
         assertThat(network.quotas(BREDA).get(0).bytesUsed()).as("free").isEqualTo(withObjection);
         long blockOfTheRequest = 2_048;
@@ -236,7 +236,7 @@ class QuotaTest {
         assertThat(call(ASSEN, new Shelf.Put(1, bytes(10_000)))).isEqualTo("OK");
         assertThat(call(ASSEN, new Shelf.Put(1, bytes(10_000)))).as("no growth").isEqualTo("OK");
         assertThatThrownBy(() -> network.as(ASSEN)
-                        .call(new Shelf.Put(2, bytes(10_000)))
+                        .callForOutcome(new Shelf.Put(2, bytes(10_000)))
                         .join()
                         .resultOrThrow())
                 .hasMessageContaining("bytes of state, and the quota has");
@@ -428,7 +428,7 @@ class QuotaTest {
     void bytesThatOnlyBeginLikeAReservedCallAreRejected() {
         Bytes garbage = Bytes.utf8("Stop\0 and then nothing that can be read");
         assertThat(verdict(network.as(ASSEN_OFFICER)
-                        .call(AccessContract.ID, garbage)
+                        .callForOutcome(AccessContract.ID, garbage)
                         .join()))
                 .isEqualTo("BAD_CALL");
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
@@ -122,12 +122,12 @@ class RecordContractTest {
     }
 
     private static <R> R call(AccountClient client, Call<R> call) throws Exception {
-        return client.call(call).get(20, TimeUnit.SECONDS).resultOrThrow();
+        return client.callForOutcome(call).get(20, TimeUnit.SECONDS).resultOrThrow();
     }
 
     @Test
     void callsReturnValuesAndEventsAreRecords() throws Exception {
-        CallResult<Long> result = alice.call(new Bell.Ring(asset)).get(20, TimeUnit.SECONDS);
+        CallOutcome<Long> result = alice.callForOutcome(new Bell.Ring(asset)).get(20, TimeUnit.SECONDS);
         assertThat(result.resultOrThrow()).isEqualTo(1);
         assertThat(result.events()).containsExactly(new Bell.Rang(alice.id(), 1));
         assertThat(ledger.query(new Bell.RingsOf(alice.id())).get()).isEqualTo(1);
@@ -135,7 +135,7 @@ class RecordContractTest {
 
     @Test
     void aRevertNamesContractReasonAndText() throws Exception {
-        CallResult<Long> result = bob.call(new Bell.Ring(asset)).get(20, TimeUnit.SECONDS);
+        CallOutcome<Long> result = bob.callForOutcome(new Bell.Ring(asset)).get(20, TimeUnit.SECONDS);
         assertThat(result.submitted().receiptOrThrow().outcome())
                 .isInstanceOfSatisfying(
                         Outcome.Reverted.class,
@@ -151,7 +151,7 @@ class RecordContractTest {
     @Test
     void whatDidNotBecomeFinalIsNoRevert() {
         var unknown = new SubmitResult.Indeterminate(Hash.ZERO, "the node was closed");
-        var result = new CallResult<>(unknown, new Bell.Ring(asset), ledger.state());
+        var result = new CallOutcome<>(unknown, new Bell.Ring(asset), ledger.state());
         assertThatExceptionOfType(SubmitException.class)
                 .isThrownBy(result::resultOrThrow)
                 .returns(unknown, SubmitException::result);

@@ -42,7 +42,7 @@ class ResumedSubscriptionTest {
         AccountClient account = ledger.account(MockSigner.numbered(1));
         while (ledger.head().height() < height) {
             String symbol = "T" + ledger.head().height();
-            account.call(TokenContract.ID, TokenCalls.issue(symbol, account.id(), 1))
+            account.callForOutcome(TokenContract.ID, TokenCalls.issue(symbol, account.id(), 1))
                     .join();
         }
     }

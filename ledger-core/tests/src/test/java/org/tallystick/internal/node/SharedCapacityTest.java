@@ -184,12 +184,12 @@ class SharedCapacityTest {
             network.pause();
             ContractCodec codec = network.ledger.state().codec(Shelf.Take.class);
             Supplier<SignedTransaction> next = () -> network.as(ASSEN)
-                    .signTransaction(codec.id(), codec.encode(SMALL), Duration.ofMinutes(10))
+                    .withValidity(Duration.ofMinutes(10)).signTransaction(codec.id(), codec.encode(SMALL))
                     .join();
             Transaction pending = next.get().body();
             SignedTransaction forged = TransactionCodec.sign(pending, List.of(MockSigner.numbered(BREDA)));
 
-            assertThat(network.ledger.relay(forged, "forger").join()).isInstanceOf(SubmitResult.Rejected.class);
+            assertThat(network.ledger.relayForOutcome(forged, "forger").join()).isInstanceOf(SubmitResult.Rejected.class);
 
             assertThat(next.get().body().lane()).isNotEqualTo(pending.lane());
         }
@@ -202,7 +202,7 @@ class SharedCapacityTest {
                     network.sign(ASSEN, 0, 1, SMALL, Instant.now().plusSeconds(600));
             List<CompletableFuture<SubmitResult>> copies = new ArrayList<>();
             for (int i = 0; i < 1_100; i++) {
-                copies.add(network.ledger.submit(parked));
+                copies.add(network.ledger.submitForOutcome(parked));
             }
             assertThat(rejections(copies)).hasSizeGreaterThanOrEqualTo(100).containsOnly(Reason.BUSY);
         }

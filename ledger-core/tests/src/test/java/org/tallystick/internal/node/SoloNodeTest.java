@@ -160,9 +160,9 @@ class SoloNodeTest {
     @Test
     void transferBecomesFinalAndShowsInTheState() throws Exception {
         Ledger ledger = open(new SoloLedger());
-        Receipt issued = receipt(ledger.submit(sign(ledger, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 100))));
+        Receipt issued = receipt(ledger.submitForOutcome(sign(ledger, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 100))));
         SignedTransaction transfer = sign(ledger, 1, TOKEN, TokenCalls.transfer(asset, bobId, 30));
-        Receipt moved = receipt(ledger.submit(transfer));
+        Receipt moved = receipt(ledger.submitForOutcome(transfer));
 
         assertThat(issued.succeeded()).isTrue();
         assertThat(moved.succeeded()).isTrue();
@@ -181,8 +181,8 @@ class SoloNodeTest {
     void resubmittedTransactionGetsTheSameReceipt() throws Exception {
         Ledger ledger = open(new SoloLedger());
         SignedTransaction transaction = sign(ledger, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 100));
-        Receipt first = receipt(ledger.submit(transaction));
-        assertThat(receipt(ledger.submit(transaction))).isEqualTo(first);
+        Receipt first = receipt(ledger.submitForOutcome(transaction));
+        assertThat(receipt(ledger.submitForOutcome(transaction))).isEqualTo(first);
     }
 
     @Test
@@ -199,25 +199,25 @@ class SoloNodeTest {
                 .build();
         TransactionSignature signature = new TransactionSignature(alice.publicKey(), Bytes.wrap(new byte[64]));
 
-        assertThat(reason(ledger.submit(new SignedTransaction(good, List.of(signature)))))
+        assertThat(reason(ledger.submitForOutcome(new SignedTransaction(good, List.of(signature)))))
                 .isEqualTo(Reason.BAD_SIGNATURE);
-        assertThat(reason(ledger.submit(sign(other)))).isEqualTo(Reason.WRONG_CHAIN);
-        assertThat(reason(ledger.submit(TransactionCodec.sign(good, List.of(MockSigner.numbered(9))))))
+        assertThat(reason(ledger.submitForOutcome(sign(other)))).isEqualTo(Reason.WRONG_CHAIN);
+        assertThat(reason(ledger.submitForOutcome(TransactionCodec.sign(good, List.of(MockSigner.numbered(9))))))
                 .isEqualTo(Reason.WRONG_SIGNERS);
-        assertThat(reason(ledger.submit(sign(body(ledger, 0, TOKEN, issue, now - 1)))))
+        assertThat(reason(ledger.submitForOutcome(sign(body(ledger, 0, TOKEN, issue, now - 1)))))
                 .isEqualTo(Reason.EXPIRED);
-        assertThat(reason(ledger.submit(sign(body(ledger, 0, TOKEN, issue, now + 864_000_000L)))))
+        assertThat(reason(ledger.submitForOutcome(sign(body(ledger, 0, TOKEN, issue, now + 864_000_000L)))))
                 .isEqualTo(Reason.VALID_TOO_LONG);
-        assertThat(reason(ledger.submit(sign(ledger, 0, new ContractId("none"), issue))))
+        assertThat(reason(ledger.submitForOutcome(sign(ledger, 0, new ContractId("none"), issue))))
                 .isEqualTo(Reason.UNKNOWN_CONTRACT);
-        assertThat(reason(ledger.submit(sign(ledger, 0, TOKEN, Bytes.utf8("?")))))
+        assertThat(reason(ledger.submitForOutcome(sign(ledger, 0, TOKEN, Bytes.utf8("?")))))
                 .isEqualTo(Reason.BAD_CALL);
-        assertThat(reason(ledger.submit(sign(ledger, 5_000, TOKEN, issue)))).isEqualTo(Reason.SEQUENCE_TOO_HIGH);
-        assertThat(reason(ledger.submit(sign(ledger, 0, ODD, Bytes.wrap(new byte[200_000])))))
+        assertThat(reason(ledger.submitForOutcome(sign(ledger, 5_000, TOKEN, issue)))).isEqualTo(Reason.SEQUENCE_TOO_HIGH);
+        assertThat(reason(ledger.submitForOutcome(sign(ledger, 0, ODD, Bytes.wrap(new byte[200_000])))))
                 .isEqualTo(Reason.TOO_LARGE);
         assertThat(ledger.head().height()).isZero();
-        receipt(ledger.submit(sign(good)));
-        assertThat(reason(ledger.submit(sign(body(ledger, 0, TOKEN, issue, now + 61_000)))))
+        receipt(ledger.submitForOutcome(sign(good)));
+        assertThat(reason(ledger.submitForOutcome(sign(body(ledger, 0, TOKEN, issue, now + 61_000)))))
                 .isEqualTo(Reason.SEQUENCE_USED);
     }
 
@@ -225,14 +225,14 @@ class SoloNodeTest {
     void fullPoolRejectsAndLosesNothingItAccepted() throws Exception {
         Ledger ledger = open(new SoloLedger().limits(new MempoolLimits(4, 1 << 20, 10, 100)));
         Bytes issue = TokenCalls.issue("EUR", aliceId, 1);
-        CompletableFuture<SubmitResult> third = ledger.submit(sign(ledger, 2, TOKEN, issue)); // waits for 0 and 1
-        CompletableFuture<SubmitResult> second = ledger.submit(sign(ledger, 1, TOKEN, issue));
+        CompletableFuture<SubmitResult> third = ledger.submitForOutcome(sign(ledger, 2, TOKEN, issue)); // waits for 0 and 1
+        CompletableFuture<SubmitResult> second = ledger.submitForOutcome(sign(ledger, 1, TOKEN, issue));
         await().until(() -> ledger.chain()
                         .status(TransactionCodec.id(
                                 sign(ledger, 9, TOKEN, issue).body()))
                         .get()
                 instanceof TransactionStatus.Unknown);
-        await().until(() -> reason(ledger.submit(sign(ledger, 3, TOKEN, issue))) == Reason.POOL_FULL);
+        await().until(() -> reason(ledger.submitForOutcome(sign(ledger, 3, TOKEN, issue))) == Reason.POOL_FULL);
         assertThat(third).isNotDone();
         assertThat(second).isNotDone();
     }
@@ -240,11 +240,11 @@ class SoloNodeTest {
     @Test
     void contractOutcomesSpendTheSequenceAndChangeNothingUnlessTheySucceed() throws Exception {
         Ledger ledger = open(new SoloLedger().contract(new OddContract()));
-        Receipt rejected = receipt(ledger.submit(sign(ledger, 0, ODD, Bytes.utf8("reject"))));
-        Receipt thrown = receipt(ledger.submit(sign(ledger, 1, ODD, Bytes.utf8("throw"))));
-        Receipt hogged = receipt(ledger.submit(sign(ledger, 2, ODD, Bytes.utf8("hog"))));
+        Receipt rejected = receipt(ledger.submitForOutcome(sign(ledger, 0, ODD, Bytes.utf8("reject"))));
+        Receipt thrown = receipt(ledger.submitForOutcome(sign(ledger, 1, ODD, Bytes.utf8("throw"))));
+        Receipt hogged = receipt(ledger.submitForOutcome(sign(ledger, 2, ODD, Bytes.utf8("hog"))));
         Hash stateBefore = ledger.head().stateRoot();
-        Receipt done = receipt(ledger.submit(sign(ledger, 3, ODD, Bytes.utf8("work"))));
+        Receipt done = receipt(ledger.submitForOutcome(sign(ledger, 3, ODD, Bytes.utf8("work"))));
 
         Bytes message = Bytes.fromHex("ff" + Bytes.utf8("not today").toHex());
         assertThat(rejected.outcome()).isEqualTo(new Outcome.Reverted(ODD, "no", message));
@@ -264,7 +264,7 @@ class SoloNodeTest {
             throw new IllegalStateException("listener");
         });
         for (int i = 0; i < 5; i++) {
-            receipt(ledger.submit(sign(ledger, i, TOKEN, TokenCalls.issue("EUR", aliceId, 1))));
+            receipt(ledger.submitForOutcome(sign(ledger, i, TOKEN, TokenCalls.issue("EUR", aliceId, 1))));
         }
         await().until(() -> heard.size() == ledger.head().height() + 1);
         good.close();
@@ -282,7 +282,7 @@ class SoloNodeTest {
     void reopenedNodeContinuesWhereItStopped() throws Exception {
         InMemoryStorage storage = new InMemoryStorage();
         Ledger first = open(new SoloLedger().storage(storage));
-        Receipt receipt = receipt(first.submit(sign(first, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 5))));
+        Receipt receipt = receipt(first.submitForOutcome(sign(first, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 5))));
         var head = first.head();
         first.close();
         first.close();
@@ -290,7 +290,7 @@ class SoloNodeTest {
         assertThat(second.head()).isEqualTo(head);
         assertThat(second.chain().status(receipt.transactionId()).get())
                 .isEqualTo(new TransactionStatus.Final(receipt));
-        assertThat(receipt(second.submit(sign(second, 1, TOKEN, TokenCalls.transfer(asset, bobId, 5))))
+        assertThat(receipt(second.submitForOutcome(sign(second, 1, TOKEN, TokenCalls.transfer(asset, bobId, 5))))
                         .succeeded())
                 .isTrue();
     }
@@ -301,7 +301,7 @@ class SoloNodeTest {
         SignedTransaction transaction = sign(ledger, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 5));
         ledger.close();
         assertThat(ledger.health()).isInstanceOf(Health.Closed.class);
-        assertThat(ledger.submit(transaction))
+        assertThat(ledger.submitForOutcome(transaction))
                 .failsWithin(java.time.Duration.ofSeconds(1))
                 .withThrowableThat()
                 .withCauseInstanceOf(LedgerClosedException.class);
@@ -312,7 +312,7 @@ class SoloNodeTest {
     void closeFromAListenerDoesNotDeadlock() throws Exception {
         Ledger ledger = open(new SoloLedger());
         ledger.chain().subscribe(1, block -> ledger.close());
-        SubmitResult result = ledger.submit(sign(ledger, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 5)))
+        SubmitResult result = ledger.submitForOutcome(sign(ledger, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 5)))
                 .get(10, TimeUnit.SECONDS);
         assertThat(result).isInstanceOfAny(SubmitResult.Final.class, SubmitResult.Indeterminate.class);
         await().until(() -> ledger.health() instanceof Health.Closed);
@@ -368,18 +368,18 @@ class SoloNodeTest {
         Ledger ledger = open(new SoloLedger());
         Bytes issue = TokenCalls.issue("EUR", aliceId, 1);
         SignedTransaction good = sign(ledger, 1, TOKEN, issue); // waits for 0
-        CompletableFuture<SubmitResult> first = ledger.submit(good);
+        CompletableFuture<SubmitResult> first = ledger.submitForOutcome(good);
         TransactionSignature signature = new TransactionSignature(alice.publicKey(), Bytes.wrap(new byte[64]));
-        assertThat(reason(ledger.submit(new SignedTransaction(good.body(), List.of(signature)))))
+        assertThat(reason(ledger.submitForOutcome(new SignedTransaction(good.body(), List.of(signature)))))
                 .isEqualTo(Reason.BAD_SIGNATURE);
-        receipt(ledger.submit(sign(ledger, 0, TOKEN, issue)));
+        receipt(ledger.submitForOutcome(sign(ledger, 0, TOKEN, issue)));
         assertThat(receipt(first).succeeded()).isTrue();
     }
 
     @Test
     void callThatIsToBeTriedAgainEndsWhenTheNodeCloses() {
         Ledger ledger = open(new SoloLedger().limits(new MempoolLimits(0, 1 << 20, 10, 100)));
-        CompletableFuture<SubmitResult> call = ledger.account(alice).call(TOKEN, TokenCalls.issue("EUR", aliceId, 1));
+        CompletableFuture<SubmitResult> call = ledger.account(alice).callForOutcome(TOKEN, TokenCalls.issue("EUR", aliceId, 1));
         await().during(java.time.Duration.ofMillis(200)).until(() -> !call.isDone());
         ledger.close();
         assertThat(call)
@@ -408,10 +408,10 @@ class SoloNodeTest {
     void accountClientRunsManyCallsAtOnceWithoutGaps() throws Exception {
         Ledger ledger = open(new SoloLedger());
         var client = ledger.account(alice);
-        receipt(client.call(TOKEN, TokenCalls.issue("EUR", aliceId, 1_000)));
+        receipt(client.callForOutcome(TOKEN, TokenCalls.issue("EUR", aliceId, 1_000)));
         List<CompletableFuture<SubmitResult>> calls = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            calls.add(client.call(TOKEN, TokenCalls.transfer(asset, bobId, 1)));
+            calls.add(client.callForOutcome(TOKEN, TokenCalls.transfer(asset, bobId, 1)));
         }
         for (CompletableFuture<SubmitResult> call : calls) {
             assertThat(receipt(call).succeeded()).isTrue();

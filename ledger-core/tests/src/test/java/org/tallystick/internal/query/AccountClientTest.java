@@ -66,7 +66,7 @@ class AccountClientTest {
     }
 
     private SignedTransaction sign(Duration validFor) {
-        return await(ledger.account(alice).signTransaction(TokenContract.ID, issue, validFor), MINUTE);
+        return await(ledger.account(alice).withValidity(validFor).signTransaction(TokenContract.ID, issue), MINUTE);
     }
 
     private void assertFinal(CompletableFuture<SubmitResult> call, Duration atMost) {
@@ -74,7 +74,7 @@ class AccountClientTest {
     }
 
     private CompletableFuture<SubmitResult> call() {
-        return ledger.account(alice).call(TokenContract.ID, issue);
+        return ledger.account(alice).callForOutcome(TokenContract.ID, issue);
     }
 
     @Test
@@ -82,7 +82,7 @@ class AccountClientTest {
         for (int i = 0; i < 3 * LANES; i++) {
             SignedTransaction signed = sign(MINUTE);
             assertThat(signed.body().lane()).isZero();
-            assertFinal(ledger.submit(signed), Duration.ofMillis(400));
+            assertFinal(ledger.submitForOutcome(signed), Duration.ofMillis(400));
         }
     }
 
@@ -90,8 +90,8 @@ class AccountClientTest {
     void lanesOfRejectedTransactionsComeBack() {
         for (int i = 0; i < 3 * LANES; i++) {
             SignedTransaction signed =
-                    await(ledger.account(alice).signTransaction(new ContractId("none"), issue, MINUTE), MINUTE);
-            assertThat(await(ledger.submit(signed), MINUTE)).isInstanceOf(SubmitResult.Rejected.class);
+                    await(ledger.account(alice).withValidity(MINUTE).signTransaction(new ContractId("none"), issue), MINUTE);
+            assertThat(await(ledger.submitForOutcome(signed), MINUTE)).isInstanceOf(SubmitResult.Rejected.class);
         }
         assertFinal(call(), Duration.ofMillis(400));
     }
@@ -101,7 +101,7 @@ class AccountClientTest {
         IntStream.range(0, LANES).forEach(i -> sign(Duration.ofMinutes(10)));
         CompletableFuture<SubmitResult> late = call();
         CompletableFuture<SubmitResult> patient =
-                ledger.account(alice).call(TokenContract.ID, issue, Duration.ofMinutes(20));
+                ledger.account(alice).withValidity(Duration.ofMinutes(20)).callForOutcome(TokenContract.ID, issue);
         SubmitResult result = await(late, Duration.ofSeconds(62));
         assertThat(((SubmitResult.Rejected) result).rejection().reason()).isEqualTo(Rejection.Reason.EXPIRED);
         scheduler.run(Duration.ofMinutes(8).toNanos());
@@ -120,8 +120,8 @@ class AccountClientTest {
                 aliceId,
                 List.of(alice)); // is never notified of submissions
         for (int i = 0; i < 3 * LANES; i++) {
-            SignedTransaction signed = await(elsewhere.signTransaction(TokenContract.ID, issue, MINUTE), MINUTE);
-            assertFinal(ledger.submit(signed), Duration.ofSeconds(1));
+            SignedTransaction signed = await(elsewhere.withValidity(MINUTE).signTransaction(TokenContract.ID, issue), MINUTE);
+            assertFinal(ledger.submitForOutcome(signed), Duration.ofSeconds(1));
         }
         assertThat(scheduler.now()).isLessThan(Duration.ofSeconds(10).toNanos());
     }
@@ -142,7 +142,7 @@ class AccountClientTest {
                         .rejection()
                         .reason())
                 .isEqualTo(Rejection.Reason.SENDER_LIMIT);
-        assertThat(ledger.account(alice).signTransaction(TokenContract.ID, issue, MINUTE))
+        assertThat(ledger.account(alice).withValidity(MINUTE).signTransaction(TokenContract.ID, issue))
                 .isCompletedExceptionally();
         calls.subList(0, 1_000).forEach(each -> assertFinal(each, MINUTE));
     }
@@ -157,7 +157,7 @@ class AccountClientTest {
 
     @Test
     void longestValidityIsThatOfTheLedger() {
-        assertFinal(ledger.account(alice).call(TokenContract.ID, issue, Duration.ofSeconds(Long.MAX_VALUE)), MINUTE);
+        assertFinal(ledger.account(alice).withValidity(Duration.ofSeconds(Long.MAX_VALUE)).callForOutcome(TokenContract.ID, issue), MINUTE);
     }
 
     @Test
@@ -177,8 +177,8 @@ class AccountClientTest {
                 .runtime((name, uncaught) -> again)
                 .open()) {
             assertFinal(
-                    shared.account(aliceId, List.of(keys.get(2), keys.get(0))).call(TokenContract.ID, issue), MINUTE);
-            SubmitResult alone = await(shared.account(alice).call(TokenContract.ID, issue), MINUTE);
+                    shared.account(aliceId, List.of(keys.get(2), keys.get(0))).callForOutcome(TokenContract.ID, issue), MINUTE);
+            SubmitResult alone = await(shared.account(alice).callForOutcome(TokenContract.ID, issue), MINUTE);
             assertThat(((SubmitResult.Rejected) alone).rejection().reason()).isEqualTo(Rejection.Reason.WRONG_SIGNERS);
         }
     }

@@ -2,7 +2,6 @@ package org.tallystick.internal.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
@@ -55,7 +54,7 @@ class FeePolicyTest {
     }
 
     private static SubmitResult submit(AccountClient client) {
-        return client.call(TokenContract.ID, TokenCalls.issue("OWN", RICH, 1)).join();
+        return client.callForOutcome(TokenContract.ID, TokenCalls.issue("OWN", RICH, 1)).join();
     }
 
     private static Reason rejection(SubmitResult result) {
@@ -66,11 +65,10 @@ class FeePolicyTest {
     void aClientQuotesAndPaysByItself() {
         AccountClient alice = ledger.account(ALICE);
 
-        alice.call(TRANSFER).join().resultOrThrow();
-        alice.callAll(TRANSFER, ISSUE).join().resultOrThrow();
+        alice.call(TRANSFER).join();
+        alice.call(CallBatch.of(TRANSFER, ISSUE)).join();
         assertThat(alice.callInOrder(List.of(TRANSFER, TRANSFER, TRANSFER)).join())
-                .hasSize(3)
-                .allSatisfy(CallResult::resultOrThrow);
+                .hasSize(3);
 
         assertThat(ledger.query(new TokenContract.BalanceOf(TRANSFER.asset(), FeesContract.ACCOUNT))
                         .join()
@@ -107,9 +105,9 @@ class FeePolicyTest {
                 .isEqualTo(RICH);
 
         SignedTransaction asked = poor.sponsoredBy(RICH)
-                .signTransaction(TokenContract.ID, TokenCalls.issue("OWN", RICH, 1), Duration.ofMinutes(1))
+                .signTransaction(TokenContract.ID, TokenCalls.issue("OWN", RICH, 1))
                 .join();
-        assertThat(ledger.submit(TransactionCodec.sponsor(asked, List.of(ALICE)))
+        assertThat(ledger.submitForOutcome(TransactionCodec.sponsor(asked, List.of(ALICE)))
                         .join()
                         .receiptOrThrow()
                         .succeeded())
@@ -129,10 +127,10 @@ class FeePolicyTest {
                 .build();
         SignedTransaction signed = TransactionCodec.sign(body, List.of(ALICE));
 
-        Receipt first = ledger.submit(signed).join().receiptOrThrow();
+        Receipt first = ledger.submitForOutcome(signed).join().receiptOrThrow();
 
         assertThat(first.succeeded()).isTrue();
-        assertThat(ledger.submit(signed).join().receiptOrThrow()).isEqualTo(first);
+        assertThat(ledger.submitForOutcome(signed).join().receiptOrThrow()).isEqualTo(first);
     }
 
     @Test
@@ -148,11 +146,11 @@ class FeePolicyTest {
 
             var results = alice.callInOrder(List.of(accrue, accrue)).join();
 
-            assertThat(results).hasSize(2).allSatisfy(CallResult::resultOrThrow);
-            assertThat(results.get(0).receiptOrThrow().resourcesUsed()).isLessThan(200);
-            assertThat(results.get(1).receiptOrThrow().resourcesUsed()).isGreaterThan(200_000);
-            alice.call(accrue).join().resultOrThrow();
-            alice.callAll(accrue, new Interest.Accrue(0)).join().resultOrThrow();
+            assertThat(results).hasSize(2);
+            assertThat(results.get(0).receipt().resourcesUsed()).isLessThan(200);
+            assertThat(results.get(1).receipt().resourcesUsed()).isGreaterThan(200_000);
+            alice.call(accrue).join();
+            alice.call(CallBatch.of(accrue, new Interest.Accrue(0))).join();
         }
     }
 }

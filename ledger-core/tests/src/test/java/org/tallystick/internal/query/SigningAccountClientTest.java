@@ -68,7 +68,7 @@ class SigningAccountClientTest {
                 case "config" -> new LedgerConfig(genesis.validators(), active);
                 case "nextSequence" -> CompletableFuture.completedFuture(next);
                 case "status" -> CompletableFuture.completedFuture(status);
-                case "submit" -> submit(((SignedTransaction) args[0]).body());
+                case "submitForOutcome" -> submit(((SignedTransaction) args[0]).body());
                 default -> throw new AssertionError(method);
             });
 
@@ -84,7 +84,7 @@ class SigningAccountClientTest {
     }
 
     private SubmitResult call() {
-        CompletableFuture<SubmitResult> call = client.call(TokenContract.ID, Bytes.EMPTY);
+        CompletableFuture<SubmitResult> call = client.callForOutcome(TokenContract.ID, Bytes.EMPTY);
         assertThat(scheduler.runUntil(call::isDone, Duration.ofMinutes(2).toNanos()))
                 .isTrue();
         return call.join();

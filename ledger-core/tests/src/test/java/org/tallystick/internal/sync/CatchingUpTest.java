@@ -132,7 +132,7 @@ class CatchingUpTest {
                     .resourceLimit(100_000)
                     .build();
             SubmitResult result =
-                    source.submit(TransactionCodec.sign(body, List.of(key))).get(10, TimeUnit.SECONDS);
+                    source.submitForOutcome(TransactionCodec.sign(body, List.of(key))).get(10, TimeUnit.SECONDS);
             assertThat(result.receiptOrThrow().succeeded()).isTrue();
         }
         for (long height = 1; height <= source.head().height(); height++) {

@@ -107,7 +107,7 @@ abstract class SnapshotTestBase {
         SOLO.storage(GROWN);
         try (Ledger ledger = SOLO.open()) {
             AccountClient account = ledger.account(alice);
-            account.call(TokenContract.ID, TokenCalls.issue("EUR", id, 1_000_000))
+            account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", id, 1_000_000))
                     .get(10, TimeUnit.SECONDS);
         }
         olderDisk = GROWN.copy();
@@ -117,7 +117,7 @@ abstract class SnapshotTestBase {
             List<java.util.concurrent.CompletableFuture<SubmitResult>> all = new ArrayList<>();
             for (int i = 0; i < ACCOUNTS; i++) {
                 AccountId to = AccountCodec.idOf(MockSigner.numbered(100 + i).publicKey());
-                all.add(account.call(TokenContract.ID, TokenCalls.transfer(asset, to, 1 + i)));
+                all.add(account.callForOutcome(TokenContract.ID, TokenCalls.transfer(asset, to, 1 + i)));
             }
             for (var future : all) {
                 future.get(20, TimeUnit.SECONDS);

@@ -194,16 +194,16 @@ final class Attacks implements AutoCloseable {
         repeat(
                 "member: gossip behind a gap",
                 perSecond(60),
-                number -> node.submit(behindGap(number, FIRST_GOSSIP_GAP_LANE)));
+                number -> node.submitForOutcome(behindGap(number, FIRST_GOSSIP_GAP_LANE)));
         repeat("governor: bulky proposals", perSecond(5), number -> {
             Call<?>[] calls = {bulky(number), bulky(number), bulky(number), bulky(number)};
             node.account(hostile.governor())
-                    .call(new GovernanceContract.Propose(node.governance().proposal(calls)));
+                    .callForOutcome(new GovernanceContract.Propose(node.governance().proposal(calls)));
         });
         repeat(
                 "stopper: stops",
                 perSecond(10),
-                number -> node.account(hostile.stopper()).call(stop(hostile)));
+                number -> node.account(hostile.stopper()).callForOutcome(stop(hostile)));
     }
 
     /** Resends transactions that are not yet final, because signing new ones would only waste the attacker's CPU time. */
@@ -219,7 +219,7 @@ final class Attacks implements AutoCloseable {
         };
         repeat(name, perSecond, unused -> {
             SignedTransaction transaction = Optional.ofNullable(notFinal.poll()).orElseGet(signNext);
-            node.submit(transaction).thenAccept(result -> {
+            node.submitForOutcome(transaction).thenAccept(result -> {
                 if (!(result instanceof SubmitResult.Final)) {
                     notFinal.add(transaction);
                 }

@@ -124,7 +124,7 @@ final class Readers {
     private void overdraw(int node) throws IOException {
         Transfer transfer =
                 new Transfer(writers.asset(), writers.account(node + 1).id(), Amount.of(Long.MAX_VALUE / 2));
-        SubmitResult result = writers.account(node).call(transfer).join().submitted();
+        SubmitResult result = writers.account(node).callForOutcome(transfer).join().submitted();
         if (!(result instanceof SubmitResult.Final done) || done.receipt().succeeded()) {
             throw new IOException("a transfer without funds ended with " + result);
         }
@@ -132,7 +132,7 @@ final class Readers {
 
     private void callUnknownContract(int node) throws IOException {
         SubmitResult result = writers.account(node)
-                .call(new ContractId("missing"), Bytes.utf8("call"))
+                .callForOutcome(new ContractId("missing"), Bytes.utf8("call"))
                 .join();
         if (!(result instanceof SubmitResult.Rejected)) {
             throw new IOException("a call of an unknown contract ended with " + result);

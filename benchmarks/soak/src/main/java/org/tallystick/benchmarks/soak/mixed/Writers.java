@@ -52,7 +52,7 @@ final class Writers {
             balances.put(accounts.get(i).id(), FUNDS);
         }
         asset = accounts.stream()
-                .map(account -> accounts.get(0).call(new Issue("SOAK", account.id(), Amount.of(FUNDS))))
+                .map(account -> accounts.get(0).callForOutcome(new Issue("SOAK", account.id(), Amount.of(FUNDS))))
                 .toList()
                 .stream()
                 .map(issue -> issue.join().resultOrThrow())
@@ -85,11 +85,10 @@ final class Writers {
                 .id();
         long units = 1L + random.nextInt(100);
         return from.call(new Transfer(asset, to, Amount.of(units))).thenAccept(result -> {
-            result.resultOrThrow();
             balances.merge(from.id(), -units, Long::sum);
             balances.merge(to, units, Long::sum);
             transfers.incrementAndGet();
-            lastTransfer = result.receiptOrThrow().transactionId();
+            lastTransfer = result.receipt().transactionId();
         });
     }
 

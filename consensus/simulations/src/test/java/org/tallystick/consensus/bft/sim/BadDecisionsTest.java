@@ -68,7 +68,7 @@ class BadDecisionsTest {
         cluster.crashDuring(victim, SimDisk.Target.values()[random.nextInt(2)], 0);
         cluster.network().breakConnection((victim + 1) % 4, (victim + 2) % 4);
         cluster.scheduler().after(4 * SECOND, cluster::startAll);
-        return caller.call(key, calls);
+        return caller.callForOutcomes(key, calls);
     }
 
     private static String outcome(Receipt receipt) {
@@ -181,7 +181,7 @@ class BadDecisionsTest {
         Release release = SimContracts.release(2, 0).withGracePeriod(Duration.ZERO);
         decide(release);
         assertThat(counterVersion()).isEqualTo(1);
-        assertThat(caller.offer(alice, new RegistryContract.Announce(release, true)))
+        assertThat(caller.offerForOutcome(alice, new RegistryContract.Announce(release, true)))
                 .asString()
                 .contains("NOT_ADMITTED");
 
@@ -224,7 +224,7 @@ class BadDecisionsTest {
         Release release = SimContracts.release(2, 0).withGracePeriod(Duration.ofSeconds(60));
         decide(release);
         assertThat(counterVersion()).isEqualTo(1);
-        assertThat(caller.offer(SimCrypto.MOCK.validator(0), new RegistryContract.EndGracePeriod(release)))
+        assertThat(caller.offerForOutcome(SimCrypto.MOCK.validator(0), new RegistryContract.EndGracePeriod(release)))
                 .asString()
                 .contains("has not elapsed");
 
@@ -247,7 +247,7 @@ class BadDecisionsTest {
         upload(lying);
         decide(Release.of(lying));
 
-        assertThat(caller.offer(SimCrypto.MOCK.validator(0), new RegistryContract.Announce(Release.of(second), true)))
+        assertThat(caller.offerForOutcome(SimCrypto.MOCK.validator(0), new RegistryContract.Announce(Release.of(second), true)))
                 .asString()
                 .contains("NOT_ADMITTED");
         assertThat(counterVersion()).isEqualTo(1);

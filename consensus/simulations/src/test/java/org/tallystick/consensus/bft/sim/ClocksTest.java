@@ -64,7 +64,7 @@ class ClocksTest {
     private void call(int machine, long timeoutNanos) {
         CompletableFuture<SubmitResult> done = new CompletableFuture<>();
         SimMachine at = cluster.machine(machine);
-        at.run(() -> at.ledger().account(signer).call(TokenContract.ID, issue).thenAccept(done::complete));
+        at.run(() -> at.ledger().account(signer).callForOutcome(TokenContract.ID, issue).thenAccept(done::complete));
         assertThat(cluster.runUntil(done::isDone, timeoutNanos))
                 .as("%s; %s", at.ledger().health(), cluster.checks().violations())
                 .isTrue();
@@ -155,7 +155,7 @@ class ClocksTest {
         Ledger ledger = cluster.machine(0).ledger();
         Instant before = ledger.now();
         SimMachine leader = cluster.machine(1);
-        leader.run(() -> leader.ledger().account(signer).call(TokenContract.ID, issue));
+        leader.run(() -> leader.ledger().account(signer).callForOutcome(TokenContract.ID, issue));
         assertThat(cluster.runUntil(() -> ledger.now().isBefore(before), 5 * SECOND))
                 .as("the clock went back")
                 .isFalse();

@@ -116,11 +116,11 @@ class ExecutionFloodTest {
                         .map(SimContracts::encode)
                         .toList());
         Signer proposer = SimGovernors.signer(SimCrypto.MOCK, 0);
-        Hash id = caller.call(proposer, new GovernanceContract.Propose(proposal))
+        Hash id = caller.callForOutcomes(proposer, new GovernanceContract.Propose(proposal))
                 .get(0)
                 .transactionId();
         for (int governor = 1; governor <= 2; governor++) {
-            caller.call(
+            caller.callForOutcomes(
                     SimGovernors.signer(SimCrypto.MOCK, governor), new GovernanceContract.Approve(id(proposer), id));
         }
     }
@@ -133,7 +133,7 @@ class ExecutionFloodTest {
                 .resourceLimit(units)
                 .build();
         cluster.machine(machine).asApplication(ledger -> {
-            var unused = ledger.submit(TransactionCodec.sign(body, List.of(account(account))))
+            var unused = ledger.submitForOutcome(TransactionCodec.sign(body, List.of(account(account))))
                     .thenAccept(then);
         });
     }

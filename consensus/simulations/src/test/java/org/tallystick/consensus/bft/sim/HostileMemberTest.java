@@ -109,11 +109,11 @@ class HostileMemberTest {
                 caller.now().plusSeconds(3_600),
                 Stream.of(calls).map(SimContracts::encode).toList());
         Signer proposer = SimGovernors.signer(SimCrypto.MOCK, 0);
-        Hash id = caller.call(proposer, new GovernanceContract.Propose(proposal))
+        Hash id = caller.callForOutcomes(proposer, new GovernanceContract.Propose(proposal))
                 .get(0)
                 .transactionId();
         for (int governor = 1; governor <= 2; governor++) {
-            caller.call(
+            caller.callForOutcomes(
                     SimGovernors.signer(SimCrypto.MOCK, governor), new GovernanceContract.Approve(id(proposer), id));
         }
     }
@@ -194,7 +194,7 @@ class HostileMemberTest {
         cluster.run(SECOND);
 
         long began = cluster.scheduler().now();
-        Receipt stop = caller.call(
+        Receipt stop = caller.callForOutcomes(
                         account(STOPPER),
                         new AccessContract.Stop(
                                 new AccessContract.Veto("token", "v0"),
@@ -230,10 +230,10 @@ class HostileMemberTest {
         List<CompletableFuture<SubmitResult>> genuine = new ArrayList<>();
         cluster.machine(1).asApplication(node -> {
             for (int sequence = 1; sequence <= 1_500; sequence++) {
-                var unused = node.relay(forge(issue(HONEST + 1, 0, sequence, A_WHILE)), "forger");
+                var unused = node.relayForOutcome(forge(issue(HONEST + 1, 0, sequence, A_WHILE)), "forger");
             }
-            genuine.add(node.relay(issue(HONEST + 1, 1, 0, A_WHILE), "victim"));
-            genuine.add(node.submit(issue(HONEST + 1, 2, 0, A_WHILE)));
+            genuine.add(node.relayForOutcome(issue(HONEST + 1, 1, 0, A_WHILE), "victim"));
+            genuine.add(node.submitForOutcome(issue(HONEST + 1, 2, 0, A_WHILE)));
         });
         cluster.run(2 * SECOND);
 
@@ -249,7 +249,7 @@ class HostileMemberTest {
         cluster.run(SECOND);
         cluster.machine(1).asApplication(node -> {
             for (int account : List.of(HOSTILE, HONEST + 1)) {
-                var unused = node.relay(issue(account, 0, 0, A_WHILE), "client");
+                var unused = node.relayForOutcome(issue(account, 0, 0, A_WHILE), "client");
             }
         });
         cluster.run(SECOND);

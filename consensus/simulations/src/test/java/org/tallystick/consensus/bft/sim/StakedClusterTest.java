@@ -78,7 +78,7 @@ class StakedClusterTest {
     }
 
     private void call(Signer key, Call<?> call) {
-        assertThat(caller.call(key, call).get(0).outcome()).isInstanceOf(Outcome.Succeeded.class);
+        assertThat(caller.callForOutcomes(key, call).get(0).outcome()).isInstanceOf(Outcome.Succeeded.class);
     }
 
     private void asOperator(int machine, Call<?> call) {
@@ -184,12 +184,12 @@ class StakedClusterTest {
             for (int client = 0; client < 20; client++) {
                 boolean isTaken = true;
                 while (isTaken) {
-                    isTaken = !ledger.relay(forgeries.get(sent++ % forgeries.size()), "client " + client)
+                    isTaken = !ledger.relayForOutcome(forgeries.get(sent++ % forgeries.size()), "client " + client)
                             .isDone();
                 }
             }
             assertThat(sent).isGreaterThan(16_384);
-            var unused = ledger.submit(TransactionCodec.sign(nodeTransaction(0), List.of(CRYPTO.validator(0))))
+            var unused = ledger.submitForOutcome(TransactionCodec.sign(nodeTransaction(0), List.of(CRYPTO.validator(0))))
                     .thenAccept(own::add);
         });
 

@@ -56,7 +56,7 @@ class NotaryProofTest {
 
     private static void send(Call<?> call) {
         ledger.account(OWNER)
-                .call(NOTARY.id(), NOTARY.codec().encode(call))
+                .callForOutcome(NOTARY.id(), NOTARY.codec().encode(call))
                 .join()
                 .resultOrThrow();
     }

@@ -139,7 +139,7 @@ final class PollingNode implements AutoCloseable {
     }
 
     private static void consent(Terms terms, String organisation, AccountClient governor) {
-        governor.call(new Consent(terms.poll(), new Poll().hashOf(terms), organisation, governor.id()))
+        governor.callForOutcome(new Consent(terms.poll(), new Poll().hashOf(terms), organisation, governor.id()))
                 .join()
                 .resultOrThrow();
     }

@@ -124,7 +124,7 @@ class TrusteesOnFourNodesIT {
         list.upload(cluster.node(0), governor(0));
         for (int node = 0; node < 4; node++) {
             AccountClient governor = governor(node);
-            governor.call(new Consent(poll, head().terms(), cluster.name(node), governor.id()))
+            governor.callForOutcome(new Consent(poll, head().terms(), cluster.name(node), governor.id()))
                     .join()
                     .resultOrThrow();
         }
@@ -138,7 +138,7 @@ class TrusteesOnFourNodesIT {
         AccountClient relay = cluster.node(0).account(cluster.accountKey("relay"));
         IntStream.range(0, codes.size())
                 .mapToObj(voter ->
-                        relay.call(new Cast(poll, maker.createBallot(codes.get(voter), List.of(List.of(voter % 2))))))
+                        relay.callForOutcome(new Cast(poll, maker.createBallot(codes.get(voter), List.of(List.of(voter % 2))))))
                 .toList()
                 .forEach(cast -> cast.join().resultOrThrow());
     }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.tallystick.api.CallResult;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.DossierContract;
@@ -52,7 +51,7 @@ record OrderRunner(RunningKit kit, OrderStore orders) {
         int next = order.summary().done() + order.summary().failed();
         List<Run> turn = runs.subList(next, Math.min(runs.size(), next + STEPS_PER_BATCH));
         try {
-            ServiceAccount.await(kit.link().client().callInOrder(turn)).forEach(CallResult::resultOrThrow);
+            ServiceAccount.await(kit.link().client().callInOrder(turn));
         } catch (RevertedException e) {
             if (isStuckAt(order.summary())) {
                 throw e;

@@ -9,6 +9,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitException;
@@ -138,7 +139,7 @@ final class ServiceTransactions {
     }
 
     private CompletableFuture<List<Object>> submit(List<? extends Call<?>> calls) {
-        return serviceAccount.client().callAll(calls, VALIDITY).thenApply(result -> {
+        return serviceAccount.client().withValidity(VALIDITY).callForOutcome(new CallBatch(calls)).thenApply(result -> {
             if (result.submitted() instanceof SubmitResult.Final ended
                     && result.call() instanceof BatchContract.Batch batch) {
                 onCharged.accept(chargeOf(batch, ended.receipt()));

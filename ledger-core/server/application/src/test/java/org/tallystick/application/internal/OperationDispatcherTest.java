@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
@@ -112,10 +113,11 @@ class OperationDispatcherTest {
                                                         .filter(town -> given[0] instanceof OrganisationOf asked
                                                                 && !List.of(GUEST, FORMER_OFFICER)
                                                                         .contains(asked.account()))));
-        AccountClient full = stub(AccountClient.class, Map.of("callAll", given -> {
-            sent.addAll((List<?>) given[0]);
+        AccountClient rejecting = stub(AccountClient.class, Map.of("callForOutcome", given -> {
+            sent.addAll(((CallBatch) given[0]).calls());
             throw new LedgerBusyException("no room for an entry");
         }));
+        AccountClient full = stub(AccountClient.class, Map.of("withValidity", given -> rejecting));
         ServiceAccount link = new ServiceAccount(
                 "town", stub(NodeApplication.Values.class, Map.of("signer", given -> KEY, "text", given -> "")));
         link.start(stub(

@@ -267,8 +267,7 @@ class StaffSignInTest {
         nodes.ledger(TOWN)
                 .account(nodes.key(TOWN, "former service"))
                 .call(new GrantToGuest(mark, month))
-                .join()
-                .resultOrThrow();
+                .join();
 
         nodes.decide(List.of(new MembersContract.RemoveAccount("Assen", former)));
 
@@ -401,7 +400,7 @@ class StaffSignInTest {
                 new GrantToGuest(new Holder("auditor", noor, "Audit"), anHour))) {
             assertThatThrownBy(() -> town.ledger()
                             .account(nodes.key(TOWN, StaffSignIn.SIGNER))
-                            .call(call)
+                            .callForOutcome(call)
                             .join()
                             .resultOrThrow())
                     .isInstanceOfSatisfying(

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.Subscription;
@@ -65,7 +65,7 @@ record ClusterGovernance(List<PrivateKey> governors, Duration timeout) {
 
     /** The final vote succeeds even if the approved calls revert; only an event reports that. */
     private <R> R vote(AccountClient governor, Call<R> vote) {
-        CallResult<R> result = awaitWithTimeout(governor.call(vote));
+        CallOutcome<R> result = awaitWithTimeout(governor.callForOutcome(vote));
         R future = result.resultOrThrow();
         for (Event event : result.events()) {
             if (event instanceof GovernanceContract.Postponed) {

@@ -73,7 +73,7 @@ public final class ProposalSubmitter {
         }
         OpenProposal first = matching.get(0);
         if (!first.approvals().contains(governor.id()) && !approved.contains(first.id())) {
-            governor.call(new GovernanceContract.Approve(first.proposer(), first.id()))
+            governor.callForOutcome(new GovernanceContract.Approve(first.proposer(), first.id()))
                     .join()
                     .resultOrThrow();
         }

@@ -52,7 +52,7 @@ class VotingKeyOutageIT {
             cluster.start(1);
             AccountClient account = cluster.start(0).account(cluster.accountKey("alice"));
             cluster.awaitRunning();
-            Runnable issue = () -> account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
+            Runnable issue = () -> account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
                     .join()
                     .resultOrThrow();
 

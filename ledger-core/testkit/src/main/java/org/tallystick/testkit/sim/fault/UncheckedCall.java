@@ -41,7 +41,7 @@ record UncheckedCall(String name, List<String> variants) implements Fault {
                 .build();
         if (injection.machine().isUp()) {
             injection.machine().asApplication(ledger -> {
-                var unused = ledger.submit(TransactionCodec.sign(body, List.of(sender)));
+                var unused = ledger.submitForOutcome(TransactionCodec.sign(body, List.of(sender)));
             });
         }
     }

@@ -174,7 +174,7 @@ public final class SimAgedLedger implements AutoCloseable {
         Signer next = CRYPTO.account(FIRST_NEW_KEY + 2 * releases);
         AccountsContract.Keys keys = new AccountsContract.Keys(List.of(next.publicKey()), 1, List.of());
         AccountId account = SimClient.accountId(CRYPTO.account(1));
-        await(0, ledger -> ledger.account(account, List.of(accountKey)).call(new AccountsContract.ChangeKeys(keys)))
+        await(0, ledger -> ledger.account(account, List.of(accountKey)).callForOutcome(new AccountsContract.ChangeKeys(keys)))
                 .resultOrThrow();
         accountKey = next;
         AccountId governor = SimClient.accountId(governor());
@@ -191,7 +191,7 @@ public final class SimAgedLedger implements AutoCloseable {
     }
 
     private <R> void call(Signer sender, Call<R> call) {
-        await(0, ledger -> ledger.account(sender).call(call)).resultOrThrow();
+        await(0, ledger -> ledger.account(sender).callForOutcome(call)).resultOrThrow();
     }
 
     private void require(BooleanSupplier condition, String otherwise) {

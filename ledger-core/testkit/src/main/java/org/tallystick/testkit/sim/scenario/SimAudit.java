@@ -192,7 +192,7 @@ final class SimAudit {
             for (AccountId owner : workload.accounts()) {
                 long amount = awaitResponse(
                                 machine,
-                                () -> machine.ledger().state().query(new TokenContract.BalanceOf(asset, owner), height))
+                                () -> machine.ledger().state().atHeight(height).query(new TokenContract.BalanceOf(asset, owner)))
                         .units();
                 sum += amount;
                 long expected = balances.getOrDefault(List.of(asset, owner), 0L);
@@ -202,7 +202,7 @@ final class SimAudit {
                 }
             }
             Optional<TokenContract.Asset> issued = awaitResponse(
-                    machine, () -> machine.ledger().state().query(new TokenContract.AssetOf(asset), height));
+                    machine, () -> machine.ledger().state().atHeight(height).query(new TokenContract.AssetOf(asset)));
             if (sum
                     != issued.map(TokenContract.Asset::supply)
                             .orElse(Amount.ZERO)

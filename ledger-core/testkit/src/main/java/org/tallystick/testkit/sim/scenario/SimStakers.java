@@ -105,7 +105,7 @@ final class SimStakers {
         life.enter(
                 SimTrace.Kind.SUBMIT,
                 done,
-                () -> machine.ledger().submit(transaction).thenAccept(result -> {
+                () -> machine.ledger().submitForOutcome(transaction).thenAccept(result -> {
                     if (life.isAlive() && transaction.equals(current) && isOver(machine, result)) {
                         sequences.merge(transaction.body().sender(), 1L, Long::sum);
                         current = null;

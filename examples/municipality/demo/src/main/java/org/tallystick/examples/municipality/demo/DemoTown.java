@@ -250,7 +250,7 @@ public final class DemoTown implements AutoCloseable {
                     .governance()
                     .readiness(Duration.ofMinutes(10))
                     .ifPresent(ready -> ledger().account(governorKey(FOUNDATION))
-                            .call(new GovernanceContract.Ready(ready))
+                            .callForOutcome(new GovernanceContract.Ready(ready))
                             .join());
             return ledger().config().validators().validators().contains(successor);
         });

@@ -220,7 +220,7 @@ public final class PollDesk {
     public void consent(String poll, String organisation) {
         PrivateKey governor = town.governorKey(organisation);
         Consent consent = new Consent(poll, head(poll).terms(), organisation, AccountCodec.idOf(governor.publicKey()));
-        town.ledger().account(governor).call(consent).join().resultOrThrow();
+        town.ledger().account(governor).callForOutcome(consent).join().resultOrThrow();
     }
 
     /** Returns the poll's head from the foundation's node. */

@@ -134,7 +134,7 @@ public final class Shopkeepers {
 
     private static void send(DemoTown town, Signer shop, Call<Void> wish) {
         town.catchUp();
-        town.ledger().account(shop).call(wish).join().resultOrThrow();
+        town.ledger().account(shop).callForOutcome(wish).join().resultOrThrow();
         town.catchUp();
     }
 }

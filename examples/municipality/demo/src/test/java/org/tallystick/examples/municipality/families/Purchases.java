@@ -37,7 +37,7 @@ final class Purchases {
                 .codec(Pay.class)
                 .sign(ledger.chainId(), pass, AccountCodec.idOf(phone.publicKey()), phone));
         town.catchUp();
-        ledger.account(shop).call(pay).join().resultOrThrow();
+        ledger.account(shop).callForOutcome(pay).join().resultOrThrow();
         town.catchUp();
         return pay.id();
     }

@@ -194,7 +194,7 @@ class PaperIT {
 
     private void book(Pay sale) {
         town.catchUp();
-        town.ledger().account(shop).call(sale).join().resultOrThrow();
+        town.ledger().account(shop).callForOutcome(sale).join().resultOrThrow();
         town.catchUp();
     }
 

@@ -76,6 +76,6 @@ public final class NodeAnchorLedger implements AnchorLedger {
 
     @Override
     public void call(Call<?> call) throws InterruptedException {
-        await(client.call(call)).resultOrThrow();
+        await(client.callForOutcome(call)).resultOrThrow();
     }
 }

@@ -64,6 +64,6 @@ public final class NodeTrusteeLedger implements TrusteeLedger {
 
     @Override
     public void call(Call<?> call) throws InterruptedException {
-        await(client.call(call)).resultOrThrow();
+        await(client.callForOutcome(call)).resultOrThrow();
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallBatch;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Secrets;
 import org.tallystick.codec.AccountCodec;
@@ -52,7 +53,7 @@ public final class SignInKey {
     public void send(List<List<Call<?>>> transactions) {
         List<CompletableFuture<?>> sent = transactions.stream()
                 .<CompletableFuture<?>>map(
-                        calls -> account().callAll(calls, VALIDITY).thenAccept(result -> result.resultOrThrow()))
+                        calls -> account().withValidity(VALIDITY).call(new CallBatch(calls)).thenAccept(CallResult::value))
                 .toList();
         sent.forEach(CompletableFuture::join);
     }

@@ -112,7 +112,7 @@ public final class ContractRoutes {
 
         String kind = "query " + AccessScope.ofContract(parameters).path();
         QueryResult result =
-                deadline.await(kind, () -> ledger.state().queryAs(reader, contract, decoder.encode(query)));
+                deadline.await(kind, () -> ledger.state().asReader(reader).query(contract, decoder.encode(query)));
         if (result instanceof QueryResult.Reverted reverted) {
             String detail = reverted.reason().map(documents::describe).orElse(reverted.message());
             throw HttpProblem.reverted(

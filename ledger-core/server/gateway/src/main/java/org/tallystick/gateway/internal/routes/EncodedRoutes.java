@@ -207,7 +207,7 @@ public final class EncodedRoutes {
         try {
             return deadline.await(
                     "query " + AccessScope.ofContract(request.parameters()).path(),
-                    () -> ledger.state().queryAs(request.readerForContracts(), contract, query));
+                    () -> ledger.state().asReader(request.readerForContracts()).query(contract, query));
         } catch (HttpProblem problem) {
             if (problem.status() != HttpStatus.GATEWAY_TIMEOUT) {
                 throw problem;

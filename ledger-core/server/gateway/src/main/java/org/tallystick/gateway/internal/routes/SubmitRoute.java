@@ -208,7 +208,7 @@ public final class SubmitRoute {
         });
         progress.setTransaction(id);
         // The node retains this callback until the transaction completes, so it captures only hashes.
-        return ledger.relay(signed.transaction(), request.payer().nameAtNode())
+        return ledger.relayForOutcome(signed.transaction(), request.payer().nameAtNode())
                 .thenApply(result -> toResponse(id, leaf, result, isEncoded));
     }
 

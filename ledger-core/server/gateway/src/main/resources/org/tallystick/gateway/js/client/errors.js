@@ -2,6 +2,7 @@
 
 /** @import { Recovery } from './finality.js' */
 /** @import { SignedTransaction } from './signing.js' */
+/** @import { Receipt } from './submission.js' */
 /** @import { ContractRecord } from './values.js' */
 
 /**
@@ -29,9 +30,16 @@ export function safeText(text) {
 }
 
 /**
+ * How a signed transaction has ended without success. A reverted one is final, and includes a contract that failed.
+ * @typedef {'reverted' | 'rejected' | 'indeterminate'} Outcome
+ */
+
+/**
  * @typedef {object} ErrorDetails
  * @property {unknown} [cause]
  * @property {number} [status]
+ * @property {Outcome} [outcome]
+ * @property {Receipt} [receipt]
  * @property {ContractRecord} [revert]
  * @property {Record<string, any>} [values]
  * @property {number} [revertedPart]
@@ -58,6 +66,10 @@ export class LedgerError extends Error {
     // These statements only declare types, so absent details do not become properties.
     /** @type {number | undefined} the HTTP status, if a server has responded */
     this.status;
+    /** @type {Outcome | undefined} absent if the error occurred before a transaction was signed */
+    this.outcome;
+    /** @type {Receipt | undefined} the receipt of a reverted transaction */
+    this.receipt;
     /** @type {ContractRecord | undefined} the contract's reason with its values, if a call or query has reverted */
     this.revert;
     /** @type {Record<string, any> | undefined} the details of an application's rejection, such as `triesLeft` */

@@ -141,9 +141,15 @@ async function checkBeforeSending(connection, { body, signatures, sponsorSignatu
     await connection.orUnreachable(readJson(response));
   } catch (error) {
     if (!isTransient(/** @type {LedgerError} */ (error))) {
-      throw error;
+      throw asRejection(/** @type {LedgerError} */ (error));
     }
   }
+}
+
+/** @param {LedgerError} error the gateway's reason for not accepting a transaction */
+function asRejection(error) {
+  error.outcome = 'rejected';
+  return error;
 }
 
 /**
@@ -166,7 +172,7 @@ async function sendOnce(connection, { id, body, signatures, sponsorSignatures })
   if (receipt) {
     const { revert, revertedPart } = receipt;
     const place = revertedPart === undefined ? {} : { revertedPart };
-    throw new LedgerError(revert?.name ?? status, detail, { revert, ...place, id });
+    throw new LedgerError(revert?.name ?? status, detail, { outcome: 'reverted', receipt, revert, ...place, id });
   }
   return null;
 }
@@ -199,7 +205,7 @@ export async function submitUntilFinal(connection, transaction, { isNew }) {
       const isFinal = Boolean(problem.id);
       const isRejection = !isTransient(problem);
       if (isFinal || (isRejection && isFirstAttempt)) {
-        throw problem;
+        throw isFinal ? problem : asRejection(problem);
       }
       if (isRejection) {
         rejection = problem;
@@ -213,5 +219,6 @@ export async function submitUntilFinal(connection, transaction, { isNew }) {
   const { id } = transaction;
   const causes = [rejection, delay].flatMap((problem) => (problem ? [problem.message] : [])).join('; before that: ');
   const message = `it is not known whether transaction ${id} is final: ${causes || 'it is pending'}`;
-  throw new LedgerError('INDETERMINATE', message, { id, transaction, cause: rejection ?? delay });
+  const cause = rejection ?? delay;
+  throw new LedgerError('INDETERMINATE', message, { outcome: 'indeterminate', id, transaction, cause });
 }

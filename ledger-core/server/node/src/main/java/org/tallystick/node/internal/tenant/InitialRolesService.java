@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.RevertedException;
@@ -156,18 +156,18 @@ public final class InitialRolesService implements LedgerService {
             boolean hasVoted = open.get().approvals().contains(governor.id())
                     || open.get().objections().contains(governor.id());
             if (!hasVoted) {
-                await(governor.call(new GovernanceContract.Approve(
+                await(governor.callForOutcome(new GovernanceContract.Approve(
                         open.get().proposer(), open.get().id())));
             }
         } else if (pending.proposer().equals(governor.id())) {
-            await(governor.call(new GovernanceContract.Propose(own)));
+            await(governor.callForOutcome(new GovernanceContract.Propose(own)));
         } else {
             return Optional.of("the first founding member has not proposed the roles in this host's template");
         }
         return Optional.empty();
     }
 
-    private static <R> void await(CompletableFuture<CallResult<R>> call)
+    private static <R> void await(CompletableFuture<CallOutcome<R>> call)
             throws InterruptedException, ExecutionException {
         call.get().resultOrThrow();
     }

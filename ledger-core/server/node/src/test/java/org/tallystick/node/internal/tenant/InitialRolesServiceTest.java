@@ -105,7 +105,7 @@ class InitialRolesServiceTest {
 
     private static void propose(PrivateKey governor, Proposal proposal) {
         ledger.account(governor)
-                .call(new GovernanceContract.Propose(proposal))
+                .callForOutcome(new GovernanceContract.Propose(proposal))
                 .join()
                 .resultOrThrow();
     }
@@ -176,8 +176,7 @@ class InitialRolesServiceTest {
         finish(hostOf(SECOND, FIRST, ledger.now(), agreed));
         ledger.account(FIRST)
                 .call(new AccessContract.Renounce("usher", ""))
-                .join()
-                .resultOrThrow();
+                .join();
         propose(FIRST, ledger.governance().proposal(agreed));
 
         finish(hostOf(THIRD, FIRST, ledger.now(), agreed));

@@ -144,7 +144,7 @@ final class AnchorYears {
             town.advance(Duration.ofHours(25));
             town.ledger()
                     .account(town.governorKey(DemoTown.FOUNDATION))
-                    .call(new CertificateRecords.Refresh())
+                    .callForOutcome(new CertificateRecords.Refresh())
                     .join();
             finishMonth();
         }

@@ -211,10 +211,10 @@ record BadInputs(RegionScene scene) {
                         (number, end) -> new WorkVerdict(
                                 WorkDecision.APPROVE, ids, total, Optional.empty(), number, end, Optional.empty()));
         AccountClient service = scene.region().ledger().account(scene.region().signer(KitOptions.SERVICE));
-        service.call(new PrepareWork(signed(scene.preparerOf(deal), List.of(withheld, changed))))
+        service.callForOutcome(new PrepareWork(signed(scene.preparerOf(deal), List.of(withheld, changed))))
                 .join()
                 .resultOrThrow();
-        service.call(new DecideWork(approval)).join().resultOrThrow();
+        service.callForOutcome(new DecideWork(approval)).join().resultOrThrow();
         scene.statements().addAll(ids);
         expectDispute(DisputeGround.LINES_MISSING, "withhold the lines of a statement", withheld);
         expectDispute(DisputeGround.LINES_DIFFER, "change the lines of a statement", changed);

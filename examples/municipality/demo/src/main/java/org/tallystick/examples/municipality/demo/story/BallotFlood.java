@@ -120,7 +120,7 @@ final class BallotFlood {
 
     private static String call(AccountClient member, Cast cast) {
         try {
-            member.call(cast).join().resultOrThrow();
+            member.callForOutcome(cast).join().resultOrThrow();
             return ACCEPTED;
         } catch (RevertedException e) {
             return e.reason()

@@ -100,15 +100,15 @@ final class LimitedIssuer {
         Instant end = RawCalls.soon(town);
         AccountClient relay = town.ledger().account(trainees.get(0));
         PrepareOrder prepare = new PrepareOrder(office, "letters", hash, steps.size(), end, 1, end, Optional.empty());
-        Hash order = relay.call(new Prepare(RawCalls.sign(town, Prepare.class, prepare, trainees.get(0))))
+        Hash order = relay.callForOutcome(new Prepare(RawCalls.sign(town, Prepare.class, prepare, trainees.get(0))))
                 .join()
                 .resultOrThrow();
         ApproveOrder approve = new ApproveOrder(office, order, hash, 1, end, Optional.empty());
-        relay.call(new Approve(RawCalls.sign(town, Prepare.class, approve, trainees.get(1))))
+        relay.callForOutcome(new Approve(RawCalls.sign(town, Prepare.class, approve, trainees.get(1))))
                 .join()
                 .resultOrThrow();
         StepResult result =
-                relay.call(ApprovalsContract.runsOf(order, steps).get(0)).join().resultOrThrow();
+                relay.callForOutcome(ApprovalsContract.runsOf(order, steps).get(0)).join().resultOrThrow();
         // The first move is within the limit, so a failure there would say nothing about totals.
         result.failure().ifPresent(failure -> {
             throw Operation.rejection(failure.call() > 0 ? failure.code() : "FirstMoveFailed");
