@@ -7,19 +7,26 @@ import java.util.function.LongFunction;
 import org.tallystick.model.Hash;
 
 /**
- * The last block that a consumer has processed, and the checks that it needs before it resumes after that block. Immutable.
+ * The position from which a consumer of events or blocks resumes. Immutable.
  *
  * <p>A restore or a recovery can put different blocks at the same heights, so a height is never trusted without its hash. A
  * block's hash commits to all earlier blocks, so one comparison verifies everything that the consumer has processed.
  *
- * <p>Store the cursor atomically with the data derived from the blocks. {@linkplain #check(Ledger) Check} it before you resume,
- * and {@linkplain #advance advance} it with every block: a running node can replace its history between two reads.
+ * <p>Store all three components atomically with the derived data. A subscription verifies its cursor. If you poll instead,
+ * {@linkplain #check(Ledger) check} it before you resume, and {@linkplain #advance advance} it with every block: a running node
+ * can replace its history between two reads.
  *
- * @param height of the last processed block; -1 before the genesis block
+ * @param height of the block, from 0
+ * @param index of the next event among all of that block, from 0; {@link #END_OF_BLOCK} after the last one
  * @param hash of that block; empty only if the consumer has processed nothing yet
- * @param chainId of the ledger, if the consumer stores it. Without it, another ledger is indistinguishable from another history.
  */
-public record ChainCursor(long height, Optional<Hash> hash, Optional<Hash> chainId) {
+public record ChainCursor(long height, int index, Optional<Hash> hash) {
+    /** The cursor before the ledger's first event. */
+    public static final ChainCursor START = startAt(0);
+
+    /** The index past the last event of a block. */
+    public static final int END_OF_BLOCK = Integer.MAX_VALUE;
+
     /** How a cursor relates to a node's chain. */
     public enum Status {
         /** The cursor is on the chain, and the next block is retained or does not exist yet. The consumer can resume. */
@@ -37,11 +44,8 @@ public record ChainCursor(long height, Optional<Hash> hash, Optional<Hash> chain
         /** The node does not know the hash at the cursor's height, because it skipped that block with a snapshot. */
         UNVERIFIABLE,
 
-        /** The node has a different block at the cursor's height. The derived data includes blocks that were lost. */
-        DIVERGED,
-
-        /** The node runs another ledger. This is a configuration error, and says nothing about the derived data. */
-        OTHER_LEDGER;
+        /** The node has a different block at the cursor's height. The derived data is from lost blocks, or another ledger. */
+        DIVERGED;
 
         /** Returns whether everything that the consumer has processed is known to be in the node's chain. */
         public boolean isOnChain() {
@@ -49,22 +53,25 @@ public record ChainCursor(long height, Optional<Hash> hash, Optional<Hash> chain
         }
     }
 
-    /** Rejects a height below -1, and a hash at height -1. */
+    /** Rejects negative numbers, and a cursor inside or after a block without its hash. */
     public ChainCursor {
-        Objects.requireNonNull(chainId, "chainId");
-        if (height < (hash.isPresent() ? 0 : -1)) {
-            throw new IllegalArgumentException("a cursor cannot be at height " + height);
+        Objects.requireNonNull(hash, "hash");
+        if (height < 0 || index < 0) {
+            throw new IllegalArgumentException("a cursor is at height 0 or above, and index 0 or above, not " + height + " and " + index);
+        }
+        if (index > 0 && hash.isEmpty()) {
+            throw new IllegalArgumentException("a cursor inside or after a block needs that block's hash");
         }
     }
 
     /** Returns the cursor of a new consumer whose first block has this height, at least 0. Never use it to resume. */
     public static ChainCursor startAt(long firstHeight) {
-        return new ChainCursor(firstHeight - 1, Optional.empty(), Optional.empty());
+        return new ChainCursor(firstHeight, 0, Optional.empty());
     }
 
     /** Returns the cursor after the block with this height and hash. */
     public static ChainCursor after(long height, Hash hash) {
-        return new ChainCursor(height, Optional.of(hash), Optional.empty());
+        return new ChainCursor(height, END_OF_BLOCK, Optional.of(hash));
     }
 
     /** Returns the cursor after a block. */
@@ -81,31 +88,28 @@ public record ChainCursor(long height, Optional<Hash> hash, Optional<Hash> chain
         return hashAt(ledger, ledger.head(), height).thenApply(found -> found.map(hash -> after(height, hash)));
     }
 
-    /** Returns this cursor, valid only for the ledger with this chain id. */
-    public ChainCursor inLedger(Hash id) {
-        return new ChainCursor(height, hash, Optional.of(id));
+    /** Returns the cursor after the event at this one. */
+    public ChainCursor next() {
+        return index == END_OF_BLOCK ? this : new ChainCursor(height, index + 1, hash);
     }
 
-    /** Returns the height of the next block to process. */
+    /** Returns the height of the first block that is not fully processed. */
     public long nextHeight() {
-        return height + 1;
+        return index == END_OF_BLOCK ? height + 1 : height;
     }
 
-    /** Returns false if this cursor has the chain id of another ledger. */
-    public boolean belongsTo(Ledger ledger) {
-        return chainId.map(id -> id.equals(ledger.chainId())).orElse(true);
+    /** Returns whether this cursor precedes another on the same chain. */
+    public boolean isBefore(ChainCursor other) {
+        return height < other.height || (height == other.height && index < other.index);
     }
 
     /**
      * Compares this cursor with a node's chain. Does not block, and reads the store only for a cursor below the head. A cursor
-     * without a hash is on every chain that has reached its height.
+     * without a hash is on every chain that has reached the block before it.
      *
      * @return fails like {@link LedgerChain#blockHash}
      */
     public CompletableFuture<Status> check(Ledger ledger) {
-        if (!belongsTo(ledger)) {
-            return CompletableFuture.completedFuture(Status.OTHER_LEDGER);
-        }
         BlockRef head = ledger.head();
         CompletableFuture<Optional<Hash>> lookup =
                 hash.isPresent() ? hashAt(ledger, head, height) : CompletableFuture.completedFuture(Optional.empty());
@@ -118,12 +122,13 @@ public record ChainCursor(long height, Optional<Hash> hash, Optional<Hash> chain
     }
 
     /**
-     * Compares this cursor with a chain that is not behind a {@link Ledger}. Ignores the chain id and pruning.
+     * Compares this cursor with a chain that is not behind a {@link Ledger}. Ignores pruning.
      *
      * @param hashBelowHead returns the hash at a height, or empty if it is unknown; called at most once, on this thread
      */
     public Status check(BlockRef head, LongFunction<Optional<Hash>> hashBelowHead) {
-        if (height > head.height()) {
+        long seenHeight = hash.isPresent() ? height : height - 1;
+        if (seenHeight > head.height()) {
             return Status.AHEAD;
         } else if (hash.isEmpty()) {
             return Status.RESUMABLE;
@@ -141,7 +146,7 @@ public record ChainCursor(long height, Optional<Hash> hash, Optional<Hash> chain
     }
 
     /**
-     * Returns the cursor after the next block, or empty if that block is not a child of this cursor's block. The history has
+     * Returns the cursor after the next block, or empty if that block conflicts with this cursor. The history has
      * then changed, and the block must not be processed.
      *
      * @throws IllegalArgumentException if the block is not at {@link #nextHeight()}
@@ -152,7 +157,7 @@ public record ChainCursor(long height, Optional<Hash> hash, Optional<Hash> chain
         }
         return conflictsWith(next)
                 ? Optional.empty()
-                : Optional.of(new ChainCursor(next.height(), Optional.of(next.hash()), chainId));
+                : Optional.of(after(next.height(), next.hash()));
     }
 
     /** Returns whether a block at this cursor's height, or the next, is in another history. False at all other heights. */
@@ -164,7 +169,7 @@ public record ChainCursor(long height, Optional<Hash> hash, Optional<Hash> chain
     /** Like {@link #conflictsWith(FinalBlock)}, for a block of which only these parts are known. */
     public boolean conflictsWith(long blockHeight, Hash blockHash, Hash parentHash) {
         return hash.filter(own -> (blockHeight == height && !blockHash.equals(own))
-                        || (blockHeight == nextHeight() && !parentHash.equals(own)))
+                        || (blockHeight == height + 1 && !parentHash.equals(own)))
                 .isPresent();
     }
 

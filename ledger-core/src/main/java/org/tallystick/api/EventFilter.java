@@ -2,7 +2,6 @@ package org.tallystick.api;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.model.ContractEvent;
@@ -11,14 +10,14 @@ import org.tallystick.model.Receipt;
 
 /** Block listener that extracts the events of one type. */
 record EventFilter<E extends Event>(
-        LedgerState state, ContractId contract, Class<E> type, Position from, Consumer<FinalEvent<E>> listener)
+        LedgerState state, ContractId contract, Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener)
         implements BlockListener {
     @Override
     public void onBlock(FinalBlock block) {
         int index = 0;
         for (Receipt receipt : block.receipts()) {
             for (ContractEvent event : receipt.events()) {
-                Position at = new Position(block.height(), index++, Optional.of(block.hash()));
+                ChainCursor at = new ChainCursor(block.height(), index++, Optional.of(block.hash()));
                 if (event.contract().equals(contract)
                         && event.name().equals(type.getSimpleName())
                         && !at.isBefore(from)) {

@@ -140,9 +140,9 @@ public final class KeyValueStore {
      * contains the value only up to {@link Content#MAX_BYTES_IN_EVENT} bytes; {@link #get} a larger one.
      *
      * @param prefix empty for all keys
-     * @param from {@link FinalEvent.Position#START}, or the {@code at().next()} of the last change that was handled
+     * @param from {@link ChainCursor#START}, or the {@code at().next()} of the last change that was handled
      */
-    public Subscription subscribe(String prefix, FinalEvent.Position from, Consumer<FinalEvent<KeyChanged>> listener) {
+    public Subscription subscribe(String prefix, ChainCursor from, Consumer<FinalEvent<KeyChanged>> listener) {
         Objects.requireNonNull(prefix, "prefix");
         Objects.requireNonNull(listener, "listener");
         return ledger.subscribe(KeyChanged.class, from, change -> {

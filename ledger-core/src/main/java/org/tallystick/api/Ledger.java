@@ -100,13 +100,13 @@ public interface Ledger extends LedgerClient {
 
     /**
      * Delivers each event of the given type from final blocks, once and in order. Otherwise behaves like
-     * {@link LedgerChain#subscribe(FinalEvent.Position, BlockListener)}.
+     * {@link LedgerChain#subscribe(ChainCursor, BlockListener)}.
      *
-     * @param from the start position: {@link FinalEvent.Position#START}, or the {@code next()} of the last event handled
+     * @param from the start position: {@link ChainCursor#START}, or the {@code next()} of the last event handled
      */
     @Override
     default <E extends Event> Subscription subscribe(
-            Class<E> type, FinalEvent.Position from, Consumer<FinalEvent<E>> listener) {
+            Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener) {
         return chain().subscribe(
                         from, new EventFilter<>(state(), state().codec(type).id(), type, from, listener));
     }

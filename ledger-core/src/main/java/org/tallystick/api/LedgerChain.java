@@ -55,13 +55,13 @@ public interface LedgerChain {
 
     /**
      * Delivers every final block from a height onwards, once and in order. See {@link BlockListener} for threading. To resume
-     * after processed blocks, use {@link #subscribe(FinalEvent.Position, BlockListener)}.
+     * after processed blocks, use {@link #subscribe(ChainCursor, BlockListener)}.
      *
      * @param fromHeight at least 0
      * @throws BlocksPrunedException if this node does not retain that block; reports the first retained height
      */
     default Subscription subscribe(long fromHeight, BlockListener listener) {
-        return subscribe(FinalEvent.Position.startOf(fromHeight), listener);
+        return subscribe(ChainCursor.startAt(fromHeight), listener);
     }
 
     /**
@@ -69,8 +69,8 @@ public interface LedgerChain {
      * different block at that height, the subscription fails with {@link HistoryMismatchException} and delivers nothing. If the
      * node has not reached that height, the subscription waits. Health reports both cases until the subscription is closed.
      *
-     * @param from such as {@link FinalEvent.Position#after} the last block that was processed
+     * @param from such as {@link ChainCursor#after} the last block that was processed
      * @throws BlocksPrunedException when this node does not keep the first block to deliver
      */
-    Subscription subscribe(FinalEvent.Position from, BlockListener listener);
+    Subscription subscribe(ChainCursor from, BlockListener listener);
 }

@@ -83,7 +83,7 @@ public interface LedgerClient extends AutoCloseable {
     /** Returns the status of a transaction. Use it to resolve an indeterminate outcome. */
     CompletableFuture<TransactionStatus> status(Hash transactionId);
 
-    /** Returns the latest final block. To receive only later events, subscribe {@linkplain FinalEvent.Position#after after} it. */
+    /** Returns the latest final block. To receive only later events, subscribe {@linkplain ChainCursor#after after} it. */
     CompletableFuture<BlockRef> latestBlock();
 
     /** Queries a contract's state as of the latest final block. Fails with {@link RevertedException} if the query reverts. */
@@ -112,10 +112,10 @@ public interface LedgerClient extends AutoCloseable {
      * this subscription. If the position's block is not in the ledger's history, the subscription
      * {@linkplain Subscription#ended() ends} with {@link HistoryMismatchException} and delivers nothing.
      *
-     * @param from the start position: {@link FinalEvent.Position#START}, or the {@code next()} of the last event handled
+     * @param from the start position: {@link ChainCursor#START}, or the {@code next()} of the last event handled
      * @throws BlocksPrunedException if an embedded node has pruned the first block; a remote subscription ends with it instead
      */
-    <E extends Event> Subscription subscribe(Class<E> type, FinalEvent.Position from, Consumer<FinalEvent<E>> listener);
+    <E extends Event> Subscription subscribe(Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener);
 
     /** Creates a proof that anyone can verify offline with a {@link LightClient}. Does not verify it. */
     CompletableFuture<ProofResult> prove(ProofRequest request);

@@ -70,7 +70,7 @@ final class LogSubscription implements Subscription {
         }
         BlockRef block = backlog.block();
         Subscription events = ledger.subscribe(
-                Appended.class, FinalEvent.Position.after(block.height(), block.hash()), this::onAppended);
+                Appended.class, ChainCursor.after(block.height(), block.hash()), this::onAppended);
         events.ended().thenRun(() -> ended.complete(null)).exceptionally(this::fail);
         closed.thenRun(events::close).exceptionally(this::fail);
     }

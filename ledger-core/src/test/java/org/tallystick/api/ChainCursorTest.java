@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.ChainCursor.Status;
-import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Block;
@@ -106,7 +105,6 @@ class ChainCursorTest {
 
         private <T> T proxy(Class<T> type) {
             InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
-                case "chainId" -> CHAIN_ID;
                 case "head" -> head();
                 case "chain" -> proxy(LedgerChain.class);
                 case "firstRetained" -> (long) firstRetained;
@@ -125,7 +123,7 @@ class ChainCursorTest {
             Random random = new Random(seed);
             FakeNode node = new FakeNode(random.nextInt(10));
             List<FinalBlock> processed = List.copyOf(node.blocks);
-            ChainCursor cursor = ChainCursor.after(node.head()).inLedger(CHAIN_ID);
+            ChainCursor cursor = ChainCursor.after(node.head());
             for (int step = 0; step < STEPS; step++) {
                 node.changeAtRandom(random);
                 Status status = cursor.check(node.ledger).join();
@@ -133,7 +131,7 @@ class ChainCursorTest {
                 encountered.add(status);
             }
         }
-        assertThat(encountered).isEqualTo(EnumSet.complementOf(EnumSet.of(Status.OTHER_LEDGER)));
+        assertThat(encountered).isEqualTo(EnumSet.allOf(Status.class));
     }
 
     private static Status expectedStatus(List<FinalBlock> processed, FakeNode node) {
@@ -184,7 +182,7 @@ class ChainCursorTest {
 
     private static ChainCursor follow(ChainCursor from, FakeNode node, List<FinalBlock> processed, int maxBlocks) {
         ChainCursor cursor = from;
-        for (int i = 0; i < maxBlocks && cursor.height() < node.height(); i++) {
+        for (int i = 0; i < maxBlocks && cursor.nextHeight() <= node.height(); i++) {
             FinalBlock block = node.blocks.get((int) cursor.nextHeight());
             Optional<ChainCursor> next = cursor.advance(block);
             if (next.isEmpty()) {
@@ -194,16 +192,6 @@ class ChainCursorTest {
             cursor = next.get();
         }
         return cursor;
-    }
-
-    @Test
-    void aCursorOfAnotherLedgerIsRecognisedAtAnyHeight() {
-        FakeNode node = new FakeNode(3);
-        for (ChainCursor cursor : List.of(ChainCursor.startAt(0), node.cursorAt(2), ChainCursor.after(9, Hash.ZERO))) {
-            assertThat(cursor.inLedger(Hash.ZERO).check(node.ledger).join()).isEqualTo(Status.OTHER_LEDGER);
-        }
-        assertThat(node.cursorAt(2).inLedger(CHAIN_ID).advance(node.blocks.get(3)))
-                .contains(node.cursorAt(3).inLedger(CHAIN_ID));
     }
 
     @Test
@@ -250,12 +238,17 @@ class ChainCursorTest {
     }
 
     @Test
-    void anEventPositionIsCheckedByItsBlock() {
-        ChainCursor cursor = ChainCursor.after(7, Hash.ZERO);
+    void aCursorInsideABlockIsCheckedByThatBlockAndResumesInIt() {
+        FakeNode node = new FakeNode(3);
+        ChainCursor inside = new ChainCursor(2, 1, node.cursorAt(2).hash());
 
-        assertThat(new Position(7, 0, cursor.hash()).cursor()).isEqualTo(cursor);
-        assertThat(Position.after(7, Hash.ZERO).cursor()).isEqualTo(cursor);
-        assertThat(Position.startOf(7).cursor()).isEqualTo(ChainCursor.startAt(7));
+        assertThat(inside.check(node.ledger).join()).isEqualTo(Status.RESUMABLE);
+        assertThat(inside.advance(node.blocks.get(2))).contains(node.cursorAt(2));
+        node.restoreTo(1);
+        assertThat(inside.check(node.ledger).join()).isEqualTo(Status.AHEAD);
+        node.grow(3);
+        assertThat(inside.check(node.ledger).join()).isEqualTo(Status.DIVERGED);
+        assertThat(node.blocks).map(inside::conflictsWith).containsExactly(false, false, true, true, false);
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.FinalEvent;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.ProofRequest;
@@ -97,8 +97,8 @@ class RemoteClientGuideTest {
 
     private void subscribe(LedgerClient ledger) {
         CompletableFuture<Long> stored = new CompletableFuture<>();
-        BiConsumer<Guestbook.Written, FinalEvent.Position> store = (written, next) -> stored.complete(written.number());
-        FinalEvent.Position position = FinalEvent.Position.START;
+        BiConsumer<Guestbook.Written, ChainCursor> store = (written, next) -> stored.complete(written.number());
+        ChainCursor position = ChainCursor.START;
 
         Subscription subscription = ledger.subscribe(
                 Guestbook.Written.class,

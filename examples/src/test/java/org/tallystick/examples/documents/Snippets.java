@@ -12,7 +12,6 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.CallBatch;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
-import org.tallystick.api.FinalEvent;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -82,7 +81,7 @@ abstract class Snippets {
     abstract void process(FinalBlock block, ChainCursor cursor);
 
     void resume(Ledger ledger, Hash chainId, long height, Hash hash) {
-        ChainCursor cursor = ChainCursor.after(height, hash).inLedger(chainId);
+        ChainCursor cursor = ChainCursor.after(height, hash);
         if (cursor.check(ledger).join() == ChainCursor.Status.RESUMABLE) {
             ledger.chain().block(cursor.nextHeight()).join().ifPresent(block -> {
                 cursor.advance(block).ifPresent(next -> process(block, next));
@@ -90,7 +89,7 @@ abstract class Snippets {
         }
     }
 
-    void followEvents(Ledger ledger, FinalEvent.Position from) {
+    void followEvents(Ledger ledger, ChainCursor from) {
         ledger.subscribe(Guestbook.Written.class, from, written -> {
             System.out.println(written.event().number() + " at " + written.at());
         });

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.HistoryQuery;
@@ -210,7 +211,7 @@ public final class RemoteLedger implements LedgerClient {
      */
     @Override
     public <E extends Event> Subscription subscribe(
-            Class<E> type, FinalEvent.Position from, Consumer<FinalEvent<E>> listener) {
+            Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener) {
         if (session.isClosed()) {
             throw new LedgerClosedException();
         }

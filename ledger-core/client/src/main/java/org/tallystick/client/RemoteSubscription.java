@@ -25,9 +25,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.api.BlocksPrunedException;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.FinalEvent;
-import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.Subscription;
 import org.tallystick.codec.MalformedException;
@@ -80,11 +80,11 @@ final class RemoteSubscription<E extends Event> implements Subscription {
             new LinkedHashMap<>(); // since a stream was last accepted
     private long firstRefusalNanos;
     private final Set<GatewayEndpoint> withUnreadableEvent = new HashSet<>(); // since an event was last delivered
-    private final Map<GatewayEndpoint, Position> markers = new HashMap<>();
+    private final Map<GatewayEndpoint, ChainCursor> markers = new HashMap<>();
     private final Map<GatewayEndpoint, Long> behindSinceNanos = new HashMap<>();
     private OptionalLong unservedSinceNanos = OptionalLong.empty();
-    private Position afterLastEvent;
-    private Position position;
+    private ChainCursor afterLastEvent;
+    private ChainCursor position;
     private int gatewayIndex;
     private int failures;
 
@@ -105,7 +105,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
             GatewaySession session,
             ContractCodecs codecs,
             Class<E> type,
-            Position from,
+            ChainCursor from,
             Consumer<FinalEvent<E>> listener) {
         this.session = session;
         this.codecs = codecs;
@@ -161,8 +161,8 @@ final class RemoteSubscription<E extends Event> implements Subscription {
 
     /** Index 1 is the start of a block, and lets the gateway compare that block's own hash. */
     private String from() {
-        return position.block()
-                .map(hash -> position.nextHeight() + (position.index() == Position.END_OF_BLOCK ? ".0." : ".1.") + hash)
+        return position.hash()
+                .map(hash -> position.nextHeight() + (position.index() == ChainCursor.END_OF_BLOCK ? ".0." : ".1.") + hash)
                 .orElse(Long.toString(position.height()));
     }
 
@@ -174,13 +174,13 @@ final class RemoteSubscription<E extends Event> implements Subscription {
         opened.open();
     }
 
-    private static Position later(Position one, Position other) {
+    private static ChainCursor later(ChainCursor one, ChainCursor other) {
         return one.isBefore(other) ? other : one;
     }
 
     /** Takes back a position that comes from a marker, and returns whether it did. */
     private boolean rewindFor(GatewayEndpoint gateway) {
-        Position refused = position;
+        ChainCursor refused = position;
         markers.remove(gateway, refused);
         position = later(afterLastEvent, markers.getOrDefault(gateway, afterLastEvent));
         return position.isBefore(refused);
@@ -231,7 +231,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
     private void deliver(GatewayEndpoint gateway, Receipt receipt, int firstEvent, Hash block) throws AttemptFailure {
         int index = firstEvent;
         for (ContractEvent event : receipt.events()) {
-            Position at = new Position(receipt.height(), index++, Optional.of(block));
+            ChainCursor at = new ChainCursor(receipt.height(), index++, Optional.of(block));
             if (event.contract().equals(contract)
                     && event.name().equals(type.getSimpleName())
                     && !at.isBefore(position)
@@ -295,7 +295,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
         private volatile boolean isAborted;
         private long progressAtNanos = startedAtNanos;
         private boolean hasProgressed;
-        private Optional<Position> messageId = Optional.empty();
+        private Optional<ChainCursor> messageId = Optional.empty();
 
         StreamConnection(GatewayEndpoint gateway, StreamMode mode, boolean maySignInAgain) {
             this.gateway = gateway;
@@ -308,7 +308,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
             String path =
                     "encoded/" + (mode.hasReceipts() ? "receipts/" : "events/") + contract + "/" + type.getSimpleName()
                             + "?from=" + from() + "&chain=" + session.settings().chainId();
-            long minHeight = position.block().isPresent() ? position.height() : 0;
+            long minHeight = position.hash().isPresent() ? position.height() : 0;
             HttpRequest.Builder request = gateway.request(path).header("ledger-min-height", Long.toString(minHeight));
             CompletableFuture<HttpResponse<Bytes>> started = session.transport()
                     .start(
@@ -466,7 +466,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
             while (buffer.hasRemaining()) {
                 byte next = buffer.get();
                 if (next == '\n') {
-                    Position before = position;
+                    ChainCursor before = position;
                     onLine(line.toString(StandardCharsets.ISO_8859_1));
                     line.reset();
                     if (before.isBefore(position)) {
@@ -496,18 +496,18 @@ final class RemoteSubscription<E extends Event> implements Subscription {
 
         /** Index 0 marks the end of the previous block, and carries that block's hash. */
         private void onId(long height, int index, Hash block) throws AttemptFailure {
-            Position at = index == 0 && height > 0
-                    ? Position.after(height - 1, block)
-                    : new Position(height, 0, Optional.of(block));
+            ChainCursor at = index == 0 && height > 0
+                    ? ChainCursor.after(height - 1, block)
+                    : new ChainCursor(height, 0, Optional.of(block));
             if (at.height() == position.height()
-                    && position.block().isPresent()
-                    && !position.block().equals(at.block())) {
+                    && position.hash().isPresent()
+                    && !position.hash().equals(at.hash())) {
                 throw AttemptFailure.invalid("the stream has another block at height " + at.height());
             }
             refusals.clear();
             unservedSinceNanos = OptionalLong.empty();
             behindSinceNanos.remove(gateway);
-            if (at.index() != Position.END_OF_BLOCK) {
+            if (at.index() != ChainCursor.END_OF_BLOCK) {
                 messageId = Optional.of(at);
             } else if (position.isBefore(at)) {
                 position = at;
@@ -515,7 +515,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
             }
         }
 
-        private void onData(String text, Position block) throws AttemptFailure {
+        private void onData(String text, ChainCursor block) throws AttemptFailure {
             Receipt receipt;
             int firstEvent;
             try {
@@ -527,10 +527,10 @@ final class RemoteSubscription<E extends Event> implements Subscription {
             }
             if (receipt.height() != block.height()
                     || firstEvent < 0
-                    || firstEvent >= Position.END_OF_BLOCK - Receipt.MAX_EVENTS) {
+                    || firstEvent >= ChainCursor.END_OF_BLOCK - Receipt.MAX_EVENTS) {
                 throw AttemptFailure.invalid("a message of the stream does not match its id");
             }
-            deliver(gateway, receipt, firstEvent, block.block().orElseThrow());
+            deliver(gateway, receipt, firstEvent, block.hash().orElseThrow());
         }
     }
 }

@@ -14,7 +14,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.FinalEvent.Position;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
@@ -52,7 +52,7 @@ class DishonestGatewayTest extends RemoteFixture {
     private Subscription subscribe(RemoteLedger client) {
         return keep(client.subscribe(
                 Grants.Given.class,
-                Position.START,
+                ChainCursor.START,
                 event -> notes.add(event.event().note())));
     }
 
@@ -179,7 +179,7 @@ class DishonestGatewayTest extends RemoteFixture {
                 .until(builder::connect, Objects::nonNull));
         liar.on("", request -> {});
         Subscription forged =
-                client.subscribe(Grants.Given.class, Position.after(FALSE_HEIGHT, Hash.ZERO), event -> {});
+                client.subscribe(Grants.Given.class, ChainCursor.after(FALSE_HEIGHT, Hash.ZERO), event -> {});
 
         assertThat(refusalOf(forged.ended()::join)).hasMessageContainingAll("BEHIND", "from an earlier position");
         subscribe(connect(second.uri()));

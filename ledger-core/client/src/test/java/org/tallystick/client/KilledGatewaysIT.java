@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.CallOutcome;
-import org.tallystick.api.FinalEvent.Position;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.cluster.ChildJvm;
@@ -62,7 +62,7 @@ class KilledGatewaysIT {
                 Queue<Long> delivered = new ConcurrentLinkedQueue<>();
                 one.subscribe(
                         Grants.Given.class,
-                        Position.START,
+                        ChainCursor.START,
                         event -> delivered.add(Long.valueOf(event.event().note())));
                 List<CompletableFuture<CallOutcome<Long>>> calls =
                         new ArrayList<>(RemoteFixture.callInParallel(one, 0, CALLS));

@@ -28,8 +28,8 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.CallBatch;
 import org.tallystick.api.CallOutcome;
 import org.tallystick.api.CallResult;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalEvent;
-import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyChange;
@@ -121,9 +121,9 @@ abstract class LedgerClientContract {
         return Town.grant(order, 1, "order " + order);
     }
 
-    private Position now() {
+    private ChainCursor now() {
         BlockRef head = client.latestBlock().join();
-        return Position.after(head.height(), head.hash());
+        return ChainCursor.after(head.height(), head.hash());
     }
 
     private SignedTransaction sign(AccountClient signer, Call<?> call) {
@@ -333,8 +333,8 @@ abstract class LedgerClientContract {
     @Test
     void aSubscriptionEndsOnAnotherHistoryOrWithItsListenersException() {
         long height = account.callForOutcome(grant(50)).join().receiptOrThrow().height();
-        Subscription lost = client.subscribe(Grants.Given.class, Position.after(height, Hash.ZERO), event -> {});
-        Subscription failing = client.subscribe(Grants.Given.class, Position.startOf(height), event -> {
+        Subscription lost = client.subscribe(Grants.Given.class, ChainCursor.after(height, Hash.ZERO), event -> {});
+        Subscription failing = client.subscribe(Grants.Given.class, ChainCursor.startAt(height), event -> {
             throw new IllegalStateException("for the test");
         });
 
@@ -461,7 +461,7 @@ abstract class LedgerClientContract {
                     .resourceLimit(100_000)
                     .build();
             CompletableFuture<SubmitResult> parked = closing.submitForOutcome(TransactionCodec.sign(afterGap, List.of(FAMILY)));
-            Subscription subscription = closing.subscribe(Grants.Given.class, Position.START, event -> {});
+            Subscription subscription = closing.subscribe(Grants.Given.class, ChainCursor.START, event -> {});
             closing.close();
             closing.close();
 

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.CallBatch;
 import org.tallystick.api.CallOutcome;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalEvent;
-import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.TransactionStatus;
@@ -89,7 +89,7 @@ class RemoteAccessTest extends RemoteFixture {
                 node.account(MUNICIPALITY).callForOutcome(CallBatch.of(secret, grant(1))).join().receiptOrThrow();
         Hash own = client.account(FAMILY).call(grant(2)).join().receipt().transactionId();
         BlockingQueue<FinalEvent<Grants.Given>> events = new LinkedBlockingQueue<>();
-        client.subscribe(Grants.Given.class, Position.START, events::add);
+        client.subscribe(Grants.Given.class, ChainCursor.START, events::add);
 
         FinalEvent<Grants.Given> event = events.take();
         assertThat(event.at().index()).isEqualTo(foreign.events().size() - 1).isPositive();
@@ -106,7 +106,7 @@ class RemoteAccessTest extends RemoteFixture {
                 client.prove(ProofRequest.block(1)),
                 client.prove(ProofRequest.value(new Grants().id(), Bytes.utf8("key"))),
                 client.prove(ProofRequest.ledgerValue(Bytes.utf8("key"))),
-                client.subscribe(TokenContract.Issued.class, Position.START, issued -> {})
+                client.subscribe(TokenContract.Issued.class, ChainCursor.START, issued -> {})
                         .ended())) {
             assertThat(refusalOf(denied::join).reason()).isEqualTo("MissingRole");
         }
@@ -147,7 +147,7 @@ class RemoteAccessTest extends RemoteFixture {
         URI address = hidden.uri();
         RemoteLedger client = signIn(address, MUNICIPALITY);
         BlockingQueue<FinalEvent<Grants.Given>> events = new LinkedBlockingQueue<>();
-        client.subscribe(Grants.Given.class, Position.START, events::add);
+        client.subscribe(Grants.Given.class, ChainCursor.START, events::add);
         client.account(FAMILY).call(grant(1)).join();
         assertThat(events.take().event().note()).isEqualTo("1");
 
@@ -190,7 +190,7 @@ class RemoteAccessTest extends RemoteFixture {
         RemoteLedger client = connect(first.uri());
         RemoteLedger waiting = connect(silent.uri());
         CompletableFuture<Void> delivered = new CompletableFuture<>();
-        client.subscribe(Grants.Given.class, Position.START, event -> delivered.complete(null));
+        client.subscribe(Grants.Given.class, ChainCursor.START, event -> delivered.complete(null));
         resultsOf(callInParallel(client, 0, 20));
         delivered.join();
         CompletableFuture<BlockRef> unanswered = waiting.latestBlock();

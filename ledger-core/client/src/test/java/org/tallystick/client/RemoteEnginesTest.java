@@ -6,6 +6,7 @@ import static org.tallystick.fixtures.Town.FAMILY;
 
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.consensus.poa.PoaEngine;
@@ -38,7 +39,7 @@ class RemoteEnginesTest extends RemoteFixture {
     /** Makes a call, checks that a query and a subscription see it, and returns its transaction id. */
     private Hash callQueryAndSubscribe(RemoteLedger client) {
         CompletableFuture<FinalEvent<Grants.Given>> event = new CompletableFuture<>();
-        keep(client.subscribe(Grants.Given.class, FinalEvent.Position.START, event::complete));
+        keep(client.subscribe(Grants.Given.class, ChainCursor.START, event::complete));
         Hash id = client.account(FAMILY).call(grant(1)).join().receipt().transactionId();
 
         assertThat(client.query(new Grants.Find(1)).join()).isPresent();

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ContractRefs;
-import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.Subscription;
@@ -76,7 +76,7 @@ class RemoteFailoverTest extends RemoteFixture {
 
         assertThat(refusalOf(() -> connect(foreign.uri())).reason()).isEqualTo("WRONG_CHAIN");
         assertThat(refusalOf(client.query(new Grants.Find(1))::join).reason()).isEqualTo("WRONG_CHAIN");
-        Subscription subscription = client.subscribe(Grants.Given.class, Position.START, event -> {});
+        Subscription subscription = client.subscribe(Grants.Given.class, ChainCursor.START, event -> {});
         assertThat(refusalOf(subscription.ended()::join).reason()).isEqualTo("WRONG_CHAIN");
         assertThat(connect(foreign.uri(), first.uri())
                         .account(FAMILY)
@@ -140,7 +140,7 @@ class RemoteFailoverTest extends RemoteFixture {
         keep(connect(proxy.uri(), second.uri())
                 .subscribe(
                         Grants.Given.class,
-                        Position.START,
+                        ChainCursor.START,
                         event -> orders.add(Long.valueOf(event.event().note()))));
         List<Long> received = new ArrayList<>();
         while (received.size() < 40) {
@@ -162,7 +162,7 @@ class RemoteFailoverTest extends RemoteFixture {
         openPublic();
         HttpGateway cutOff = openAnother(genesis -> genesis);
         Town.call(node, grant(1));
-        Position afterFirst = Position.after(node.head().height(), node.head().hash());
+        ChainCursor afterFirst = ChainCursor.after(node.head().height(), node.head().hash());
         Town.call(node, grant(2));
         RemoteLedger.Builder builder = builder(cutOff.uri(), first.uri());
         AccountClient onOtherBranch = connect(cutOff.uri()).account(FAMILY);
@@ -171,7 +171,7 @@ class RemoteFailoverTest extends RemoteFixture {
         keep(builder.timeout(Duration.ofSeconds(3)).connect())
                 .subscribe(
                         Grants.Given.class,
-                        Position.startOf(2),
+                        ChainCursor.startAt(2),
                         event -> notes.add(event.event().note()));
         assertThat(notes.take()).isEqualTo("2");
         onOtherBranch.callForOutcome(new Grants.Withdraw(1)).join();

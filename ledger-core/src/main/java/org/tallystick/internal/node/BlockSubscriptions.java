@@ -14,7 +14,6 @@ import org.tallystick.api.BlockListener;
 import org.tallystick.api.BlocksPrunedException;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
-import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Subscription;
@@ -49,7 +48,7 @@ final class BlockSubscriptions {
         this.callbacks = runtime.callbacks("subscriptions"); // so that slow listeners never delay responses
     }
 
-    Subscription add(Position from, BlockListener listener) {
+    Subscription add(ChainCursor from, BlockListener listener) {
         long fromHeight = from.nextHeight();
         long available = supervisor.node().repairer().nextAvailable(fromHeight);
         if (fromHeight < available) {
@@ -69,7 +68,7 @@ final class BlockSubscriptions {
         long head = supervisor.node().chain().head().height();
         Stream<String> ahead = feeds.stream()
                 .map(feed -> feed.seen)
-                .filter(seen -> seen.block().isPresent() && seen.height() > head)
+                .filter(seen -> seen.hash().isPresent() && seen.height() > head)
                 .map(
                         seen -> "A subscriber has seen block " + seen.height() + ", but this node has only block "
                                 + head
@@ -93,10 +92,10 @@ final class BlockSubscriptions {
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private final AtomicInteger woken = new AtomicInteger(); // 0 while waiting for a new block
         private volatile boolean terminated;
-        private volatile Position seen; // this and the next field are written by one thread at a time
+        private volatile ChainCursor seen; // this and the next field are written by one thread at a time
         private volatile int attempts;
 
-        Feed(Position from, BlockListener listener) {
+        Feed(ChainCursor from, BlockListener listener) {
             this.seen = from;
             this.listener = listener;
         }
@@ -125,7 +124,7 @@ final class BlockSubscriptions {
                 } else if (!chain.retains(next)) {
                     runtime.schedule(RETRY_DELAY, this::readNext); // it is being backfilled
                     return;
-                } else if (seen.cursor().check(head.ref()) == ChainCursor.Status.DIVERGED) {
+                } else if (seen.check(head.ref()) == ChainCursor.Status.DIVERGED) {
                     failOnMismatch();
                     return;
                 } else if (next <= head.height()) {
@@ -161,7 +160,7 @@ final class BlockSubscriptions {
                 return;
             }
             FinalBlock found = block.get();
-            if (seen.cursor().conflictsWith(found)) {
+            if (seen.conflictsWith(found)) {
                 failOnMismatch();
                 return;
             }
@@ -175,7 +174,7 @@ final class BlockSubscriptions {
                                 + ". See the log, close the subscription, and subscribe again.");
                 return;
             }
-            seen = Position.after(found.height(), found.hash());
+            seen = ChainCursor.after(found.height(), found.hash());
             attempts = 0;
             readNext();
         }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.BlockListener;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
-import org.tallystick.api.FinalEvent;
 import org.tallystick.api.LedgerChain;
 import org.tallystick.api.Subscription;
 import org.tallystick.api.TransactionStatus;
@@ -75,7 +75,7 @@ final class NodeChain implements LedgerChain {
     }
 
     @Override
-    public Subscription subscribe(FinalEvent.Position from, BlockListener listener) {
+    public Subscription subscribe(ChainCursor from, BlockListener listener) {
         return supervisor.subscriptions().add(from, listener);
     }
 }

@@ -186,7 +186,7 @@ class StoresTest {
         store.put("a/1", "x".repeat(Content.MAX_BYTES_IN_EVENT + 1)).join();
         List<KeyChanged> seen = new CopyOnWriteArrayList<>();
 
-        Subscription subscription = store.subscribe("a/", FinalEvent.Position.START, at -> seen.add(at.event()));
+        Subscription subscription = store.subscribe("a/", ChainCursor.START, at -> seen.add(at.event()));
         store.delete("a/1").join();
 
         await().atMost(WAIT).until(() -> seen.size() == 3);

@@ -108,7 +108,7 @@ final class SqlPosition {
                 row.getLong("events_height"),
                 row.getLong("skipped_blocks"),
                 row.getBoolean("sole_validator"));
-        if (!mark.cursor().inLedger(Hash.fromHex(row.getString("chain_id"))).belongsTo(ledger)) {
+        if (!Hash.fromHex(row.getString("chain_id")).equals(ledger.chainId())) {
             throw new SQLException(
                     sql.prefixed(TABLE) + " belongs to another ledger; use another database or prefix",
                     SqlSession.MISMATCH);

@@ -360,7 +360,7 @@ final class SqlWriter {
         long skipped = mark.skipped();
         List<ChainCursor> logged = new ArrayList<>();
         int receipts = 0;
-        while (cursor.height() < last && logged.size() < MAX_BLOCKS && receipts < MAX_RECEIPTS) {
+        while (cursor.nextHeight() <= last && logged.size() < MAX_BLOCKS && receipts < MAX_RECEIPTS) {
             long next = cursor.nextHeight();
             Optional<FinalBlock> block = ledger.chain().block(next).join();
             if (block.isPresent()) {
@@ -385,7 +385,7 @@ final class SqlWriter {
             }
         }
         position.log(logged);
-        return mark.withEvents(cursor.height(), skipped);
+        return mark.withEvents(cursor.nextHeight() - 1, skipped);
     }
 
     /** Counts the pruned blocks in the range whose events are missing from the database. */

@@ -78,7 +78,7 @@ final class EventForwarder {
         long head = source.height();
         ChainCursor reached = position;
         try {
-            while (reached.height() < Math.min(head, position.height() + MAX_BLOCKS)
+            while (reached.nextHeight() <= Math.min(head, lastHandled() + MAX_BLOCKS)
                     && events.size() - retried < WINDOW) {
                 long next = reached.nextHeight();
                 FinalBlock block = source.block(next)
@@ -92,7 +92,7 @@ final class EventForwarder {
                 reached = advanced.get();
             }
             events.stream().map(Delivery::route).distinct().map(routes::get).forEach(prepare);
-            if (events.size() > retried && target.client().height() < reached.height()) {
+            if (events.size() > retried && target.client().height() < reached.nextHeight() - 1) {
                 // Concurrent deliveries must not advance the client, since each would invalidate the links of the
                 // others.
                 new ClientUpdater(target).advance(source, head);
@@ -104,7 +104,7 @@ final class EventForwarder {
         } finally {
             report(head);
         }
-        return position.height() < head
+        return lastHandled() < head
                 ? Duration.ZERO
                 : parked.nextAttempt()
                         .map(at -> at.isAfter(now()) ? Duration.between(now(), at) : Duration.ZERO)
@@ -251,27 +251,31 @@ final class EventForwarder {
     /** Blocks without events are cheap to re-read, so the cursor is saved only periodically for them. */
     private void save(boolean hasHandledEvents, boolean sourcePrunes) {
         long interval = sourcePrunes ? MAX_BLOCKS_WHILE_PRUNING : MAX_BLOCKS;
-        Bookmark bookmark = new Bookmark(position.height(), position.hash().orElse(Hash.ZERO), parked.all());
+        Bookmark bookmark = new Bookmark(lastHandled(), position.hash().orElse(Hash.ZERO), parked.all());
         if (hasHandledEvents
                 || !bookmark.parked().equals(saved.map(Bookmark::parked).orElse(List.of()))
-                || position.height() >= saved.map(Bookmark::height).orElse(0L) + interval) {
+                || lastHandled() >= saved.map(Bookmark::height).orElse(0L) + interval) {
             target.call(new BridgeContract.SetBookmark(routesId, bookmark));
             saved = Optional.of(bookmark);
         }
     }
 
+    private long lastHandled() {
+        return position.nextHeight() - 1;
+    }
+
     private void report(long head) {
-        if (position.height() > head) {
+        if (lastHandled() > head) {
             status.warn(
                     Concern.AHEAD,
-                    "has handled block " + position.height()
+                    "has handled block " + lastHandled()
                             + ", and waits since this node has fewer. Let the node catch"
                             + " up. If a recovery has removed those blocks, run a relay with another account.");
         } else {
             status.clear(Concern.AHEAD);
         }
         List<Delivery> waiting = parked.all();
-        status.setBacklog(Math.max(0, head - position.height()), waiting.size());
+        status.setBacklog(Math.max(0, head - lastHandled()), waiting.size());
         if (waiting.isEmpty()) {
             status.clear(Concern.PARKED);
         } else {

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
-import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.cli.TallystickCli.Reply;
@@ -252,8 +252,8 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
             }
             String[] parts = cursor.split("\\.", 2);
             long height = Long.parseLong(parts[0]);
-            Position from =
-                    parts.length == 1 ? Position.startOf(height) : Position.after(height, Hash.fromHex(parts[1]));
+            ChainCursor from =
+                    parts.length == 1 ? ChainCursor.startAt(height) : ChainCursor.after(height, Hash.fromHex(parts[1]));
             WatchCommand.awaitFirst(ledger.chain().subscribe(from, block -> read(ledger, block)), enough);
             synchronized (this) {
                 return WatchCommand.pollReply(items, cursor);

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.tallystick.api.FinalEvent;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.Subscription;
@@ -149,7 +149,7 @@ class GatewayReleaseTest extends GatewayFixture {
     private void assertThatAnOlderApplicationContinues() {
         CompletableFuture<Pets.Paid> old = new CompletableFuture<>();
         try (Subscription unused =
-                ledger.subscribe(Pets.Paid.class, FinalEvent.Position.START, event -> old.complete(event.event()))) {
+                ledger.subscribe(Pets.Paid.class, ChainCursor.START, event -> old.complete(event.event()))) {
             assertThat(old.join()).isEqualTo(new Pets.Paid(30_000, 5));
         }
         assertThat(ledger.account(MUNICIPALITY).callForOutcome(new Pets.Dog(4)).join().events())
@@ -164,7 +164,7 @@ class GatewayReleaseTest extends GatewayFixture {
     @Test
     void aVersionWithoutConsentIsNamedAndAnApplicationThatWouldMisreadIsRejected() {
         open(Town.node(directory, new Pets()).contract(new SwappedPets()).governor(Town.id(Town.FAMILY)));
-        assertThatThrownBy(() -> ledger.subscribe(SwappedPets.Paid.class, FinalEvent.Position.START, event -> {}))
+        assertThatThrownBy(() -> ledger.subscribe(SwappedPets.Paid.class, ChainCursor.START, event -> {}))
                 .isInstanceOf(LedgerException.class)
                 .hasMessageContaining("Paid(fee: long, cents: long) is Paid(cents: long, fee: long) on the ledger");
 

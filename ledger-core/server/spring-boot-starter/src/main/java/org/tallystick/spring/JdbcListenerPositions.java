@@ -23,7 +23,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.function.SingletonSupplier;
-import org.tallystick.api.FinalEvent.Position;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.model.Hash;
 
 /** Stores listener positions in the application's database. A separate class, because Spring JDBC is optional. */
@@ -260,10 +260,10 @@ final class JdbcListenerPositions implements ListenerPositions {
     private static Cursor read(ResultSet row) throws SQLException {
         long height = row.getLong("block_height");
         Optional<Hash> block = hashIn(row, "block_hash");
-        Position handled =
-                block.isEmpty() ? Position.startOf(height) : new Position(height, row.getInt("event_index"), block);
+        ChainCursor handled =
+                block.isEmpty() ? ChainCursor.startAt(height) : new ChainCursor(height, row.getInt("event_index"), block);
         long scannedHeight = row.getLong("scanned_height");
-        Optional<Position> scanned = hashIn(row, "scanned_hash").map(hash -> Position.after(scannedHeight, hash));
+        Optional<ChainCursor> scanned = hashIn(row, "scanned_hash").map(hash -> ChainCursor.after(scannedHeight, hash));
         return new Cursor(handled, Instant.ofEpochMilli(row.getLong("block_time_ms")), scanned);
     }
 
@@ -277,11 +277,11 @@ final class JdbcListenerPositions implements ListenerPositions {
                         + " scanned_height = ?, scanned_hash = ? where chain_id = ? and listener = ?",
                 cursor.handled().height(),
                 cursor.handled().index(),
-                hex(cursor.handled().block()),
+                hex(cursor.handled().hash()),
                 cursor.time().toEpochMilli(),
                 new SqlParameterValue(
-                        Types.BIGINT, cursor.scanned().map(Position::height).orElse(null)),
-                hex(cursor.scanned().flatMap(Position::block)),
+                        Types.BIGINT, cursor.scanned().map(ChainCursor::height).orElse(null)),
+                hex(cursor.scanned().flatMap(ChainCursor::block)),
                 chain,
                 listener));
     }

@@ -3,7 +3,7 @@ package org.tallystick.spring;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.api.FinalEvent.Position;
+import org.tallystick.api.ChainCursor;
 
 /** Offset store for event listeners. Safe for use by one thread per listener. */
 interface ListenerPositions {
@@ -14,9 +14,9 @@ interface ListenerPositions {
      * @param time the timestamp of that event's block
      * @param scanned a later position up to which there is no event for the listener, so that older blocks may be pruned
      */
-    record Cursor(Position handled, Instant time, Optional<Position> scanned) {
+    record Cursor(ChainCursor handled, Instant time, Optional<ChainCursor> scanned) {
         static Cursor startOf(long height) {
-            return new Cursor(Position.startOf(height), Instant.EPOCH, Optional.empty());
+            return new Cursor(ChainCursor.startAt(height), Instant.EPOCH, Optional.empty());
         }
     }
 

@@ -10,10 +10,10 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ChainCursor.Status;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.FinalEvent;
-import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
@@ -108,7 +108,7 @@ final class ListenerRunner implements Runnable {
                 if (ledger.health().isRunning()) { // before that, a new node does not know its first block
                     cursor = load();
                     reportCursor();
-                    Optional<Position> from = resume();
+                    Optional<ChainCursor> from = resume();
                     if (from.isPresent()) {
                         follow(from.get());
                     }
@@ -156,13 +156,13 @@ final class ListenerRunner implements Runnable {
     }
 
     /** Returns the position at which to resume; empty if the cursor must be reloaded. */
-    private Optional<Position> resume() {
-        Position furthest = cursor.scanned().orElse(cursor.handled());
+    private Optional<ChainCursor> resume() {
+        ChainCursor furthest = cursor.scanned().orElse(cursor.handled());
         awaitBriefly(furthest.height());
         BlockRef head = ledger.head(); // read before the checks, so it is below any position that they find ahead
-        Position handled = cursor.handled();
+        ChainCursor handled = cursor.handled();
         Status ofHandled = statusOf(handled);
-        if (handled.block().isEmpty() && ofHandled == Status.AHEAD) {
+        if (handled.hash().isEmpty() && ofHandled == Status.AHEAD) {
             // The listener started after pruned blocks that the ledger has since lost, and has handled nothing that
             // needs undoing.
             advance(firstCursor(), () -> {});
@@ -181,7 +181,7 @@ final class ListenerRunner implements Runnable {
             case UNVERIFIABLE -> Optional.of(handled); // reading the next block reports the remedy
             // Timestamps increase along the chain, so the block can still arrive only if the head is older.
             case AHEAD -> head.timestamp().isBefore(cursor.time()) ? reportAhead(handled) : resetAndReplay();
-            case DIVERGED, OTHER_LEDGER -> resetAndReplay();
+            case DIVERGED -> resetAndReplay();
         };
     }
 
@@ -192,11 +192,11 @@ final class ListenerRunner implements Runnable {
         }
     }
 
-    private Status statusOf(Position position) {
-        return position.cursor().check(ledger).join();
+    private Status statusOf(ChainCursor position) {
+        return position.check(ledger).join();
     }
 
-    private Optional<Position> reportAhead(Position position) {
+    private Optional<ChainCursor> reportAhead(ChainCursor position) {
         context.warnings()
                 .report(
                         name,
@@ -206,7 +206,7 @@ final class ListenerRunner implements Runnable {
     }
 
     /** Handles the loss of events that were already delivered. Only the listener's own code can undo their effects. */
-    private Optional<Position> resetAndReplay() {
+    private Optional<ChainCursor> resetAndReplay() {
         if (reset.isEmpty() || ledger.chain().firstRetained() > 1) {
             String remedy = reset.isEmpty()
                     ? ", or give it a reset method"
@@ -225,8 +225,8 @@ final class ListenerRunner implements Runnable {
     }
 
     /** Follows the chain until the stored cursor or the node's chain diverges from the one being followed. */
-    private void follow(Position from) throws MalformedException {
-        Position seen = from;
+    private void follow(ChainCursor from) throws MalformedException {
+        ChainCursor seen = from;
         int idlePolls = 0;
         while (!isStopping()) {
             if (seen.nextHeight() > ledger.head().height()) {
@@ -238,10 +238,10 @@ final class ListenerRunner implements Runnable {
                 continue;
             }
             FinalBlock block = read(seen.nextHeight());
-            if (seen.cursor().conflictsWith(block) || !deliver(block, seen)) {
+            if (seen.conflictsWith(block) || !deliver(block, seen)) {
                 return;
             }
-            seen = Position.after(block.height(), block.hash());
+            seen = ChainCursor.after(block.height(), block.hash());
             boolean isMarkDue = (block.height() + 1) % BLOCKS_BETWEEN_MARKS == 0;
             if (isMarkDue && !markScanned(seen)) {
                 return;
@@ -249,12 +249,12 @@ final class ListenerRunner implements Runnable {
         }
     }
 
-    private boolean markScanned(Position seen) {
+    private boolean markScanned(ChainCursor seen) {
         return advance(new Cursor(cursor.handled(), cursor.time(), Optional.of(seen)), () -> {});
     }
 
     /** Detects a restored database while the listener is idle. */
-    private boolean isCurrent(Position seen) {
+    private boolean isCurrent(ChainCursor seen) {
         return load().handled().equals(cursor.handled()) && statusOf(seen).isOnChain();
     }
 
@@ -272,11 +272,11 @@ final class ListenerRunner implements Runnable {
     }
 
     /** Delivers a block's matching events to the listener, starting at a position. Returns false if the round must end. */
-    private boolean deliver(FinalBlock block, Position from) throws MalformedException {
+    private boolean deliver(FinalBlock block, ChainCursor from) throws MalformedException {
         int index = 0;
         for (Receipt receipt : block.receipts()) {
             for (ContractEvent event : receipt.events()) {
-                Position at = new Position(block.height(), index++, Optional.of(block.hash()));
+                ChainCursor at = new ChainCursor(block.height(), index++, Optional.of(block.hash()));
                 if (isWanted(event) && !at.isBefore(from)) {
                     Event typed = agreedCodec().event(event);
                     Object argument = wantsFinalEvent ? new FinalEvent<>(typed, at, receipt) : typed;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.FinalEvent.Position;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.model.Hash;
 import org.tallystick.node.SettingException;
@@ -37,7 +37,7 @@ class ListenerRunnerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String NAME = "diary";
     private static final Cursor IN_A_LOST_BLOCK =
-            new Cursor(Position.after(1, Hash.ZERO), Instant.EPOCH, Optional.empty());
+            new Cursor(ChainCursor.after(1, Hash.ZERO), Instant.EPOCH, Optional.empty());
 
     private static Ledger ledger;
     private static long heightOfFirstRing;
@@ -159,7 +159,7 @@ class ListenerRunnerTest {
     @Test
     void aListenerContinuesAfterItsStoredPosition() {
         Hash block = ledger.chain().blockHash(heightOfFirstRing).join().orElseThrow();
-        cursors.put(NAME, new Cursor(Position.after(heightOfFirstRing, block), Instant.EPOCH, Optional.empty()));
+        cursors.put(NAME, new Cursor(ChainCursor.after(heightOfFirstRing, block), Instant.EPOCH, Optional.empty()));
 
         start("note");
 

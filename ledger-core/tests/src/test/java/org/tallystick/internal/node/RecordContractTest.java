@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallOutcome;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
@@ -193,9 +194,9 @@ class RecordContractTest {
             call(alice, new Bell.Ring(asset));
         }
         BlockingQueue<FinalEvent<Bell.Rang>> heard = new LinkedBlockingQueue<>();
-        ledger.subscribe(Bell.Rang.class, FinalEvent.Position.START, heard::add);
+        ledger.subscribe(Bell.Rang.class, ChainCursor.START, heard::add);
         assertThat(heard.poll(20, TimeUnit.SECONDS).event().times()).isEqualTo(1);
-        FinalEvent.Position second = heard.poll(20, TimeUnit.SECONDS).at();
+        ChainCursor second = heard.poll(20, TimeUnit.SECONDS).at();
         BlockingQueue<FinalEvent<Bell.Rang>> again = new LinkedBlockingQueue<>();
         ledger.subscribe(Bell.Rang.class, second.next(), again::add);
         assertThat(again.poll(20, TimeUnit.SECONDS).event().times()).isEqualTo(3);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.FinalEvent.Position;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Subscription;
@@ -47,7 +47,7 @@ class ResumedSubscriptionTest {
         }
     }
 
-    private Subscription resume(Position from) {
+    private Subscription resume(ChainCursor from) {
         return ledger.chain().subscribe(from, block -> heard.add(block.height()));
     }
 
@@ -55,7 +55,7 @@ class ResumedSubscriptionTest {
     void resumesAfterABlockOfThisChain() {
         growTo(3);
 
-        resume(Position.after(1, ledger.chain().blockHash(1).join().orElseThrow()));
+        resume(ChainCursor.after(1, ledger.chain().blockHash(1).join().orElseThrow()));
 
         await().untilAsserted(() -> assertThat(heard).startsWith(2L, 3L));
         assertThat(ledger.chain().blockHash(1_000).join()).isEmpty();
@@ -66,8 +66,8 @@ class ResumedSubscriptionTest {
         growTo(3);
         long head = ledger.head().height();
 
-        for (Position lost :
-                List.of(Position.after(1, LOST), Position.after(head, LOST), new Position(2, 1, Optional.of(LOST)))) {
+        for (ChainCursor lost :
+                List.of(ChainCursor.after(1, LOST), ChainCursor.after(head, LOST), new ChainCursor(2, 1, Optional.of(LOST)))) {
             try (Subscription subscription = resume(lost)) {
                 assertThatThrownBy(subscription.ended()::join).hasCauseInstanceOf(HistoryMismatchException.class);
                 await().until(() ->
@@ -83,7 +83,7 @@ class ResumedSubscriptionTest {
     void aSubscriberAheadOfTheNodeIsNamedAndCheckedWhenTheNodeArrives() {
         growTo(1);
 
-        Subscription subscription = resume(Position.after(4, LOST));
+        Subscription subscription = resume(ChainCursor.after(4, LOST));
 
         await().until(() -> ledger.health().describe().contains("has seen block 4"));
         growTo(5);
@@ -93,7 +93,7 @@ class ResumedSubscriptionTest {
 
     @Test
     void aPositionInsideABlockNeedsItsHash() {
-        assertThatThrownBy(() -> new Position(3, 1, Optional.empty())).hasMessageContaining("hash");
+        assertThatThrownBy(() -> new ChainCursor(3, 1, Optional.empty())).hasMessageContaining("hash");
     }
 
     @Test

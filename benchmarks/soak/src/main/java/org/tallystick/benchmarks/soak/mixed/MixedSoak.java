@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.RocksDB;
-import org.tallystick.api.FinalEvent;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Subscription;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
@@ -182,7 +182,7 @@ public final class MixedSoak implements Callable<Integer> {
         Readers readers = new Readers(ledgers, nodes.gateways(), writers);
         AtomicLong delivered = new AtomicLong();
         Subscription events = ledgers.get(0)
-                .subscribe(Transferred.class, FinalEvent.Position.START, event -> delivered.incrementAndGet());
+                .subscribe(Transferred.class, ChainCursor.START, event -> delivered.incrementAndGet());
         Duration period = Duration.ofSeconds(1).dividedBy(rate);
         try (PacedTask maintenance =
                         new PacedTask("maintenance", maintenanceInterval, () -> maintain(nodes), report::addProblem);

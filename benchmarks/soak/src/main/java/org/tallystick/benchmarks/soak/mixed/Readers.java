@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
-import org.tallystick.api.FinalEvent;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.ProofRequest;
@@ -110,8 +110,8 @@ final class Readers {
 
     private void replaceSubscription(int node) {
         LedgerClient ledger = ledgers.get(node);
-        FinalEvent.Position from =
-                FinalEvent.Position.startOf(ledger.latestBlock().join().height());
+        ChainCursor from =
+                ChainCursor.startAt(ledger.latestBlock().join().height());
         subscriptions.add(anyStore(node).subscribe("", from, change -> {}));
         if (subscriptions.size() > SUBSCRIPTIONS) {
             Subscription oldest = subscriptions.remove();
